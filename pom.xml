@@ -38,6 +38,7 @@
         <!-- Libraries. -->
         <jte.version>3.2.5</jte.version>
         <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+        <acme4j.version>4.0.0</acme4j.version>
         <archunit.version>1.5.0</archunit.version>
         <assertj.version>3.27.7</assertj.version>
         <awaitility.version>4.4.0</awaitility.version>
@@ -296,6 +297,12 @@
                 <groupId>com.google.re2j</groupId>
                 <artifactId>re2j</artifactId>
                 <version>${re2j.version}</version>
+            </dependency>
+            <!-- ACME for the certificates of routes: signed requests, nonces, and the authority's advice on renewal. -->
+            <dependency>
+                <groupId>org.shredzone.acme4j</groupId>
+                <artifactId>acme4j-client</artifactId>
+                <version>${acme4j.version}</version>
             </dependency>
             <!-- Schedules in cron's grammar, whose rules for days and weeks are easy to get wrong. -->
             <dependency>

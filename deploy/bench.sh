@@ -50,6 +50,9 @@
 #   bench.sh zero-loss [--dir DIR]
 #       100,000 requests to a service without a health check, while it is updated, scaled and drained and the leader dies; then new
 #       connections while a host loses its power
+#   bench.sh routes [--rounds N]
+#       the time from a new name to valid HTTPS; 100,000 requests during updates, a drain, reloads, renewals and restarts;
+#       requests per second in turns with a HAProxy configured by hand and with Traefik; 1,000 routes; memory
 #   bench.sh soak [--services N] [--dir DIR]
 #       creates and removes services with their networks (2,000), and fails if anything of them is left on a host
 #   --no-build  use the last build
@@ -59,7 +62,7 @@
 set -euo pipefail
 deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 tree=$(dirname "$deploy")
-for file in "$deploy"/lib/{say,jdk,build}.sh "$deploy"/lib/bench-*.sh; do
+for file in "$deploy"/lib/{say,jdk,cgroups,build}.sh "$deploy"/lib/bench-*.sh; do
     # shellcheck source=/dev/null
     . "$file"
 done
@@ -158,7 +161,7 @@ start)
     shape=(--managers 1 --workers 2)
     if [ ${#against[@]} -gt 0 ]; then shape=(--managers 3 --workers 0); fi
     ;;
-net | soak) shape=(--managers 1 --workers 2) ;;
+net | routes | soak) shape=(--managers 1 --workers 2) ;;
 metrics | bridge) shape=(--managers 1 --workers 0) ;;
 zero-loss) shape=(--managers 3 --workers 1) ;;
 raft) shape=(--managers 3 --workers 0 --no-images) ;;
@@ -189,7 +192,7 @@ large-api)
     bench_large_api "${nodes:-5000}" "${tasks:-1000000}"
     exit
     ;;
-*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, volumes, zero-loss, soak" ;;
+*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, volumes, zero-loss, routes, soak" ;;
 esac
 need_root
 prepare

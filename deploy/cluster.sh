@@ -19,6 +19,9 @@
 #   cluster.sh deafen I [J...]      in the other direction: nothing from hosts J reaches host I
 #   cluster.sh heal            end all cuts
 #   cluster.sh open            let programs of this machine reach the hosts by their addresses: a browser, for example
+#   cluster.sh acme [SECONDS]  start Pebble, a certificate authority for routes, and print the options of 'swarm update' that
+#                              choose it. Its certificates last SECONDS (90 days), and their root is DIR/outside/acme-root.crt.
+#                              Inside the cluster, every name below routes.test has the addresses of all nodes
 #   cluster.sh exec I CMD...   run CMD on host I (or 'outside'), with MUSTER_HOST, DOCKER_HOST and DOCKER_CONFIG set
 #   cluster.sh env             addresses and sockets as shell variables
 # All commands take --dir DIR (default: $MUSTER_CLUSTER_DIR). Node i has DIR/node-i/muster.sock, docker.sock and log.
@@ -32,7 +35,7 @@ set -euo pipefail
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
 deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 lib=$deploy/lib
-for part in say jdk cgroups hosts disks underlay outside swarm empty; do
+for part in say jdk cgroups hosts disks underlay outside acme swarm empty; do
     # shellcheck source=/dev/null
     . "$lib/$part.sh"
 done
@@ -336,6 +339,7 @@ start | stop | kill | poweroff | disk | pause | resume | partition | mute | deaf
     ;;
 heal) load_cluster; underlay_heal ;;
 open) load_cluster; underlay_open ;;
+acme) load_cluster; acme_up "${arguments[0]:-}" ;;
 exec) load_cluster; enter "${arguments[@]:-}" ;;
 env) load_cluster; print_env ;;
 *) usage ;;

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Fetches containerd, runc and crun of another Debian release, to test with them. Nothing is installed: they go into a
+# Fetches containerd, runc, crun and HAProxy of another Debian release, to test with them. Nothing is installed: they go into a
 # separate folder, with the libraries that they need, and the system's programs stay as they are.
 #   runtimes.sh RELEASE    trixie, sid, ...; whatever versions the release has now
 # Prints the folder with the programs, to put at the start of PATH. It stays in $MUSTER_RUNTIMES, default
@@ -12,8 +12,8 @@ deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 # shellcheck source=lib/mirror.sh
 . "$deploy/lib/mirror.sh"
 
-programs=(containerd containerd-shim-runc-v2 ctr runc crun)
-packages=(containerd runc crun)
+programs=(containerd containerd-shim-runc-v2 ctr runc crun haproxy)
+packages=(containerd runc crun haproxy)
 
 # Downloads the packages with all their dependencies, as if nothing were installed.
 download() {
@@ -53,7 +53,7 @@ if [ $# -ne 1 ] || [[ ! $1 =~ ^[a-z]+$ ]]; then die "usage: runtimes.sh RELEASE,
 need_root
 release=$1
 target=$(realpath -m "${MUSTER_RUNTIMES:-/var/cache/muster-runtimes}")/$release
-if [ ! -e "$target/complete" ]; then
+if [ ! -e "$target/complete" ] || [ ! -e "$target/bin/haproxy" ]; then
     for tool in apt-get dpkg-deb patchelf; do
         command -v "$tool" >/dev/null || die "needs $tool: run host-setup.sh --tests"
     done

@@ -60,7 +60,7 @@ test_sim_script() {
     if "$deploy/sim.sh" --seeds 10 --from 10001 --no-build; then pass; else fail "sim.sh --seeds 10 --from 10001"; fi
 }
 
-# with_runtimes RELEASE TEST: images and containers once more, with the containerd, runc and crun of another Debian release.
+# with_runtimes RELEASE TEST: images and containers once more, with the containerd, runc, crun and HAProxy of another Debian release.
 with_runtimes() {
     local programs
     if programs=$("$deploy/runtimes.sh" "$1"); then
@@ -71,7 +71,7 @@ with_runtimes() {
 }
 
 test_other_runtimes() {
-    with_runtimes trixie CrunRealTest
+    with_runtimes trixie 'CrunRealTest|Route(Requests|Changes|Process)Test'
     with_runtimes sid RuncRealTest
 }
 
@@ -85,7 +85,7 @@ clusters() {
 
 # The classes of one job hand their cluster on to each other. The last job has every class that is in no other job.
 of_clients='managers[.]UpgradeIT|(monitoring|workers)[.].*|clients[.](?!Containers|NodeSettings|Ssh).*'
-of_managers='clients[.](Containers|NodeSettings)IT|managers[.](?!Upgrade|FullDisk).*|(keys|recovery)[.].*'
+of_managers='clients[.](Containers|NodeSettings)IT|managers[.](?!Upgrade|FullDisk).*|(keys|routes|recovery)[.].*'
 of_packages='(guide|dashboard|trust|faults|life|tutorial)[.].*'
 cluster_clients() { clusters clients "$of_clients"; }
 cluster_managers() { clusters managers "$of_managers"; }

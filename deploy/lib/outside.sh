@@ -97,7 +97,7 @@ http:
 auth:
   htpasswd: {realm: muster, path: $out/htpasswd}
 EOF
-    # The DNS server knows the names below outside.test and the registry's; every other name does not exist.
+    # The DNS server knows the names below outside.test and routes.test, and the registry's; every other name does not exist.
     cat >"$out/dnsmasq.conf" <<EOF
 keep-in-foreground
 no-resolv
@@ -109,6 +109,7 @@ bind-interfaces
 host-record=web.outside.test,$web_address
 host-record=registry.outside.test,$(registry_address)
 host-record=myregistry.com,$(registry_address)
+$(for i in $(seq "$(number_of_nodes)"); do printf 'address=/routes.test/%s\n' "$(node_address "$i")"; done)
 local=/#/
 EOF
     cat >"$out/web.conf" <<EOF

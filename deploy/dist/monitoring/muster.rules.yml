@@ -219,3 +219,34 @@ groups:
           description: >-
             The backup target keeps growing, or its data is damaged. "muster backup target" says why.
           dashboard: '{{ $externalLabels.muster_dashboard }}/health'
+      - alert: MusterRouteDown
+        for: 10m
+        expr: 'muster_route_works == 0'
+        labels: {severity: critical}
+        annotations:
+          summary: 'Route {{ $labels.route }} of {{ $labels.service }} does not work'
+          description: >-
+            Requests fail on at least one node. "muster route ls" says why.
+          dashboard: '{{ $externalLabels.muster_dashboard }}/routes'
+      - alert: MusterRouteRenewalFails
+        for: 1h
+        expr: 'max by (host) (muster_route_certificate_renewal_failing) > 0'
+        labels: {severity: warning}
+        annotations:
+          summary: 'The certificate of {{ $labels.host }} cannot be renewed'
+          description: >-
+            The old certificate is served until it expires. "muster route ls" says why.
+          dashboard: '{{ $externalLabels.muster_dashboard }}/routes'
+      # Some authorities issue certificates for a few days, so only those count that are not being renewed.
+      - alert: MusterRouteCertificateExpires
+        for: 1h
+        expr: >-
+          min by (host) (muster_route_certificate_expiry_timestamp_seconds{tls="secret"}
+          or (muster_route_certificate_expiry_timestamp_seconds and muster_route_certificate_renewal_failing > 0))
+          - time() < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: 'The certificate of {{ $labels.host }} expires within 14 days'
+          description: >-
+            Replace your own certificate with "muster secret update". For others, "muster route ls" says why the renewal fails.
+          dashboard: '{{ $externalLabels.muster_dashboard }}/routes'

@@ -28,6 +28,7 @@ const PAGES = {
   search: "/logs?service=web&service=crash&q=payments",
   health: "/health",
   account: "/account",
+  routes: "/routes",
   networks: "/networks",
   secrets: "/secrets",
   registries: "/registries?registry=registry.example.com",

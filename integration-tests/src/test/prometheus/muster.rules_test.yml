@@ -311,3 +311,60 @@ tests:
                 A manager cannot save it, or it does not reach the backup target. The page Health of the dashboard and
                 "muster backup target" say why.
               dashboard: https://manager:9377/health
+  # Routes. A short-lived certificate that is renewed in time raises no alert.
+  - interval: 1m
+    external_labels: {muster_dashboard: 'https://manager:9377'}
+    input_series:
+      - {series: 'muster_route_works{route="a.test/api",service="api"}', values: '0x90'}
+      - {series: 'muster_route_works{route="new.test",service="web"}', values: '0x3 1x86'}
+      - {series: 'muster_route_certificate_expiry_timestamp_seconds{host="short.test",tls="auto"}', values: '86400x90'}
+      - {series: 'muster_route_certificate_renewal_failing{host="short.test",tls="auto"}', values: '0x90'}
+      - {series: 'muster_route_certificate_expiry_timestamp_seconds{host="early.test",tls="auto"}', values: '2500000x90'}
+      - {series: 'muster_route_certificate_renewal_failing{host="early.test",tls="auto"}', values: '1x90'}
+      - {series: 'muster_route_certificate_expiry_timestamp_seconds{host="late.test",tls="auto"}', values: '86400x90'}
+      - {series: 'muster_route_certificate_renewal_failing{host="late.test",tls="auto"}', values: '1x90'}
+      - {series: 'muster_route_certificate_expiry_timestamp_seconds{host="own.test",tls="secret"}', values: '86400x90'}
+      - {series: 'muster_route_certificate_expiry_timestamp_seconds{host="fresh.test",tls="secret"}', values: '2500000x90'}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: MusterRouteDown, exp_alerts: []}
+      - eval_time: 70m
+        alertname: MusterRouteDown
+        exp_alerts:
+          - exp_labels: {severity: critical, route: a.test/api, service: api}
+            exp_annotations:
+              summary: 'Route a.test/api of api does not work'
+              description: >-
+                Requests fail on at least one node. "muster route ls" says why.
+              dashboard: https://manager:9377/routes
+      - {eval_time: 3m, alertname: MusterRouteRenewalFails, exp_alerts: []}
+      - eval_time: 70m
+        alertname: MusterRouteRenewalFails
+        exp_alerts:
+          - exp_labels: {severity: warning, host: early.test}
+            exp_annotations:
+              summary: 'The certificate of early.test cannot be renewed'
+              description: >-
+                The old certificate is served until it expires. "muster route ls" says why.
+              dashboard: https://manager:9377/routes
+          - exp_labels: {severity: warning, host: late.test}
+            exp_annotations:
+              summary: 'The certificate of late.test cannot be renewed'
+              description: >-
+                The old certificate is served until it expires. "muster route ls" says why.
+              dashboard: https://manager:9377/routes
+      - {eval_time: 3m, alertname: MusterRouteCertificateExpires, exp_alerts: []}
+      - eval_time: 70m
+        alertname: MusterRouteCertificateExpires
+        exp_alerts:
+          - exp_labels: {severity: warning, host: late.test}
+            exp_annotations:
+              summary: 'The certificate of late.test expires within 14 days'
+              description: >-
+                Replace your own certificate with "muster secret update". For others, "muster route ls" says why the renewal fails.
+              dashboard: https://manager:9377/routes
+          - exp_labels: {severity: warning, host: own.test}
+            exp_annotations:
+              summary: 'The certificate of own.test expires within 14 days'
+              description: >-
+                Replace your own certificate with "muster secret update". For others, "muster route ls" says why the renewal fails.
+              dashboard: https://manager:9377/routes

@@ -1,7 +1,7 @@
 """The program of the containers in the test of a cluster's life. It also runs outside the cluster, as a client.
 
-It answers on port 8000, over TCP and UDP, with its id. Over the unix socket that is its argument, the test sends one
-line with a list of questions, and gets one line with the list of answers.
+It answers with its id: on port 8000 over TCP and UDP, and on port 8001 over HTTP. Over the unix socket that is its
+argument, the test sends one line with a list of questions, and gets one line with the list of answers.
 """
 
 import json
@@ -13,9 +13,11 @@ import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
 
 PORT = 8000
+HTTP_PORT = 8001
 TIMEOUT_SECONDS = 3.0
 ID = secrets.token_hex(4)
 
@@ -24,11 +26,11 @@ def background(work: Callable[[], None]) -> None:
     threading.Thread(target=work, daemon=True).start()
 
 
-def listen(kind: int) -> socket.socket:
+def listen(kind: int, port: int = PORT) -> socket.socket:
     server = socket.socket(socket.AF_INET6, kind)
     server.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0)
     server.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-    server.bind(("::", PORT))
+    server.bind(("::", port))
     return server
 
 
@@ -38,6 +40,17 @@ def serve_tcp() -> None:
     while True:
         with server.accept()[0] as client:
             client.send(ID.encode(), socket.MSG_NOSIGNAL)
+
+
+def serve_http() -> None:
+    server = listen(socket.SOCK_STREAM, HTTP_PORT)
+    server.listen(256)
+    while True:
+        # A node that tests whether the port is open sends no request.
+        with suppress(OSError), server.accept()[0] as client:
+            client.settimeout(TIMEOUT_SECONDS)
+            if client.recv(4096):
+                client.sendall(f"HTTP/1.0 200 OK\r\nContent-Length: {len(ID)}\r\n\r\n{ID}".encode())
 
 
 def serve_udp() -> None:
@@ -155,6 +168,7 @@ def main() -> None:
     signal.signal(signal.SIGUSR1, lambda *_: sys.exit(1))
     mark_volume()
     background(serve_tcp)
+    background(serve_http)
     background(serve_udp)
     Path(sys.argv[1]).unlink(missing_ok=True)
     with socket.socket(socket.AF_UNIX) as control, ThreadPoolExecutor(32) as pool:

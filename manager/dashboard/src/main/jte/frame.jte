@@ -29,6 +29,13 @@
       problems = frame.nodes(),
       problem = "down")
     @template.navLink(frame = frame, page = "stacks", text = "Stacks", key = "t")
+    @template.navLink(
+      frame = frame,
+      page = "routes",
+      text = "Routes",
+      key = "r",
+      problems = frame.routes(),
+      problem = "need attention")
     @template.navLink(frame = frame, page = "logs", text = "Logs", key = "l")
     @template.navLink(frame = frame, page = "health", text = "Health", key = "h")
     @template.navLink(frame = frame, page = "networks", text = "Networks")

@@ -7,7 +7,7 @@
 !{var may = frame.may(UserRole.ADMIN);}
 !{var lags = view.managers().stream().anyMatch(manager -> !manager.lag().isEmpty());}
 @template.frame(frame = frame, content = @`
-  @template.storageProblems(problems = view.problems())
+  @template.problems(problems = view.problems())
   <section class="section">
     <header>
       <h2>Managers</h2>

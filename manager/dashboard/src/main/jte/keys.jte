@@ -6,7 +6,7 @@
     <dt><kbd>g</kbd> and</dt>
     <dd>
       <kbd>o</kbd> overview, <kbd>s</kbd> services, <kbd>n</kbd> nodes, <kbd>t</kbd> stacks, <kbd>l</kbd> logs,
-      <kbd>h</kbd> health
+      <kbd>r</kbd> routes, <kbd>h</kbd> health
     </dd>
     <dt><kbd>j</kbd> <kbd>k</kbd></dt>
     <dd>next row, row before</dd>

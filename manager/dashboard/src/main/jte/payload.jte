@@ -93,8 +93,10 @@
         fields = view.fields(),
         content = @`
           <p>
-            @if(view.restarts().isEmpty())
+            @if(view.users().isNone())
               No service uses it, so nothing restarts.
+            @elseif(view.restarts().isEmpty())
+              It is used by ${view.users().text()}, but no task restarts.
             @else
               ${String.join(", ", view.restarts())}
               @if(view.restarts().size() == 1)

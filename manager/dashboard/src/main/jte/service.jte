@@ -45,6 +45,20 @@
         </div>
       </section>
     @endif
+    @if(!view.routes().routes().isEmpty())
+      <section class="section">
+        @template.heading(title = "Routes")
+        @template.routeTable(routes = view.routes().routes(), withService = false)
+      </section>
+      <section class="section">
+        @template.heading(title = "Traffic", note = "of all its routes in the last minute")
+        @if(view.routes().traffic().isEmpty())
+          <p class="muted">No requests were reported.</p>
+        @else
+          @template.facts(facts = view.routes().traffic())
+        @endif
+      </section>
+    @endif
     <section class="section">
       @template.heading(title = "Tasks", note = "trouble first")
       <table class="responsive">

@@ -6,7 +6,7 @@
   <span>
     @for(int i = 0; i < users.services().size(); i++)
       !{var name = users.services().get(i);}
-      <a href="/services/${name}">${name}</a>${i + 1 < users.services().size() ? "," : ""}
+      <a href="${UsedBy.link(name)}">${name}</a>${i + 1 < users.services().size() ? "," : ""}
     @endfor
     @if(users.more() > 0)
       <span class="muted">and ${users.more()} more</span>

@@ -41,7 +41,7 @@ class DashboardRolesTest {
         operator backup-volume restore-volume move-volume promote-volume cancel-operation
         admin availability node-label node-unlabel node-role remove-node
 
-        viewer /networks /secrets /configs
+        viewer /routes /networks /secrets /configs
         operator create-network remove-network
         operator create-secret replace-secret remove-secret create-config replace-config remove-config
 

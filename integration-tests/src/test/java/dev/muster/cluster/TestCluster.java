@@ -212,6 +212,16 @@ public final class TestCluster implements AutoCloseable {
         script(COMMAND, verb, "" + host, argument).ok();
     }
 
+    /** Starts the certificate authority for names below routes.test. Returns the options of {@code swarm update} for it. */
+    public String startAcme() {
+        return script(COMMAND, "acme").ok();
+    }
+
+    /** The root of the certificates that this authority issues. */
+    public Path acmeRoot() {
+        return dir.resolve("outside/acme-root.crt");
+    }
+
     /** Ends all that {@code partition} and the like have cut. */
     public void heal() {
         script(COMMAND, "heal").ok();

@@ -29,6 +29,7 @@ import dev.muster.stack.grammar.NanoCpus;
 import dev.muster.stack.grammar.PortSpec;
 import dev.muster.stack.grammar.ShellWords;
 import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.stack.label.RouteSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -72,6 +73,13 @@ final class GrammarSubjects {
                         "2",
                         ".25",
                         "-1.000000001"),
+                Subject.of(
+                        "route",
+                        refusing(SyntaxFailure.class, RouteSpec::parse),
+                        "shop.example.com",
+                        "*.bücher.example/old,redirect=example.org:8443,tls=internal",
+                        "a.test/api,port=8080,protocol=h2c,strip=true,weight=5,sticky=true,timeout=1m30s",
+                        "a.test,tls=secret:pem,users=staff,allow=10.0.0.0/8,allow=2001:db8::1"),
                 Subject.of(
                                 "port",
                                 refusing(SyntaxFailure.class, PortSpec::parse),

@@ -22,34 +22,14 @@ final class Events {
     /** One event in so many does not settle before the next begins. */
     private static final int OVERLAP_ONE_IN = 3;
 
-    enum Kind {
-        TASK_EXITS,
-        TASK_IS_KILLED,
-        TASK_IS_UNHEALTHY,
-        TASK_IS_PAUSED,
-        UPDATE,
-        UPDATE_THAT_CANNOT_WORK,
-        ROLLBACK,
-        NEW_SECRET,
-        SCALE,
-        CREATE_AGAIN,
-        REDEPLOY,
-        DRAIN,
-        DAEMON_RESTARTS,
-        DAEMON_IS_KILLED,
-        LEADER_CHANGES,
-        POWER_CUT,
-        VOLUME_MOVES,
-        VOLUME_IS_RESTORED
-    }
-
     /** They begin with all hosts up and settled, so they end a round, and meet what the other events have left. */
-    private static final Set<Kind> OF_VOLUMES = EnumSet.of(Kind.VOLUME_MOVES, Kind.VOLUME_IS_RESTORED);
+    private static final Set<EventKind> LAST_OF_ROUND =
+            EnumSet.of(EventKind.ROUTE_IS_RENAMED, EventKind.VOLUME_MOVES, EventKind.VOLUME_IS_RESTORED);
 
     private final Life life;
     private final Model model;
     private final SplittableRandom seeds;
-    private final List<Kind> round = new ArrayList<>();
+    private final List<EventKind> round = new ArrayList<>();
 
     /** The services whose containers the events since the last settled state may have replaced. */
     private final Set<Service> touched = EnumSet.noneOf(Service.class);
@@ -75,17 +55,18 @@ final class Events {
         deployStack();
         runAlone();
         life.project.up();
+        life.routes.trustRoot();
         settle();
     }
 
     void next(int number) {
         random = seeds.split();
         if (round.isEmpty()) {
-            round.addAll(EnumSet.complementOf(EnumSet.copyOf(OF_VOLUMES)));
+            round.addAll(EnumSet.complementOf(EnumSet.copyOf(LAST_OF_ROUND)));
             Collections.shuffle(round, new Random(seeds.nextLong()));
-            round.addAll(0, OF_VOLUMES);
+            round.addAll(0, LAST_OF_ROUND);
         }
-        Kind kind = round.removeLast();
+        EventKind kind = round.removeLast();
         boolean overlaps = random.nextInt(OVERLAP_ONE_IN) == 0;
         life.note(number + ". " + kind + (overlaps ? ", and the next event follows at once" : ""));
         // A host stays away for two events on average.
@@ -105,7 +86,7 @@ final class Events {
         settle();
     }
 
-    private void apply(Kind kind) {
+    private void apply(EventKind kind) {
         switch (kind) {
             case TASK_EXITS -> signal(pick(List.of(Service.values())), pick(List.of("TERM", "USR1")));
             case TASK_IS_KILLED -> signal(pick(List.of(Service.values())), "KILL");
@@ -124,6 +105,7 @@ final class Events {
             case LEADER_CHANGES ->
                 restartDaemon(pick(List.of("stop", "kill")), life.reported().leader());
             case POWER_CUT -> cutPower();
+            case ROUTE_IS_RENAMED -> renameRoute();
             case VOLUME_MOVES -> new Volumes(life).move(cache(), random);
             case VOLUME_IS_RESTORED -> new Volumes(life).restore(cache());
         }
@@ -230,7 +212,8 @@ final class Events {
 
     private void create(Service service) {
         String replicas = model.replicas.containsKey(service) ? "--replicas " + model.desired(service) + " " : "";
-        change("service create -q", replicas + service.arguments(model.version(service)), List.of(service));
+        String route = service == Service.WEB ? "--label " + Routes.label(model.routeName) + " " : "";
+        change("service create -q", replicas + route + service.arguments(model.version(service)), List.of(service));
     }
 
     /** Two tasks at once would share a volume or a host's port, so those services stop first. */
@@ -281,6 +264,13 @@ final class Events {
         model.secret = "secret-" + ++lastVersion;
         life.type("printf " + model.secret + " >/run/token").ok();
         change("secret update -q", "token /run/token", List.of(Service.WEB, Service.DB));
+    }
+
+    private void renameRoute() {
+        if (!settled || !model.allHostsActive()) {
+            restoreHosts();
+        }
+        life.routes.rename("web-" + ++lastVersion + ".routes.test");
     }
 
     private void scale(Service service) {

@@ -41,6 +41,7 @@ final class Life {
     final TestCluster cluster;
     final Model model = new Model();
     final Project project = new Project(this);
+    final Routes routes = new Routes(this);
     private final LongSupplier nanos;
     private final Consumer<String> progress;
     private final List<String> journal = new ArrayList<>();
@@ -166,6 +167,7 @@ final class Life {
         statements.checkTasks(reported, tasks);
         new NetworkPromises(cluster, model, census).check(outside);
         project.check();
+        routes.check(census);
         statements.checkLists(reported);
         statements.checkNodeCalls();
         statements.checkHeadline();
@@ -204,6 +206,7 @@ final class Life {
             await(() -> type("muster " + object).ok());
         }
         for (int host : Model.HOSTS) {
+            routes.awaitNoProxy(host);
             await(() -> assertThat(HostContents.of(cluster, host).changesSince(empty.get(host - 1)))
                     .as("left on node-%d", host)
                     .isEmpty());

@@ -11,6 +11,6 @@ class LifeIT {
 
     @Test
     void everyPromiseHoldsAfterEveryEvent(TestCluster cluster) {
-        new Life(cluster, System::nanoTime, System.out::println).run(SEED, Events.Kind.values().length);
+        new Life(cluster, System::nanoTime, System.out::println).run(SEED, EventKind.values().length);
     }
 }

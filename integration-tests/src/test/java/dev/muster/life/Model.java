@@ -29,6 +29,7 @@ final class Model {
     final Map<String, String> marks = new HashMap<>();
 
     String secret = "secret-0";
+    String routeName = "web.routes.test";
     int drained = NO_HOST;
     int off = NO_HOST;
 

@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** The workload. Each service has as few options as its purpose needs. All but {@link #PLAIN} run the probe. */
 enum Service {
-    /** Several tasks in two networks, with a health check, a secret, and a TCP port in the routing mesh. */
+    /** Several tasks in two networks, with a health check, a secret, a route, and a TCP port in the routing mesh. */
     WEB(
             Set.of("front", "back"),
             "-p 8080:8000 --secret token --health-cmd 'test ! -e /tmp/unhealthy' --health-interval 3s --health-retries 1"),

@@ -132,6 +132,12 @@ class MonitoringIT {
         }
         assertThat(queries).hasSizeGreaterThan(OF_SWARMS_USERS.size() + 20);
         for (String query : queries) {
+            if (query.contains("muster_route_")) {
+                assertThat(prometheus.query(query))
+                        .as("this cluster has no routes: %s", query)
+                        .isEmpty();
+                continue;
+            }
             Eventually.within(
                     SOON, () -> assertThat(prometheus.query(query)).as(query).isNotEmpty());
         }

@@ -10,6 +10,7 @@ import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerKeys;
 import dev.muster.manager.assembly.ManagerFactory;
 import dev.muster.manager.assembly.ManagerNode;
+import dev.muster.manager.certificates.Outbound;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.recovery.ManagerBackup;
@@ -132,6 +133,7 @@ class ReleasedDataTest {
                 loops,
                 NO_REGISTRY,
                 Repositories.NONE,
+                Outbound.DIRECT,
                 cause -> {
                     throw new AssertionError("the manager cannot go on", cause);
                 },

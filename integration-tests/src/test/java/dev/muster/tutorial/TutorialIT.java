@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Follows the manual's tutorial on three empty hosts. Only the addresses of the page are replaced. */
+/** Follows the manual's tutorial on three empty hosts. Only the addresses, the domain and the certificate authority are replaced. */
 @OnCluster(managers = 3, empty = true)
 class TutorialIT {
     static final Path PAGE = TestCluster.repository().resolve("deploy/docs/tutorial.md");
@@ -24,7 +24,10 @@ class TutorialIT {
     void everyCommandDoesWhatThePageShows(TestCluster cluster) throws IOException {
         Path deb = TestCluster.debianPackage();
         Files.copy(deb, cluster.file(1, "/root/" + deb.getFileName()));
-        String page = Files.readString(PAGE);
+        String page = Files.readString(PAGE)
+                .replace("example.com", "routes.test")
+                .replace("--acme-email", cluster.startAcme() + " --acme-email");
+        Files.writeString(cluster.file(1, "/root/.curlrc"), "cacert = " + cluster.acmeRoot() + "\n");
         for (int host = 1; host <= 3; host++) {
             page = page.replace("192.0.2.1" + host, cluster.address(host));
         }

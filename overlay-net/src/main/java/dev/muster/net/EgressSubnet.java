@@ -58,7 +58,7 @@ public final class EgressSubnet {
     }
 
     private static boolean hasNamespaces(OverlayConfig config) {
-        return !new NamespacePins(Overlay.pins(config)).names().isEmpty();
+        return !new NamespacePins(config.pins()).names().isEmpty();
     }
 
     private static Optional<Subnet> read(Path file) {

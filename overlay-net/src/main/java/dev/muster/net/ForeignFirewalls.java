@@ -10,13 +10,14 @@ import dev.muster.net.link.RulesetGeneration;
 import dev.muster.net.tunnel.Tunnels;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Other firewalls of the host that drop the containers' packets. An accept rule in our tables cannot overrule them. If
  * the operator permits it, marked rules are added to them. Otherwise the log names them, with a remedy. The overlay
- * calls this class under its lock, except {@link #opened} and {@link #closed}.
+ * calls this class under its lock, except {@link #admit}, {@link #opened} and {@link #closed}.
  */
 final class ForeignFirewalls implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ForeignFirewalls.class.getName());
@@ -28,6 +29,11 @@ final class ForeignFirewalls implements AutoCloseable {
     private List<Integer> tunnelPorts = List.of();
     private List<String> links;
     private volatile List<String> opened = List.of();
+
+    /** Empty until the proxy has named them: the rules of an earlier daemon stay that long. */
+    private volatile Optional<List<Integer>> proxyPorts = Optional.empty();
+
+    private Optional<List<Integer>> checkedProxyPorts = Optional.empty();
 
     private ForeignFirewalls(OverlayConfig config, NetworkNamespace host, RulesetGeneration rules) {
         this.config = config;
@@ -49,12 +55,16 @@ final class ForeignFirewalls implements AutoCloseable {
      */
     void check(List<Integer> udpPorts, List<String> bridges) {
         var all = links(config, bridges);
-        if (!rules.changed() && udpPorts.equals(tunnelPorts) && all.equals(links)) {
+        if (!rules.changed()
+                && udpPorts.equals(tunnelPorts)
+                && all.equals(links)
+                && proxyPorts.equals(checkedProxyPorts)) {
             return;
         }
         rules.markSeen();
         tunnelPorts = udpPorts;
         links = all;
+        checkedProxyPorts = proxyPorts;
         var findings = new ArrayList<PreflightFinding>();
         var open = new ArrayList<String>();
         for (var chain : host.call(ForeignChain::list)) {
@@ -71,6 +81,10 @@ final class ForeignFirewalls implements AutoCloseable {
                         LOG.log(System.Logger.Level.WARNING, "{0} {1}", finding.problem(), finding.remedy()));
         known = List.copyOf(findings);
         opened = List.copyOf(open);
+    }
+
+    void admit(List<Integer> tcpPorts) {
+        proxyPorts = Optional.of(tcpPorts);
     }
 
     /** The chains that have our rules. */
@@ -94,10 +108,14 @@ final class ForeignFirewalls implements AutoCloseable {
         if (chain.forwards()) {
             return forwarded(links);
         }
+        var proxy = checkedProxyPorts
+                .map(ports -> ports.stream().map(port -> "tcp dport " + port))
+                .orElseGet(() ->
+                        chain.marked(HostSide.tableName(config.prefix())).filter(match -> match.startsWith("tcp ")));
         return chain.name().startsWith("ip6 ") || config.underlayAddress().equals(OverlayConfig.ALONE)
-                ? List.of()
+                ? proxy.toList()
                 : Stream.concat(
-                                Stream.of("iifname " + ingress),
+                                Stream.concat(proxy, Stream.of("iifname " + ingress)),
                                 tunnelPorts.stream().map(port -> "udp dport " + port))
                         .toList();
     }
@@ -169,7 +187,8 @@ final class ForeignFirewalls implements AutoCloseable {
                         + "; do for way in iifname oifname; do nft insert rule " + chain.name()
                         + " $way $link accept; done; done."
                 : "Let it accept UDP port " + config.vxlanPort() + " from the other hosts, and "
-                        + Tunnels.ports(config.vxlanPort()) + " for encrypted networks.";
+                        + Tunnels.ports(config.vxlanPort())
+                        + " for encrypted networks. Routes need TCP ports 80 and 443.";
     }
 
     /** From version 2.2 on, firewalld lets no other program change its chains. */

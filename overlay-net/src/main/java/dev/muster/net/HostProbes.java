@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class HostProbes implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(HostProbes.class.getName());
     private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final int MAX_NAMED_HOSTS = 100;
 
     /** With many hosts the pause grows: at most 2,500 probes leave each second. */
     private static final Duration PAUSE_PER_HOST = Duration.ofNanos(400_000);
@@ -105,6 +107,11 @@ final class HostProbes implements AutoCloseable {
     /** The data path addresses of the hosts that do not answer. */
     Set<String> silent() {
         return silent;
+    }
+
+    /** Those of them that the node's description names. */
+    List<String> named() {
+        return silent.stream().sorted().limit(MAX_NAMED_HOSTS).toList();
     }
 
     private void run(EchoSocket socket) {

@@ -181,6 +181,10 @@ final class HostSide implements AutoCloseable {
         }
     }
 
+    void admit(List<Integer> tcpPorts) {
+        firewalls.admit(tcpPorts);
+    }
+
     private void checkFirewalls() {
         firewalls.check(tunnelPorts(), bridges.linkNames());
     }

@@ -20,7 +20,6 @@ import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.NetworkTables;
 import dev.muster.net.tunnel.Tunnels;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +39,6 @@ import java.util.stream.Stream;
  */
 public final class Overlay implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Overlay.class.getName());
-
-    private static final int MAX_NAMED_HOSTS = 100;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final LostSandboxes losses = new LostSandboxes();
@@ -68,7 +65,7 @@ public final class Overlay implements AutoCloseable {
             RandomGenerator random) {
         this.hostNamespace = hostNamespace;
         this.host = host;
-        var pins = new NamespacePins(pins(config));
+        var pins = new NamespacePins(config.pins());
         var hostEnd = new Tunnels.HostEnd(
                 config.runDir(), config.prefix(), hostNamespace, host.links().socket(), config.underlay(), host.mtu());
         this.tunnels = new Tunnels(hostEnd, pins, clock, random);
@@ -187,9 +184,17 @@ public final class Overlay implements AutoCloseable {
     public NodeNetwork describe() {
         return tunnels.describe().toBuilder()
                 .mergeFrom(host.describe())
-                .addAllSilentHosts(
-                        probes.silent().stream().sorted().limit(MAX_NAMED_HOSTS).toList())
+                .addAllSilentHosts(probes.named())
                 .build();
+    }
+
+    public Set<String> silentHosts() {
+        return probes.silent();
+    }
+
+    /** The proxy's TCP ports, which the next check opens in other firewalls if that is permitted. */
+    public void admit(List<Integer> tcpPorts) {
+        host.admit(tcpPorts);
     }
 
     /** The checks of the next round. They include another attempt at the tables, if the last one was incomplete. */
@@ -390,9 +395,5 @@ public final class Overlay implements AutoCloseable {
     /** Removes everything that any overlay with this configuration has made. None may be open. */
     public static void destroyAll(OverlayConfig config) {
         Removal.all(config);
-    }
-
-    static Path pins(OverlayConfig config) {
-        return config.runDir().resolve("netns");
     }
 }

@@ -94,4 +94,9 @@ public record OverlayConfig(
     OverlayBridge.Underlay underlay() {
         return new OverlayBridge.Underlay(Ipv4.parse(underlayAddress), vxlanPort);
     }
+
+    /** Where network namespaces are pinned. */
+    Path pins() {
+        return runDir.resolve("netns");
+    }
 }

@@ -29,7 +29,7 @@ public record OverlayTables(
     }
 
     /** A copy in which all tasks at these data path addresses are last resorts. */
-    OverlayTables avoiding(Set<String> hosts) {
+    public OverlayTables avoiding(Set<String> hosts) {
         if (hosts.isEmpty()) {
             return this;
         }

@@ -193,7 +193,7 @@ final class Preflight {
 
     /** If this host already has overlay networks, their own devices use the port. */
     private boolean portIsTaken(NetworkNamespace host) {
-        return LocalNetwork.pinned(new NamespacePins(Overlay.pins(config))).isEmpty()
+        return LocalNetwork.pinned(new NamespacePins(config.pins())).isEmpty()
                 && host.call(() -> PortChoice.free(PortProtocol.PROTOCOL_UDP, config.vxlanPort()))
                         .isEmpty();
     }

@@ -15,7 +15,7 @@ final class Removal {
             try (var host = config.openHost()) {
                 HostSide.remove(config, host);
             }
-            var pins = new NamespacePins(Overlay.pins(config));
+            var pins = new NamespacePins(config.pins());
             LocalNetwork.pinned(pins).forEach(id -> LocalNetwork.remove(pins, id));
             Tunnels.destroy(config.runDir(), pins);
             pins.destroy();

@@ -53,7 +53,7 @@ final class Sandboxes {
             HostResolvers resolvers,
             DnsServer dns,
             LostSandboxes losses) {
-        this.pins = new NamespacePins(Overlay.pins(config));
+        this.pins = new NamespacePins(config.pins());
         this.records = new SandboxRecords(config.runDir());
         this.host = host;
         this.networks = networks;

@@ -124,6 +124,6 @@ final class EncryptionKernelTest {
         cluster.tables.remove("back");
         cluster.program();
         assertThat(overlay.describe().getEncryption()).isEmpty();
-        assertThat(Overlay.pins(cluster.config("a")).resolve("tunnels")).doesNotExist();
+        assertThat(cluster.config("a").pins().resolve("tunnels")).doesNotExist();
     }
 }

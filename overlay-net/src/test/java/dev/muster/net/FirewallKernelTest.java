@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.net.lb.Nftables;
 import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,30 @@ final class FirewallKernelTest {
             assertThat(Traffic.ask(cluster.client, HOST, 80)).startsWith("web1");
             assertThat(Lab.shell(host, "iptables -S")).doesNotContain("-A FORWARD -j ACCEPT");
             assertThat(overlay.closedFirewalls()).isEmpty();
+        }
+    }
+
+    @Test
+    void theProxyGetsItsClientsAndReachesUnpublishedPortsOfTasks() {
+        try (var cluster = new ThreeHosts()) {
+            var host = cluster.hosts.get("b");
+            cluster.traffic.serveTcp(cluster.web("a", "web1", 11), 7000, "remote");
+            cluster.traffic.serveTcp(cluster.web("b", "web2", 12), 7000, "local");
+            cluster.traffic.serveTcp(host, 443, "proxy");
+            Lab.shell(host, BY_POLICY);
+            cluster.permit(OPEN_FIREWALL, true);
+            cluster.overlays.get("b").admit(List.of(443));
+            cluster.overlays.get("b").check();
+            // The next daemon keeps the rule until its proxy has spoken.
+            cluster.permit(OPEN_FIREWALL, true);
+
+            assertThat(Traffic.ask(cluster.client, "10.88.0.2", 443)).startsWith("proxy");
+            assertThat(Traffic.ask(host, "10.0.0.11", 7000)).startsWith("remote");
+            assertThat(Traffic.ask(host, "10.0.0.12", 7000)).startsWith("local");
+            assertThat(Lab.shell(host, "iptables -S")).contains("--dport 443");
+            cluster.overlays.get("b").admit(List.of());
+            cluster.overlays.get("b").check();
+            assertThat(Lab.shell(host, "iptables -S")).doesNotContain("--dport 443");
         }
     }
 

@@ -18,6 +18,7 @@ import dev.muster.worker.log.Deliveries;
 import dev.muster.worker.log.LogSpool;
 import dev.muster.worker.metrics.CountedRuntime;
 import dev.muster.worker.mount.UserNamespace;
+import dev.muster.worker.route.RouteProxy;
 import dev.muster.worker.runtime.containerd.ContainerdDaemon;
 import dev.muster.worker.runtime.containerd.ContainerdRuntime;
 import dev.muster.worker.runtime.containerd.KeptContainers;
@@ -64,6 +65,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
                 data.resolve("logs"),
                 clock,
                 new Deliveries(sources.nanoTime(), sources.random().split(), meters));
+        var networks = new TaskNetworks();
         var services = new NodeServices(
                 new NodeFacts(host.hostname(), "linux", host.architecture()),
                 host.allowsPrivileged(),
@@ -72,7 +74,9 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
                 new CountedRuntime(runtime, meters),
                 images,
                 logs,
-                new TaskNetworks(),
+                networks,
+                new RouteProxy(
+                        config.runDir().resolve("proxy"), networks::silentHosts, networks::admit, sources.nanoTime()),
                 SecretMounts.open(config.runDir().resolve("secrets")),
                 LocalVolumes.open(
                         data.resolve("volumes"),

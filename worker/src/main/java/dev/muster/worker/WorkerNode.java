@@ -119,6 +119,7 @@ public final class WorkerNode implements AutoCloseable {
         this.containers = new Containers(services, this::controllers, Optional.of(standalones));
         this.containerApi = api.apply(containers);
         this.storage = new NodeStorage(containers, config.runDir());
+        services.proxy().watch(standalones::hostPorts);
         this.agent = newAgent();
         BackupWorks.addTo(storage, order -> agent.exec(order), config.dataDir(), host.getHostname(), sources.clock());
         this.housekeeping =
@@ -265,9 +266,7 @@ public final class WorkerNode implements AutoCloseable {
                         .addAllPlugins(NodeDescriptions.plugins(services.volumes()))
                         .addAllCsiDrivers(services.csi().drivers())
                         .build(),
-                standalones.all().stream()
-                        .flatMap(one -> one.now().getStatus().getHostPortsList().stream())
-                        .toList());
+                standalones.hostPorts());
     }
 
     public TaskNetworks networks() {
@@ -386,6 +385,7 @@ public final class WorkerNode implements AutoCloseable {
      * node has made. Its state, volumes and images stay.
      */
     public synchronized void clearHost() {
+        services.proxy().remove();
         daemon.end();
         UserNamespace.clear(config.usersDir(), true);
         services.csi().clear();

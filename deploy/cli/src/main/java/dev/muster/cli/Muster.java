@@ -22,6 +22,7 @@ import dev.muster.cli.image.ImageCommands;
 import dev.muster.cli.network.NetworkCommands;
 import dev.muster.cli.node.NodeCommands;
 import dev.muster.cli.object.PayloadCommands;
+import dev.muster.cli.route.RouteCommands;
 import dev.muster.cli.service.ServiceCommands;
 import dev.muster.cli.stack.StackCommands;
 import dev.muster.cli.swarm.SwarmCommands;
@@ -67,6 +68,7 @@ public final class Muster {
         add(groups, "network", "Manage networks", NetworkCommands::commands);
         add(groups, "node", "Manage nodes", Muster::nodeCommands);
         add(groups, "registry", "Manage the cluster's logins to registries", RegistryCommands::commands);
+        add(groups, "route", "Show routes (HTTPS by host name)", RouteCommands::commands);
         add(groups, "secret", "Manage secrets", PayloadCommands::secrets);
         add(groups, "service", "Manage services", ServiceCommands::commands);
         add(groups, "stack", "Manage stacks", StackCommands::commands);

@@ -30,6 +30,7 @@ import dev.muster.api.ListConfigsResponse;
 import dev.muster.api.ListNetworksResponse;
 import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListRegistryLoginsResponse;
+import dev.muster.api.ListRoutesResponse;
 import dev.muster.api.ListSecretsResponse;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListStorageResponse;
@@ -45,6 +46,7 @@ import dev.muster.api.RemoveBackupTargetResponse;
 import dev.muster.api.RemoveNodeResponse;
 import dev.muster.api.RemoveStackResponse;
 import dev.muster.api.RestoreResponse;
+import dev.muster.api.RouteCalls;
 import dev.muster.api.SendStateResponse;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceHistoryResponse;
@@ -270,6 +272,7 @@ final class SampleCluster {
                         message("logins { id: 'r.com' }", ListRegistryLoginsResponse.class))
                 .on(ControlCalls.listUsers(), message("users { name: \"ann\" }", ListUsersResponse.class))
                 .on(ControlCalls.serviceHistory(), message("versions { revision: 2 }", ServiceHistoryResponse.class));
+        daemon.on(RouteCalls.listRoutes(), message("routes { route { host: 'a.test' } }", ListRoutesResponse.class));
         daemon.on(ControlCalls.listClients(), message("clients { name: \"ann\" }", ListClientsResponse.class));
         daemon.on(ControlCalls.createSecret(), CreateSecretResponse.getDefaultInstance())
                 .on(ControlCalls.getSecret(), message("secret { " + secret + " }", GetSecretResponse.class))

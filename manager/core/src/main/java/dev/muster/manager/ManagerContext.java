@@ -1,6 +1,7 @@
 package dev.muster.manager;
 
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.manager.certificates.Outbound;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
 import io.grpc.BindableService;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  * @param loops the daemon's epoll event loops; they outlive the manager
  * @param images how tags are resolved
  * @param repositories how a backup target is reached
+ * @param outbound how the authority for the certificates of routes is reached
  * @param failed called when this manager cannot continue: its log or state cannot be written or read
  * @param identitySeal called with the key that seals the node's TLS key on disk, or empty if it is not to be sealed;
  *     often called with the same value, and called again if it throws
@@ -26,6 +28,7 @@ public record ManagerContext(
         EventLoopGroup loops,
         ImageResolver images,
         Repositories repositories,
+        Outbound outbound,
         Consumer<Throwable> failed,
         Consumer<Optional<byte[]>> identitySeal,
         TimeAndRandomness sources,

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A base chain of another firewall that filters packets for the host or through it.
@@ -99,7 +100,7 @@ public record ForeignChain(String name, boolean forwards, boolean dropsByPolicy,
      */
     public String accepting(List<String> all, String mark) {
         var matches = all.stream().filter(match -> !acceptsUnmarked(match)).toList();
-        var ending = " accept comment \"" + mark + "\"";
+        var ending = ending(mark);
         var marked = rules.stream().filter(rule -> rule.text.endsWith(ending)).toList();
         var wanted = matches.stream().map(match -> match + ending).collect(Collectors.toSet());
         if (marked.stream().map(Rule::text).collect(Collectors.toSet()).equals(wanted)) {
@@ -114,6 +115,17 @@ public record ForeignChain(String name, boolean forwards, boolean dropsByPolicy,
                         .orElse("add rule " + name);
         matches.forEach(match -> SlotsText.line(text, command + " " + match + ending));
         return text.toString();
+    }
+
+    /** The matches of the rules with this mark. */
+    public Stream<String> marked(String mark) {
+        return rules.stream()
+                .filter(rule -> rule.text.endsWith(ending(mark)))
+                .map(rule -> rule.text.replace(ending(mark), ""));
+    }
+
+    private static String ending(String mark) {
+        return " accept comment \"" + mark + "\"";
     }
 
     /** The operator has written such a rule, or has saved and restored ours with iptables, which hides the mark. */

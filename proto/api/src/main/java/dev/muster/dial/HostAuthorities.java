@@ -62,16 +62,23 @@ public final class HostAuthorities {
                 factory.init((KeyStore) null);
                 all.addAll(List.of(((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers()));
             }
-            var store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            for (var certificate : all) {
-                store.setCertificateEntry("authority-" + store.size(), certificate);
-            }
-            factory.init(store);
-            return factory;
+            return trustOnly(all);
         } catch (GeneralSecurityException e) {
             throw new IOException("the host's certificate authorities cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    /** Trusts these authorities, and not those of the host. */
+    public static TrustManagerFactory trustOnly(List<? extends Certificate> all)
+            throws IOException, GeneralSecurityException {
+        var factory = TrustManagerFactory.getInstance("PKIX");
+        var store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        for (var certificate : all) {
+            store.setCertificateEntry("authority-" + store.size(), certificate);
+        }
+        factory.init(store);
+        return factory;
     }
 
     static Set<Certificate> read(Map<String, String> environment) throws IOException, CertificateException {

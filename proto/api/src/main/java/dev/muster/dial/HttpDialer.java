@@ -78,6 +78,11 @@ public final class HttpDialer implements AutoCloseable {
                 .build();
     }
 
+    /** The JDK's client, for a library that must be given one. */
+    public HttpClient client() {
+        return byName;
+    }
+
     /** Whether the URI names a host to which requests can be sent. */
     public static boolean hasHost(URI uri) {
         return server(uri).isPresent();

@@ -14,7 +14,9 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketProtocolFamily;
 import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.handler.ssl.SniHandler;
 import io.netty.handler.ssl.SslContext;
+import io.netty.util.Mapping;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,6 +36,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -45,6 +48,9 @@ import java.util.function.Supplier;
  * Connections from a network are limited in number ({@link ConnectionLimits}), and are closed if they send no request.
  */
 public final class HttpServer implements AutoCloseable {
+    /** The JDK's own limit for a message of the handshake. */
+    private static final int MAX_HELLO_BYTES = 32 * 1024;
+
     private final EventLoopGroup events = new MultiThreadIoEventLoopGroup(1, PersistentEpoll.factory());
     private final ExecutorService handlers = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("http-", 0).factory());
@@ -110,21 +116,30 @@ public final class HttpServer implements AutoCloseable {
      * @param tls called for each connection
      * @return the bound address, with the port that was chosen where 0 was asked for
      */
-    public InetSocketAddress listen(InetSocketAddress address, Supplier<SslContext> tls) {
-        return listen(address, tls, _ -> false);
+    public synchronized InetSocketAddress listen(InetSocketAddress address, Supplier<SslContext> tls) {
+        return bind(
+                address,
+                _ -> false,
+                channel -> channel.pipeline().addLast(tls.get().newHandler(channel.alloc())));
     }
 
     /**
-     * Listens on TCP with TLS, behind a proxy.
+     * Listens on TCP with TLS, with a certificate that depends on the name for which a client asks.
      *
+     * @param tls gets the name in lower case, or "" from a client that sends none
      * @param proxies the addresses that are exempt from the limit per address, because many users share them
      */
-    public synchronized InetSocketAddress listen(
-            InetSocketAddress address, Supplier<SslContext> tls, Predicate<InetAddress> proxies) {
+    public synchronized InetSocketAddress listenByName(
+            InetSocketAddress address, Function<String, SslContext> tls, Predicate<InetAddress> proxies) {
+        Mapping<String, SslContext> byName = name -> tls.apply(name == null ? "" : name);
         return bind(
                 address,
                 proxies,
-                channel -> channel.pipeline().addLast(tls.get().newHandler(channel.alloc())));
+                channel -> channel.pipeline()
+                        .addLast(new SniHandler(
+                                byName,
+                                MAX_HELLO_BYTES,
+                                ClientTimeouts.USUAL.head().toMillis())));
     }
 
     /**

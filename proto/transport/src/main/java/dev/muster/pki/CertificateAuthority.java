@@ -61,9 +61,14 @@ public final class CertificateAuthority {
 
     /** A new root. */
     public static CertificateAuthority create(SecureRandom random, Instant now) {
+        return create(ROOT_NAME, random, now);
+    }
+
+    /** A new root that is not for nodes. */
+    public static CertificateAuthority create(String commonName, SecureRandom random, Instant now) {
         var keys = NodeKeys.generate(random);
         var name = new X500NameBuilder(BCStyle.INSTANCE)
-                .addRDN(BCStyle.CN, ROOT_NAME)
+                .addRDN(BCStyle.CN, commonName)
                 .build();
         var builder = new JcaX509v3CertificateBuilder(
                 name,

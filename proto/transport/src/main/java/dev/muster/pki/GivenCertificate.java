@@ -72,15 +72,20 @@ public final class GivenCertificate {
 
     /** The first host name of a certificate that is not a wildcard such as {@code *.example.com}. */
     public static Optional<String> hostName(X509Certificate certificate) {
+        return hostNames(certificate).stream()
+                .filter(name -> !name.startsWith("*"))
+                .findFirst();
+    }
+
+    public static List<String> hostNames(X509Certificate certificate) {
         try {
             return Stream.ofNullable(certificate.getSubjectAlternativeNames())
                     .flatMap(Collection::stream)
                     .filter(name -> name.getFirst().equals(DNS_NAME))
                     .map(name -> (String) name.getLast())
-                    .filter(name -> !name.startsWith("*"))
-                    .findFirst();
+                    .toList();
         } catch (CertificateParsingException e) {
-            return Optional.empty();
+            return List.of();
         }
     }
 }

@@ -10,11 +10,13 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.openssl.PEMEncryptedKeyPair;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
@@ -54,6 +56,17 @@ public final class Pem {
 
     public static byte[] privateKey(PrivateKey key) {
         return block(PRIVATE_KEY, key.getEncoded()).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** A key on P-256 in OpenSSL's format (RFC 5915), for programs that do not read PKCS#8. */
+    public static byte[] ecPrivateKey(PrivateKey key) {
+        var encoded = new org.bouncycastle.asn1.sec.ECPrivateKey(
+                256, ((ECPrivateKey) key).getS(), SECObjectIdentifiers.secp256r1);
+        try {
+            return block("EC PRIVATE KEY", encoded.getEncoded()).getBytes(StandardCharsets.US_ASCII);
+        } catch (IOException e) {
+            throw new PkiFailure("a key has no encoding", e);
+        }
     }
 
     /** Every PKCS#8 EC key in it, in order; at least one. */

@@ -7,6 +7,7 @@ import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.api.check.StackSpecCheck;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
+import dev.muster.stack.label.RouteLabels;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +28,11 @@ public final class ManagerRules {
         StackSpecCheck.failures(specs).forEach(failure -> found.add(failure.text()));
         for (var service : specs.getServicesList()) {
             ServiceSpecCheck.problemsOfNames(service)
+                    .forEach(problem ->
+                            found.add("service " + service.getAnnotations().getName() + ": " + problem));
+            RouteLabels.of(service.getAnnotations().getLabelsMap())
+                    .problems()
+                    .values()
                     .forEach(problem ->
                             found.add("service " + service.getAnnotations().getName() + ": " + problem));
         }

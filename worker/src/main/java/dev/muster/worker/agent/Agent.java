@@ -87,8 +87,8 @@ public final class Agent implements AutoCloseable {
         this.controllers = new TaskControllers(node, listener);
         this.usage = new UsageMeter(host, node.runtime(), controllers::running, node.nanoClock());
         this.logs = new LogShipper(controllers, node.logs(), node.nanoClock());
-        this.applier =
-                new AssignmentApplier(node.journal(), controllers, node.networks(), networks, logs::tasksChanged);
+        this.applier = new AssignmentApplier(
+                node.journal(), controllers, node.networks(), networks, node.proxy(), logs::tasksChanged);
         var volumeAnswers = new VolumeAnswers(volumes, tasks);
         calls.add(NodeCall.EXEC, new ExecServer(node.runtime(), node.events(), tasks, node.nanoClock())::handle);
         calls.add(NodeCall.RELAY, new RelayedRequests(containers)::handle);
@@ -160,10 +160,9 @@ public final class Agent implements AutoCloseable {
                     node.networks().attachments(),
                     storage,
                     node.csi(),
+                    node.proxy(),
                     node.journal(),
-                    () -> description.get().toBuilder()
-                            .addAllProblems(applier.problems())
-                            .build(),
+                    this::describe,
                     usage,
                     this::resend,
                     node.nanoClock(),
@@ -171,6 +170,12 @@ public final class Agent implements AutoCloseable {
             var next = new ManagerConnection(parts, links, config, listener);
             connection = new Connection(next, Thread.ofVirtual().name("agent").start(next::run));
         }
+    }
+
+    private NodeDescription describe() {
+        var described = description.get().toBuilder().addAllProblems(applier.problems());
+        node.proxy().status().ifPresent(described::setProxy);
+        return described.build();
     }
 
     /** Ends the session; containers, and the networks they have, stay. */
@@ -217,6 +222,7 @@ public final class Agent implements AutoCloseable {
         return known.getState() == own.getState()
                 ? !TaskStates.terminal(own.getState())
                         && (known.getListening() != own.getListening()
+                                || !known.getOpenRoutePortsList().equals(own.getOpenRoutePortsList())
                                 || !known.getErr().equals(own.getErr()))
                 : TaskStates.before(known.getState(), own.getState());
     }
@@ -235,8 +241,9 @@ public final class Agent implements AutoCloseable {
         return memory.session().getManagersList();
     }
 
-    /** After closing, forcibly removes the remains of all tasks; returns the tasks that could not be removed. */
+    /** After closing, forcibly removes the proxy and the remains of all tasks; returns the tasks that are left. */
     public Set<String> removeEverything() throws InterruptedException {
+        node.proxy().remove();
         return new TaskControllers(node, listener).removeOrphans();
     }
 
@@ -250,11 +257,12 @@ public final class Agent implements AutoCloseable {
         return controllers;
     }
 
-    /** Ends everything but the containers and their networks. */
+    /** Ends everything but the containers, their networks and HAProxy. */
     @Override
     public void close() {
         disconnect();
         applier.close();
+        node.proxy().stop();
         storage.forget();
         controllers.close();
     }

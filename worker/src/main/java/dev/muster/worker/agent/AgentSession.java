@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -94,7 +95,8 @@ final class AgentSession {
             shortenPeriod(first.getHeartbeatPeriod());
             owner.registered(sessionId, first);
             loop("session", () -> followSession(stream));
-            loop("heartbeat", () -> sendHeartbeats(sessionId, request.getDescription()));
+            loop("heartbeat", () -> sendHeartbeats(sessionId));
+            loop("description", () -> sendDescriptions(sessionId, request.getDescription()));
             loop("usage", this::measure);
             loop("assignments", () -> followAssignments(sessionId));
             loop("statuses", () -> sendStatuses(sessionId));
@@ -164,9 +166,7 @@ final class AgentSession {
         }
     }
 
-    private void sendHeartbeats(String sessionId, NodeDescription registered) throws InterruptedException {
-        var sent = registered;
-        long sinceDescribed = DESCRIPTION_PAUSE.toNanos();
+    private void sendHeartbeats(String sessionId) throws InterruptedException {
         while (true) {
             var current = period;
             long wait = (long) (current.toNanos() * (1 - JITTER * parts.random().nextDouble()));
@@ -175,11 +175,23 @@ final class AgentSession {
             }
             var heartbeat = HeartbeatRequest.newBuilder().setSessionId(sessionId);
             usage.addTo(heartbeat);
+            heartbeat.addAllTraffic(parts.proxy().takeTraffic());
             var answer = link.heartbeat(heartbeat.build(), atLeastASecond(current));
             period = Durations.positive(answer.getPeriod(), DEFAULT_PERIOD);
+        }
+    }
+
+    /** Looks for changes once in each period, and at once when the proxy's status changes: certificates wait for that. */
+    private void sendDescriptions(String sessionId, NodeDescription registered) throws InterruptedException {
+        var sent = registered;
+        var paused = Duration.ZERO;
+        while (!over.await(paused.toNanos(), TimeUnit.NANOSECONDS)) {
+            parts.proxy()
+                    .awaitChange(
+                            sent.hasProxy() ? Optional.of(sent.getProxy()) : Optional.empty(), period.minus(paused));
+            paused = Duration.ZERO;
             var now = parts.description().get();
-            sinceDescribed += wait;
-            if (!now.equals(sent) && sinceDescribed >= DESCRIPTION_PAUSE.toNanos()) {
+            if (!now.equals(sent)) {
                 link.updateNodeDescription(
                         UpdateNodeDescriptionRequest.newBuilder()
                                 .setSessionId(sessionId)
@@ -187,7 +199,7 @@ final class AgentSession {
                                 .build(),
                         CALL_TIMEOUT);
                 sent = now;
-                sinceDescribed = 0;
+                paused = DESCRIPTION_PAUSE;
             }
         }
     }

@@ -6,6 +6,8 @@ import dev.muster.api.NodeProblem;
 import dev.muster.net.OverlayException;
 import dev.muster.worker.journal.Journal;
 import dev.muster.worker.lock.StateLock;
+import dev.muster.worker.route.RouteProxy;
+import dev.muster.worker.route.Routes;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.LastFailure;
 import dev.muster.worker.task.TaskControllers;
@@ -25,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the newest set of assignments, on one thread: journals it, hands tasks to the controllers, programs the networks,
- * then acknowledges. Of the sets that arrive meanwhile, only the last one is applied. A set that fails is retried, and
+ * then acknowledges once the proxy has it too.
+ * Of the sets that arrive meanwhile, only the last one is applied. A set that fails is retried, and
  * is not acknowledged until it is in force.
  */
 final class AssignmentApplier implements AutoCloseable {
@@ -55,6 +58,7 @@ final class AssignmentApplier implements AutoCloseable {
     private final TaskControllers controllers;
     private final TaskNetworks networks;
     private final NetworkFactory factory;
+    private final RouteProxy proxy;
     private final Runnable tasksChanged;
     private final LastFailure lastFailure =
             new LastFailure(NodeProblem.newBuilder().setAllTasks(true).setMessage("assignments are not in force yet"));
@@ -84,22 +88,28 @@ final class AssignmentApplier implements AutoCloseable {
     private boolean programDue = true;
     private boolean cleanUpDue;
 
+    /** The journal has no routes, so those of an earlier process stay until managers send a whole set. */
+    private Optional<Routes> adoptedRoutes = Optional.empty();
+
     AssignmentApplier(
             Journal journal,
             TaskControllers controllers,
             TaskNetworks networks,
             NetworkFactory factory,
+            RouteProxy proxy,
             Runnable tasksChanged) {
         this.journal = journal;
         this.controllers = controllers;
         this.networks = networks;
         this.factory = factory;
+        this.proxy = proxy;
         this.tasksChanged = tasksChanged;
     }
 
     /** Resumes the assignments of an earlier process before new ones arrive, then starts the thread. */
     void start(AssignmentSet remembered) {
         current = remembered;
+        adoptedRoutes = proxy.resume();
         controllers.logins().awaitManagers();
         try (var _ = lock.hold()) {
             target = new Target(remembered, Generation.getDefaultInstance(), generation -> {}, false);
@@ -205,19 +215,26 @@ final class AssignmentApplier implements AutoCloseable {
             settings = wantedSettings;
             logDriver = defaultLogDriver;
         }
+        if (now.whole()) {
+            adoptedRoutes = Optional.empty();
+        }
+        var routes = adoptedRoutes.or(now.set()::routes);
         try {
             journal(now);
             handOver(now.set(), logDriver);
             cleanUpDue |= now.whole();
             open(settings);
             program(now.set());
-            now.acknowledgement().applied(now.generation());
+            var acknowledgement = now.acknowledgement();
+            var generation = now.generation();
+            proxy.assign(routes, now.set()::tables, () -> acknowledgement.applied(generation));
             if (cleanUpDue) {
                 cleanUpDue = !controllers.removeOrphans().isEmpty();
             }
             lastFailure.clear();
             return !cleanUpDue;
         } catch (RuntimeException e) {
+            proxy.assign(routes, now.set()::tables, () -> {});
             logFailure(e);
             retry(now);
             return false;

@@ -14,12 +14,15 @@ import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkEndpoint;
 import dev.muster.api.NetworkPeer;
 import dev.muster.api.NetworkService;
+import dev.muster.api.ProxySettings;
 import dev.muster.api.Secret;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageWork;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.api.VirtualHost;
 import dev.muster.net.OverlayTables;
+import dev.muster.worker.route.Routes;
 import dev.muster.worker.task.AssignedTask;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,6 +43,8 @@ import java.util.function.Function;
  * @param logins X-Registry-Auth values by registry; like secrets, they are not in the journal
  * @param works by id; they hold passwords, and are not in the journal either
  * @param csiWorks likewise
+ * @param proxy at most one, with an empty key
+ * @param virtualHosts by name; they hold keys, and are not in the journal
  */
 record AssignmentSet(
         Map<String, Task> tasks,
@@ -52,10 +57,12 @@ record AssignmentSet(
         Map<String, NetworkService> services,
         Map<String, String> logins,
         Map<String, StorageWork> works,
-        Map<String, CsiWork> csiWorks) {
+        Map<String, CsiWork> csiWorks,
+        Map<String, ProxySettings> proxy,
+        Map<String, VirtualHost> virtualHosts) {
     static final AssignmentSet EMPTY = new AssignmentSet(
             Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(),
-            Map.of());
+            Map.of(), Map.of(), Map.of());
 
     /** The set after a change that came in one or more messages, in order; the first message gives the type. */
     AssignmentSet apply(List<AssignmentsMessage> messages) {
@@ -115,6 +122,11 @@ record AssignmentSet(
         var overlays = new TreeMap<>(networks);
         overlays.values().removeIf(assignment -> !isOverlay(assignment));
         return new OverlayTables(overlays, peers.values(), endpoints.values(), services.values());
+    }
+
+    /** Empty if this node serves no routes. */
+    Optional<Routes> routes() {
+        return Optional.ofNullable(proxy.get("")).map(settings -> new Routes(settings, virtualHosts));
     }
 
     private static boolean isOverlay(NetworkAssignment assignment) {
@@ -200,6 +212,8 @@ record AssignmentSet(
         private final Part<String> logins;
         private final Part<StorageWork> works;
         private final Part<CsiWork> csiWorks;
+        private final Part<ProxySettings> proxy;
+        private final Part<VirtualHost> virtualHosts;
 
         Draft(AssignmentSet start) {
             tasks = new Part<>(start.tasks);
@@ -213,6 +227,8 @@ record AssignmentSet(
             logins = new Part<>(start.logins);
             works = new Part<>(start.works);
             csiWorks = new Part<>(start.csiWorks);
+            proxy = new Part<>(start.proxy);
+            virtualHosts = new Part<>(start.virtualHosts);
         }
 
         void apply(AssignmentChange change) {
@@ -247,6 +263,8 @@ record AssignmentSet(
                 }
                 case STORAGE_WORK -> works.put(item.getStorageWork().getId(), item.getStorageWork());
                 case CSI_WORK -> csiWorks.put(item.getCsiWork().getId(), item.getCsiWork());
+                case PROXY -> proxy.put("", item.getProxy());
+                case VIRTUAL_HOST -> virtualHosts.put(item.getVirtualHost().getName(), item.getVirtualHost());
                 // An item from a newer manager. This version does not know it and ignores it.
                 case ITEM_NOT_SET -> {}
             }
@@ -265,6 +283,8 @@ record AssignmentSet(
                 case NETWORK_SERVICE -> services;
                 case STORAGE_WORK -> works;
                 case CSI_WORK -> csiWorks;
+                case PROXY -> proxy;
+                case VIRTUAL_HOST -> virtualHosts;
                 case UNRECOGNIZED -> new Part<>(Map.of());
             };
         }
@@ -281,7 +301,9 @@ record AssignmentSet(
                     services.finish(),
                     logins.finish(),
                     works.finish(),
-                    csiWorks.finish());
+                    csiWorks.finish(),
+                    proxy.finish(),
+                    virtualHosts.finish());
         }
     }
 

@@ -12,6 +12,7 @@ import dev.muster.worker.agent.AssignmentApplier.NetworkSettings;
 import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.journal.Journal;
 import dev.muster.worker.journal.JournalFailure;
+import dev.muster.worker.route.RouteProxy;
 import dev.muster.worker.storage.StorageExecutor;
 import dev.muster.worker.task.RequiredAttachments;
 import java.lang.System.Logger;
@@ -50,6 +51,7 @@ final class ManagerConnection implements AgentSession.Owner {
             RequiredAttachments attachments,
             StorageExecutor storage,
             CsiNode csi,
+            RouteProxy proxy,
             Journal journal,
             Supplier<NodeDescription> description,
             Supplier<NodeUsage> usage,

@@ -79,6 +79,13 @@ public final class Standalones implements AutoCloseable {
         return List.copyOf(byKey.values());
     }
 
+    /** The ports that they publish at the moment. */
+    public List<PortConfig> hostPorts() {
+        return all().stream()
+                .flatMap(one -> one.now().getStatus().getHostPortsList().stream())
+                .toList();
+    }
+
     Optional<Standalone> withKey(String key) {
         return Optional.ofNullable(byKey.get(key));
     }

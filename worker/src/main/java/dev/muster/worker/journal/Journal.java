@@ -145,7 +145,7 @@ public final class Journal {
         for (var change : set.getChangesList()) {
             var item = change.getSet();
             switch (item.getItemCase()) {
-                case SECRET, LOGIN, STORAGE_WORK, CSI_WORK -> {}
+                case SECRET, LOGIN, STORAGE_WORK, CSI_WORK, PROXY, VIRTUAL_HOST -> {}
                 case REVISION ->
                     kept.addChanges(AssignmentChange.newBuilder()
                             .setSet(Assignment.newBuilder().setRevision(withoutCredentials(item.getRevision()))));

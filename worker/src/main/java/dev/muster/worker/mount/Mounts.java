@@ -98,6 +98,20 @@ public final class Mounts {
         }
     }
 
+    /** Mounts a tmpfs that only root can enter. It is never swapped, if the kernel supports that. */
+    public static void mountSecretTmpfs(String source, Path target, String limits) {
+        long flags = NO_SUID | NO_DEV | NO_EXEC;
+        try {
+            mount(source, target, "tmpfs", flags, "mode=0700,noswap," + limits);
+        } catch (MountFailure e) {
+            if (e.errno() != EINVAL) {
+                throw e;
+            }
+            // Kernels before 6.4 do not know noswap.
+            mount(source, target, "tmpfs", flags, "mode=0700," + limits);
+        }
+    }
+
     /**
      * Detaches the mount from the path immediately; the kernel frees it when its last user is gone. False if nothing is
      * mounted there.

@@ -1,6 +1,5 @@
 package dev.muster.worker.secret;
 
-import dev.muster.worker.mount.MountFailure;
 import dev.muster.worker.mount.Mounts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +24,6 @@ public final class SecretMounts {
     private static final int SPARE_PAGES = 16;
 
     private static final int SPARE_INODES = 8;
-    private static final long FLAGS = Mounts.NO_SUID | Mounts.NO_DEV | Mounts.NO_EXEC;
 
     private final Path directory;
 
@@ -76,16 +74,8 @@ public final class SecretMounts {
         for (var file : files) {
             pages += (file.content().size() + PAGE_BYTES - 1) / PAGE_BYTES;
         }
-        var options = "mode=0700,size=" + pages * PAGE_BYTES + ",nr_inodes=" + (files.size() + SPARE_INODES);
-        try {
-            Mounts.mount(SOURCE, root, "tmpfs", FLAGS, options + ",noswap");
-        } catch (MountFailure e) {
-            if (e.errno() != Mounts.EINVAL) {
-                throw e;
-            }
-            // Kernels before 6.4 do not know noswap.
-            Mounts.mount(SOURCE, root, "tmpfs", FLAGS, options);
-        }
+        Mounts.mountSecretTmpfs(
+                SOURCE, root, "size=" + pages * PAGE_BYTES + ",nr_inodes=" + (files.size() + SPARE_INODES));
     }
 
     /** Removes the task's secrets; nothing happens if it has none. */

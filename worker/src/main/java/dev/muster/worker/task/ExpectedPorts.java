@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 /**
  * The ports that show that a task is ready for clients. Pure.
  *
- * @param published true: the service publishes them, and all must be open. False: the image exposes them, and one is enough
+ * @param published true: the service publishes them or has routes to them, and all must be open.
+ *     False: the image exposes them, and one is enough
  */
 record ExpectedPorts(SortedSet<PublishedPort> ports, boolean published) {
     private static final Pattern EXPOSED = Pattern.compile("([1-9][0-9]{0,4})(/tcp|/udp)?");
@@ -44,6 +45,16 @@ record ExpectedPorts(SortedSet<PublishedPort> ports, boolean published) {
             }
         }
         return new ExpectedPorts(ports, false);
+    }
+
+    /** With the TCP ports of routes, which count as published ones. */
+    ExpectedPorts withRouted(List<Integer> routed) {
+        if (routed.isEmpty()) {
+            return this;
+        }
+        var all = new TreeSet<PublishedPort>(published ? ports : Set.of());
+        routed.forEach(port -> all.add(new PublishedPort(PortProtocol.PROTOCOL_TCP, port)));
+        return new ExpectedPorts(all, true);
     }
 
     /** A port that keeps the task from being ready. Ports count as open if the kernel gives no information. */

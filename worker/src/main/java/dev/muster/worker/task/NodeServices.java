@@ -7,6 +7,7 @@ import dev.muster.worker.image.ImageService;
 import dev.muster.worker.journal.Journal;
 import dev.muster.worker.log.ContainerLogs;
 import dev.muster.worker.mount.UserNamespace;
+import dev.muster.worker.route.RouteProxy;
 import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.secret.SecretMounts;
 import dev.muster.worker.volume.LocalVolumes;
@@ -33,6 +34,7 @@ public record NodeServices(
         ImageService images,
         ContainerLogs logs,
         TaskNetworks networks,
+        RouteProxy proxy,
         SecretMounts secrets,
         LocalVolumes volumes,
         CsiNode csi,

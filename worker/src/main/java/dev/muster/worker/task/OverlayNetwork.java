@@ -67,6 +67,16 @@ public record OverlayNetwork(Overlay overlay) implements SandboxNetwork {
     }
 
     @Override
+    public Set<String> silentHosts() {
+        return overlay.silentHosts();
+    }
+
+    @Override
+    public void admit(List<Integer> tcpPorts) {
+        overlay.admit(tcpPorts);
+    }
+
+    @Override
     public void reserve(Set<Integer> tcpPorts) {
         overlay.reserve(tcpPorts);
     }

@@ -2,14 +2,17 @@ package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Listening;
+import dev.muster.api.PortProtocol;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.worker.health.HealthCheck;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
-/** Polls on its own thread whether a task without a health check has opened its ports. Started at most once. */
+/** Polls on its own thread whether a task has opened its ports. Started at most once. */
 final class PortWatch implements AutoCloseable {
     /** Most programs open their ports within this time, so polling is frequent until then. */
     private static final Duration EARLY = Duration.ofSeconds(3);
@@ -37,14 +40,17 @@ final class PortWatch implements AutoCloseable {
         var published = assigned.revision()
                 .map(revision -> revision.getEndpoint().getPortsList())
                 .orElse(List.of());
-        var expected = ExpectedPorts.of(
+        var own = ExpectedPorts.of(
                 published,
                 assigned.task().getNetworksCount() == 0
                         ? List.of()
                         : node.directories().exposedPorts(assigned.id()));
-        if (started
-                || expected.ports().isEmpty()
-                || HealthCheck.of(spec.getHealthcheck()).isPresent()) {
+        // A health check speaks for the task's own ports, but cannot know whether a route names the right one.
+        var expected = (HealthCheck.of(spec.getHealthcheck()).isPresent()
+                        ? ExpectedPorts.of(List.of(), List.of())
+                        : own)
+                .withRouted(routePorts());
+        if (started || expected.ports().isEmpty()) {
             return;
         }
         started = true;
@@ -74,7 +80,20 @@ final class PortWatch implements AutoCloseable {
         var problem = missing.filter(_ -> expected.published() && state == Listening.LISTENING_CLOSED)
                 .map(port -> "nothing listens on port " + port)
                 .orElse("");
-        progress.remark(remarks -> remarks.withPorts(state, problem));
+        Set<Integer> open = missing.isEmpty() || routePorts().isEmpty()
+                ? Set.of()
+                : node.networks()
+                        .openPorts(task.getId(), PortProtocol.PROTOCOL_TCP)
+                        .orElse(Set.of());
+        var routed = routePorts().stream().filter(open::contains).toList();
+        progress.remark(remarks -> remarks.withPorts(state, problem, routed));
+    }
+
+    private List<Integer> routePorts() {
+        return progress.assigned()
+                .revision()
+                .map(ServiceRevision::getRoutePortsList)
+                .orElse(List.of());
     }
 
     static Listening next(Listening before, boolean open, boolean late) {

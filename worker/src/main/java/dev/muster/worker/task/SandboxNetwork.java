@@ -52,6 +52,12 @@ public interface SandboxNetwork extends AutoCloseable {
     /** The network's description for managers and users. */
     NodeNetwork describe();
 
+    /** The data path addresses of the hosts that do not answer. */
+    Set<String> silentHosts();
+
+    /** Names the proxy's TCP ports, for other firewalls. */
+    void admit(List<Integer> tcpPorts);
+
     /** What is not in force at the moment. The log has named each problem. */
     List<NodeProblem> problems();
 

@@ -3,17 +3,18 @@ package dev.muster.worker.task;
 import dev.muster.api.Listening;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
+import java.util.List;
 
 /** The remarks that a running task's status has besides its state. Texts are empty while all is well. Pure. */
-record StatusNotes(String logProblem, Listening listening, String portProblem) {
-    static final StatusNotes NONE = new StatusNotes("", Listening.LISTENING_OPEN, "");
+record StatusNotes(String logProblem, Listening listening, String portProblem, List<Integer> openRoutePorts) {
+    static final StatusNotes NONE = new StatusNotes("", Listening.LISTENING_OPEN, "", List.of());
 
     StatusNotes withLog(String problem) {
-        return new StatusNotes(problem, listening, portProblem);
+        return new StatusNotes(problem, listening, portProblem, openRoutePorts);
     }
 
-    StatusNotes withPorts(Listening now, String problem) {
-        return new StatusNotes(logProblem, now, problem);
+    StatusNotes withPorts(Listening now, String problem, List<Integer> routed) {
+        return new StatusNotes(logProblem, now, problem, routed);
     }
 
     TaskStatus addTo(TaskStatus status) {
@@ -23,6 +24,8 @@ record StatusNotes(String logProblem, Listening listening, String portProblem) {
         var between = logProblem.isEmpty() || portProblem.isEmpty() ? "" : "; ";
         return status.toBuilder()
                 .setListening(listening)
+                .clearOpenRoutePorts()
+                .addAllOpenRoutePorts(openRoutePorts)
                 .setErr(portProblem + between + logProblem)
                 .build();
     }

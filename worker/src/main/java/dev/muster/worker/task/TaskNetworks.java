@@ -264,6 +264,16 @@ public final class TaskNetworks {
         return current().flatMap(network -> network.openPorts(id, protocol));
     }
 
+    /** The data path addresses of the hosts that do not answer. */
+    public Set<String> silentHosts() {
+        return current().map(SandboxNetwork::silentHosts).orElse(Set.of());
+    }
+
+    /** Names the proxy's TCP ports to the current network. */
+    public void admit(List<Integer> tcpPorts) {
+        current().ifPresent(network -> network.admit(tcpPorts));
+    }
+
     /** The network's description for managers and users. */
     public NodeNetwork describe() {
         return current().map(SandboxNetwork::describe).orElse(NodeNetwork.getDefaultInstance());

@@ -20,7 +20,12 @@ class AssignmentApplierTest {
         try (var lab = new TaskLab(directory);
                 var controllers = new TaskControllers(lab.services, new TaskLab.Reports())) {
             var applier = new AssignmentApplier(
-                    lab.journal, controllers, lab.services.networks(), (_, _) -> lab.network, () -> {});
+                    lab.journal,
+                    controllers,
+                    lab.services.networks(),
+                    (_, _) -> lab.network,
+                    lab.services.proxy(),
+                    () -> {});
             applier.start(AssignmentSet.EMPTY);
             var held = new Semaphore(0);
             applier.offer(new AssignmentApplier.Target(

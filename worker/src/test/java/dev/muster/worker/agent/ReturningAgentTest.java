@@ -12,8 +12,11 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.KeptTable;
 import dev.muster.api.NetworkEndpoint;
+import dev.muster.api.ProxyStatus;
 import dev.muster.api.table.KnownTables;
 import dev.muster.api.table.TablePart;
+import dev.muster.worker.route.ProxyLab;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -72,6 +75,41 @@ class ReturningAgentTest {
 
         assertThat(manager.known.getLast())
                 .isEqualTo(KnownTables.of(List.of(NINE.getSet())).messages());
+    }
+
+    @Test
+    void routesOutliveTheDaemonUntilManagersSendASetWithoutThem() {
+        var settings = AssignmentChange.newBuilder();
+        settings.getSetBuilder()
+                .getProxyBuilder()
+                .setHttpPort(ProxyLab.freePort())
+                .setHttpsPort(ProxyLab.freePort());
+        try {
+            manager.assign(complete(1, 2, network("net1"), settings.build()).build());
+            awaitInForce(1, 2);
+            await(
+                    "the proxy's status",
+                    () -> manager.descriptions.stream()
+                            .anyMatch(sent -> sent.getDescription().getProxy().getRunning()));
+            node.agent.close();
+            manager.dropSession();
+            node.restart();
+            await(
+                    "the adoption",
+                    () -> node.lab
+                            .services
+                            .proxy()
+                            .status()
+                            .filter(ProxyStatus::getRunning)
+                            .isPresent());
+
+            node.connect(manager.address());
+            awaitSession(manager);
+            manager.assign(complete(2, 1, network("net1")).build());
+            await("the proxy's end", () -> !Files.exists(directory.resolve("proxy")));
+        } finally {
+            node.lab.services.proxy().remove();
+        }
     }
 
     /** An earlier version does not know what an agent says. */

@@ -35,6 +35,15 @@ class ExpectedPortsTest {
     }
 
     @Test
+    void aRoutedPortMustBeOpenBesidePublishedOnesAndInsteadOfExposedOnes() {
+        var exposing = published(IntStream.empty()).withRouted(List.of(8080));
+        assertThat(missing(exposing, 9000)).contains("8080/tcp");
+        assertThat(missing(exposing, 8080)).isEmpty();
+        assertThat(missing(published(IntStream.of(22)).withRouted(List.of(8080)), 8080))
+                .contains("22/tcp");
+    }
+
+    @Test
     void onePortOfARangeIsEnough() {
         assertThat(missing(published(IntStream.range(100, 200)), 150)).isEmpty();
         assertThat(missing(published(IntStream.range(100, 200)))).contains("100/tcp");

@@ -107,6 +107,14 @@ public final class FakeNetwork implements SandboxNetwork {
     }
 
     @Override
+    public Set<String> silentHosts() {
+        return Set.of();
+    }
+
+    @Override
+    public void admit(List<Integer> tcpPorts) {}
+
+    @Override
     public void reserve(Set<Integer> tcpPorts) {
         reserved = Set.copyOf(tcpPorts);
     }

@@ -21,6 +21,7 @@ import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.health.HealthMonitor;
 import dev.muster.worker.journal.Journal;
+import dev.muster.worker.route.RouteProxy;
 import dev.muster.worker.runtime.FakeRuntime;
 import dev.muster.worker.secret.SecretMounts;
 import dev.muster.worker.volume.LocalVolumes;
@@ -79,6 +80,7 @@ public final class TaskLab implements AutoCloseable {
                 images,
                 logs,
                 networks,
+                new RouteProxy(directory.resolve("proxy"), networks::silentHosts, networks::admit, System::nanoTime),
                 secrets,
                 volumes,
                 new CsiNode(directory.resolve("csi"), directory.resolve("csi-run")),

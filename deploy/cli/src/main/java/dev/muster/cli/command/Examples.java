@@ -44,6 +44,7 @@ public final class Examples {
         muster swarm join --token TOKEN 192.168.1.10:2377
         muster swarm join-token manager
         muster swarm restore --from s3:https://s3.example.com/muster --credentials ./s3-keys.env
+        muster swarm update --acme-email admin@example.com
         muster user add ann --role operator
         """;
 

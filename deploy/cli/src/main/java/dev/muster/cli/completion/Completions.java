@@ -40,7 +40,7 @@ public final class Completions {
             Map.entry("driver", List.of("overlay")),
             Map.entry("format", List.of("table", "json")));
 
-    private static final Set<String> FILE_FLAGS = Set.of("compose-file", "env-file", "token-file");
+    private static final Set<String> FILE_FLAGS = Set.of("acme-root", "compose-file", "env-file", "token-file");
 
     /** Flags whose values are object names, with the kind of object. */
     private static final Map<String, String> OBJECTS = Map.of(
@@ -185,6 +185,7 @@ public final class Completions {
             case "completion completion" -> given.isEmpty() ? Stream.of("bash", "zsh") : Stream.empty();
             case "registry login", "registry logout" ->
                 names.of("registry").stream().filter(name -> !given.contains(name));
+            case "route ls" -> names.of("service").stream().filter(name -> !given.contains(name));
             case "service scale" -> names.of("service").stream().map(name -> name + "=");
             case "rmi rmi", "save save", "image save" ->
                 names.of("image").stream().filter(name -> !given.contains(name));

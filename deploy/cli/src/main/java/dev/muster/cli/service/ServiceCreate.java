@@ -6,6 +6,7 @@ import dev.muster.api.ImageReference;
 import dev.muster.cli.auth.RegistryCredentials;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.progress.Progress;
+import dev.muster.cli.route.RouteNotes;
 import java.util.List;
 
 /** {@code service create}. */
@@ -29,6 +30,7 @@ final class ServiceCreate {
         if (!invocation.is("detach")) {
             new Progress(invocation, invocation.is("quiet")).await(id);
         }
+        RouteNotes.addresses(invocation, List.of(response.getService().getSpec()));
         return 0;
     }
 

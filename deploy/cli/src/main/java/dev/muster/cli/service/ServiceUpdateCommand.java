@@ -10,7 +10,9 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.progress.Progress;
+import dev.muster.cli.route.RouteNotes;
 import dev.muster.cli.transport.DaemonFailure;
+import java.util.List;
 import java.util.Set;
 
 /** {@code service update}, {@code service pause} and {@code service rollback}. */
@@ -95,17 +97,18 @@ final class ServiceUpdateCommand {
         }
     }
 
-    /** Sends the update, and returns the service's id. */
-    private static String send(Invocation invocation, UpdateServiceRequest request) {
+    /** Sends the update, and returns the updated service. */
+    private static Service send(Invocation invocation, UpdateServiceRequest request) {
         var response = invocation.call(ControlCalls.updateService(), request);
         response.getWarningsList().forEach(invocation.console()::warn);
-        return request.getId();
+        return response.getService();
     }
 
-    private static int finish(Invocation invocation, String id) {
+    private static int finish(Invocation invocation, Service service) {
         invocation.print(invocation.arguments().first());
         if (!invocation.is("detach")) {
-            new Progress(invocation, invocation.is("quiet")).await(id);
+            new Progress(invocation, invocation.is("quiet")).await(service.getId());
+            RouteNotes.problems(invocation, List.of(service.getSpec()));
         }
         return 0;
     }

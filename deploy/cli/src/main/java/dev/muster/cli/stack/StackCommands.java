@@ -15,6 +15,7 @@ import dev.muster.cli.node.NodeNames;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.NaturalOrder;
 import dev.muster.cli.output.Row;
+import dev.muster.cli.route.RouteNotes;
 import dev.muster.cli.service.ServiceList;
 import dev.muster.cli.task.TaskTable;
 import dev.muster.cli.transport.DaemonFailure;
@@ -138,7 +139,8 @@ public final class StackCommands {
 
     private static int tasks(Invocation invocation) {
         String stack = invocation.arguments().first();
-        List<String> ids = serviceIds(invocation, stack);
+        List<Service> services = servicesOf(invocation, stack, List.of()).getServicesList();
+        List<String> ids = services.stream().map(Service::getId).toList();
         if (ids.isEmpty()) {
             throw new CommandFailure("nothing found in stack: " + stack);
         }
@@ -147,6 +149,10 @@ public final class StackCommands {
             throw new CommandFailure("nothing found in stack: " + stack);
         }
         TaskTable.print(invocation, found);
+        if (!Listing.isQuiet(invocation)) {
+            RouteNotes.problems(
+                    invocation, services.stream().map(Service::getSpec).toList());
+        }
         return 0;
     }
 

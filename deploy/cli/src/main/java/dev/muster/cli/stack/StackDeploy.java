@@ -9,6 +9,7 @@ import dev.muster.cli.command.ExitCodes;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.progress.StackProgress;
+import dev.muster.cli.route.RouteNotes;
 import dev.muster.stack.grammar.GoDuration;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -62,6 +63,7 @@ final class StackDeploy {
                     .warn("The tasks start in the background. `muster stack ps " + stack + "` shows their state;"
                             + " --detach=false waits until they run");
         }
+        RouteNotes.addresses(invocation, request.request().getStack().getServicesList());
         return 0;
     }
 

@@ -7,6 +7,9 @@ import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.route.RouteCommands;
+import dev.muster.cli.route.RouteNotes;
+import java.util.List;
 
 /** {@code swarm update}: changes the given settings and keeps the others. */
 final class SwarmUpdate {
@@ -14,8 +17,9 @@ final class SwarmUpdate {
     private SwarmUpdate() {}
 
     static Flags flags() {
-        return ClusterFlags.addTo(ExternalCaFlag.addTo(
-                new Flags().bool("autolock", "Lock managers: a manager needs the unlock key after each restart")));
+        return ClusterFlags.addTo(ExternalCaFlag.addTo(new Flags()
+                        .bool("autolock", "Lock managers: a manager needs the unlock key after each restart")))
+                .addAll(RouteFlags.flags());
     }
 
     static int run(Invocation invocation) {
@@ -25,6 +29,9 @@ final class SwarmUpdate {
         }
         boolean lockedNow = ReadModifyWrite.make(() -> change(invocation));
         invocation.print("Swarm updated.");
+        if (invocation.arguments().has("route-constraint")) {
+            RouteNotes.firstFailure(invocation);
+        }
         if (lockedNow) {
             invocation.print("");
             SwarmLock.show(invocation);
@@ -42,6 +49,11 @@ final class SwarmUpdate {
         var spec = cluster.getSpec().toBuilder();
         ClusterFlags.apply(flags, spec);
         ExternalCaFlag.apply(flags, spec, "");
+        if (RouteFlags.areGiven(flags)) {
+            RouteFlags.apply(flags, spec);
+            // An older daemon would accept the settings and ignore them, but it refuses this call.
+            RouteCommands.fetch(invocation, List.of());
+        }
         var request = UpdateClusterRequest.newBuilder()
                 .setVersion(cluster.getMeta().getVersion())
                 .setSpec(spec)

@@ -9,6 +9,7 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.Plugin;
 import dev.muster.api.RoughDuration;
+import dev.muster.api.RouteSettings;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
@@ -166,6 +167,30 @@ public final class InfoCommand {
         }
         out.plain("  Autolock Managers: " + spec.getAutolock());
         out.plain("  Root Rotation In Progress: " + cluster.getRootCa().hasRotation());
+        if (spec.hasRoutes()) {
+            routes(out, spec.getRoutes());
+        }
+    }
+
+    private static void routes(Outline out, RouteSettings routes) {
+        var acme = routes.getAcme();
+        out.plain("  Routes:");
+        out.plain("   HTTP Port: " + (routes.getHttpPort() == 0 ? 80 : routes.getHttpPort()));
+        out.plain("   HTTPS Port: " + (routes.getHttpsPort() == 0 ? 443 : routes.getHttpsPort()));
+        setting(out, "Constraints", String.join(", ", routes.getConstraintsList()));
+        setting(out, "Trusted Proxies", String.join(", ", routes.getTrustedProxiesList()));
+        setting(out, "Dashboard Name", routes.getDashboard());
+        setting(out, "ACME Email", acme.getEmail());
+        setting(out, "ACME URL", acme.getUrl());
+        setting(out, "ACME Root", acme.getRootPem().isEmpty() ? "" : "custom");
+        setting(out, "ACME DNS Provider", acme.getDnsProvider());
+        setting(out, "ACME DNS Secret", acme.getDnsSecret());
+    }
+
+    private static void setting(Outline out, String name, String value) {
+        if (!value.isEmpty()) {
+            out.plain("   " + name + ": " + value);
+        }
     }
 
     private static void host(Outline out, NodeInfoResponse node) {

@@ -7,16 +7,18 @@ import io.netty.handler.ssl.SslContext;
 import java.util.Optional;
 
 /**
- * The dashboard's certificate: the operator's if there is one, otherwise the cluster's. One thread updates it, any
- * thread may read.
+ * The dashboard's certificate: the operator's if there is one, otherwise the cluster's. Clients that ask for the
+ * name of {@code --dashboard-name} get that name's. One thread updates it, any thread may read.
  */
 final class DashboardCertificate {
     private final Optional<CertificateFiles> given;
     private final ListenerCertificate signed;
+    private final NamedCertificate named;
 
-    DashboardCertificate(Optional<CertificateFiles> given, ListenerCertificate signed) {
+    DashboardCertificate(Optional<CertificateFiles> given, ListenerCertificate signed, NamedCertificate named) {
         this.given = given;
         this.signed = signed;
+        this.named = named;
     }
 
     /** Reloads the files and applies the cluster's current settings. */
@@ -31,9 +33,9 @@ final class DashboardCertificate {
         return given.flatMap(CertificateFiles::server);
     }
 
-    /** The TLS context for the next connection. */
-    SslContext tls() {
-        return known().map(Server::tls).orElseGet(signed::tls);
+    /** The TLS context for a client that asks for this name. */
+    SslContext tls(String name) {
+        return named.tls(name).or(() -> known().map(Server::tls)).orElseGet(signed::tls);
     }
 
     /**

@@ -1,7 +1,9 @@
 package dev.muster.node.api;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.DashboardResponse;
 import dev.muster.api.NodeDescription;
+import dev.muster.api.Route;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.HttpServer;
 import dev.muster.manager.assembly.ManagerNode;
@@ -30,6 +32,7 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -46,6 +49,7 @@ final class DashboardListener implements AutoCloseable {
     private final ManagerNode manager;
     private final DashboardSettings settings;
     private final DashboardCertificate certificate;
+    private final NamedCertificate named = new NamedCertificate();
     private final Optional<TrustedProxy> proxy;
     private final FailureWatch failures;
     private final Dashboard dashboard;
@@ -67,8 +71,8 @@ final class DashboardListener implements AutoCloseable {
         this.manager = manager;
         this.settings = settings;
         this.port = port;
-        this.certificate =
-                new DashboardCertificate(settings.certificate(), new ListenerCertificate(host, node, Optional.empty()));
+        this.certificate = new DashboardCertificate(
+                settings.certificate(), new ListenerCertificate(host, node, Optional.empty()), named);
         this.proxy = settings.proxies().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new TrustedProxy(
@@ -120,7 +124,7 @@ final class DashboardListener implements AutoCloseable {
         try {
             follow(cluster);
             InetSocketAddress address = address();
-            http.listen(
+            http.listenByName(
                     address,
                     certificate::tls,
                     from -> proxy.filter(one -> one.isAt(from.getHostAddress())).isPresent());
@@ -135,6 +139,7 @@ final class DashboardListener implements AutoCloseable {
     /** Applies the cluster's current settings and reloads the operator's files. */
     void follow(Cluster cluster) {
         certificate.follow(cluster);
+        named.follow(state(), host.sources().clock().instant());
         String found = proxy.flatMap(one -> one.problem(state())).orElse("");
         if (!found.equals(unproven) && !found.isEmpty()) {
             LOG.log(System.Logger.Level.WARNING, "nobody can sign in through the proxy. {0}", found);
@@ -195,8 +200,32 @@ final class DashboardListener implements AutoCloseable {
                 .flatMap(Collection::stream);
     }
 
+    /** The link with a login code, which only this manager knows. */
+    DashboardResponse link(String code) {
+        var link = DashboardResponse.newBuilder().setUrl(url()).setFingerprint(certificate.fingerprint());
+        var warnings = new ArrayList<>(List.of(problem(), named.problem()));
+        named.served().ifPresent(served -> {
+            String name = served.route().getHost();
+            List<String> found = addresses(name);
+            if (state().nodes().size() > 1
+                    && (found.isEmpty() || !ownAddresses().toList().containsAll(found))) {
+                warnings.add("only this manager knows the link's code. If " + name
+                        + " leads to another node, begin the link with " + link.getUrl());
+            }
+            link.setUrl("https://" + new HostPort(name, publicAddress().port()))
+                    .setFingerprint(
+                            served.route().getTls() == Route.Tls.INTERNAL
+                                    ? served.server().fingerprint()
+                                    : "");
+        });
+        warnings.removeIf(String::isEmpty);
+        return link.setUrl(link.getUrl() + "/#login=" + code)
+                .setWarning(String.join("\n", warnings))
+                .build();
+    }
+
     /** The dashboard's URL. It uses the name in the operator's certificate if that name resolves only to this host. */
-    String url() {
+    private String url() {
         HostPort address = publicAddress();
         List<String> own = ownAddresses().toList();
         String name = certificate

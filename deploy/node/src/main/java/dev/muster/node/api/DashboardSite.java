@@ -17,7 +17,7 @@ import io.netty.handler.ssl.SslContext;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * The dashboard of this host. The first request for a link, to any manager, opens the port on every manager. From then
@@ -37,7 +37,7 @@ public final class DashboardSite implements AutoCloseable {
     private final PlaceholderListener placeholder;
     private final ManagerComponent component;
     private Optional<DashboardListener> site = Optional.empty();
-    private volatile Optional<Supplier<SslContext>> lastCertificate = Optional.empty();
+    private volatile Optional<Function<String, SslContext>> lastCertificate = Optional.empty();
     private volatile String problem = "";
 
     /**
@@ -84,6 +84,7 @@ public final class DashboardSite implements AutoCloseable {
             if (cluster.isEmpty()) {
                 placeholder.reconcile(memory, lastCertificate);
             } else if (cluster.get().getDashboard().getOpened()
+                    || !cluster.get().getSpec().getRoutes().getDashboard().isEmpty()
                     || memory.filter(one -> one.isOf(cluster.get().getId())).isPresent()) {
                 placeholder.close();
                 DashboardListener open = follow();
@@ -127,12 +128,7 @@ public final class DashboardSite implements AutoCloseable {
         if (isOff()) {
             throw new HttpFailure(503, "the dashboard is switched off on this host: --dashboard-addr off");
         }
-        DashboardListener open = follow();
-        return DashboardResponse.newBuilder()
-                .setUrl(open.url() + "/#login=" + codes.make())
-                .setFingerprint(open.certificate().fingerprint())
-                .setWarning(open.problem())
-                .build();
+        return follow().link(codes.make());
     }
 
     /** Opens the port if necessary, and applies the cluster's current settings. */

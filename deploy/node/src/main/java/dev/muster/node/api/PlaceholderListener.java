@@ -13,7 +13,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Serves a placeholder page on the dashboard's port, which explains why the dashboard is unavailable: the host is
@@ -42,7 +42,7 @@ final class PlaceholderListener implements AutoCloseable {
      * @param memory facts about the dashboard that was served here; empty if it never was
      * @param certificate the one that browsers have seen here; empty if this process has not presented one yet
      */
-    void reconcile(Optional<DashboardStateFile> memory, Optional<Supplier<SslContext>> certificate) {
+    void reconcile(Optional<DashboardStateFile> memory, Optional<Function<String, SslContext>> certificate) {
         Optional<PlaceholderPage.Reason> reason = reason(part.state(), part.isManager(), certificate.isPresent());
         Optional<HostPort> address = memory.flatMap(this::address);
         if (reason.isEmpty() || address.isEmpty()) {
@@ -82,12 +82,13 @@ final class PlaceholderListener implements AutoCloseable {
                 : Optional.of(given);
     }
 
-    private void open(HostPort address, Optional<Supplier<SslContext>> certificate) {
+    private void open(HostPort address, Optional<Function<String, SslContext>> certificate) {
         var server = new HttpServer(exchange -> shown.handle(exchange));
         try {
-            server.listen(
+            server.listenByName(
                     new InetSocketAddress(address.host(), address.port()),
-                    certificate.orElseGet(() -> unknown(address.host())));
+                    certificate.orElseGet(() -> unknown(address.host())),
+                    _ -> false);
             http = Optional.of(server);
         } catch (UncheckedIOException e) {
             LOG.log(
@@ -98,12 +99,12 @@ final class PlaceholderListener implements AutoCloseable {
         }
     }
 
-    private Supplier<SslContext> unknown(String name) {
+    private Function<String, SslContext> unknown(String name) {
         var sources = host.sources();
         SslContext tls = ApiCertificates.unknown(
                         List.of(name), sources.secureRandom(), sources.clock().instant())
                 .tls();
-        return () -> tls;
+        return _ -> tls;
     }
 
     @Override

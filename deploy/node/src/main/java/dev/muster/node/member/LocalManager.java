@@ -9,6 +9,7 @@ import dev.muster.manager.ManagerSuperseded;
 import dev.muster.manager.assembly.ManagerFactory;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.assembly.NewCluster;
+import dev.muster.manager.certificates.Outbound;
 import dev.muster.manager.recovery.ManagerBackup;
 import dev.muster.manager.recovery.ManagerRecovery;
 import dev.muster.node.backup.ResticRepositories;
@@ -305,6 +306,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
                         host.loops(),
                         host.images(),
                         new ResticRepositories(host.options().dataDir),
+                        outbound(),
                         cause -> {
                             // A failed manager may report further failures. They must not stop the next manager.
                             if (hasFailed.compareAndSet(false, true)) {
@@ -316,6 +318,11 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
                         host.sources(),
                         host.meters(),
                         List.of(host.worker().transfers().service())));
+    }
+
+    private Outbound outbound() {
+        var settings = host.options().registries.settings();
+        return new Outbound(settings::proxyTo, settings.environment());
     }
 
     @Override

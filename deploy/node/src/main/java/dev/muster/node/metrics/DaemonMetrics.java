@@ -30,6 +30,7 @@ record DaemonMetrics(Host host, ClusterPart part) {
         to.gauge("swarm_node_manager", "Whether this node is a manager or not").add(manager.isPresent() ? 1 : 0);
         manager.ifPresentOrElse(node -> node.metrics().add(to), () -> SwarmMetrics.add(Optional.empty(), to));
         addEngine(to);
+        host.worker().containers().node().proxy().addMetrics(to);
         ProcessMetrics.add(to);
     }
 

@@ -20,7 +20,7 @@ final class TaskAllocation {
     static Task allocate(ClusterState state, AddressBook addresses, Task task, Instant now) {
         var revision = state.revision(task);
         var wanted = new ArrayList<NetworkAttachmentConfig>();
-        if (EndpointAllocation.usesIngress(revision.getEndpoint())) {
+        if (EndpointAllocation.usesIngress(revision.getEndpoint()) || revision.getRoutePortsCount() > 0) {
             var ingress = addresses.ingress();
             if (ingress.isEmpty()) {
                 return waiting(task, "service needs ingress network, but no ingress network is present", now);

@@ -5,6 +5,7 @@ import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerSuperseded;
 import dev.muster.manager.allocator.Allocators;
 import dev.muster.manager.ca.RootRotationLoop;
+import dev.muster.manager.certificates.CertificateRenewer;
 import dev.muster.manager.csi.CsiReconciler;
 import dev.muster.manager.dispatcher.DispatcherEndpoint;
 import dev.muster.manager.logs.LogBroker;
@@ -67,6 +68,7 @@ record LeaderWork(
         new FullDiskHandover(term, members, members, tls, loops).begin();
         new FeatureLevelRaiser(term, nodeId, config.featureLevel(), tls, loops, clock).begin();
         LoginRenewer.begin(term, new LoginCheck(context.images().access(), clock));
+        CertificateRenewer.begin(term, context.outbound(), context.sources());
         dispatcher.begin(term);
         logs.begin(term);
         firstTerm.begun();

@@ -2,6 +2,7 @@ package dev.muster.manager.assembly;
 
 import dev.muster.manager.loop.LeaderTerms;
 import dev.muster.manager.metrics.ClusterMetrics;
+import dev.muster.manager.metrics.RouteMetrics;
 import dev.muster.manager.metrics.ServiceMetrics;
 import dev.muster.manager.metrics.StorageMetrics;
 import dev.muster.manager.metrics.SwarmMetrics;
@@ -46,6 +47,7 @@ public record ManagerMetrics(
         if (leader) {
             ClusterMetrics.add(state, to);
             StorageMetrics.add(state, clock.instant(), to);
+            RouteMetrics.add(state, clock.instant(), to);
             services.add(state, to);
             tasks.add(state, to);
             to.gauge("muster_agent_sessions", "Agents that are connected to the leader")

@@ -90,6 +90,9 @@ public final class NewCluster {
     /** Makes keys and ids; nothing is stored. Throws {@code ControlFailure} for invalid settings. */
     public static NewCluster prepare(Request request, TimeAndRandomness sources) {
         ClusterSpecCheck.check(request.spec());
+        if (request.spec().hasRoutes()) {
+            throw ControlFailure.invalid("the settings of routes are given with swarm update, after swarm init");
+        }
         ClusterSpecCheck.addresses(request.addressPools(), request.subnetSize(), request.dataPathPort());
         var root = root(request.spec(), sources);
         var subject = new PeerIdentity(

@@ -20,6 +20,7 @@ import dev.muster.manager.control.payload.Secrets;
 import dev.muster.manager.control.registry.RegistryLogins;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.route.Routes;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.control.service.LoginResolver;
@@ -60,6 +61,7 @@ public record Control(
         Configs configs,
         RegistryLogins registries,
         Networks networks,
+        Routes routes,
         Volumes volumes,
         VolumeOperations storage,
         ClusterVolumeRequests clusterVolumes,
@@ -111,7 +113,7 @@ public record Control(
         var pins = new ImagePins(new LoginResolver(images, states, proposer, clock));
         var users = new Users(transactions, new Passwords(secureRandom), clock, random, secureRandom);
         return new Control(
-                new Clusters(transactions, new RootUpdate(outside, secureRandom, clock), secureRandom),
+                new Clusters(transactions, new RootUpdate(outside, secureRandom, clock), clock, secureRandom),
                 new BackupTargets(transactions, repositories, clock, secureRandom),
                 new StateRecords(transactions),
                 new Nodes(transactions, clock),
@@ -121,6 +123,7 @@ public record Control(
                 new Configs(transactions, clock, random),
                 new RegistryLogins(transactions, new LoginCheck(images.access(), clock)),
                 new Networks(transactions, random),
+                new Routes(transactions, clock),
                 new Volumes(transactions, nodes),
                 new VolumeOperations(transactions, clock, random),
                 new ClusterVolumeRequests(transactions),

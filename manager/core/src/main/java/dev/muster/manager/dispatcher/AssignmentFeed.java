@@ -1,5 +1,6 @@
 package dev.muster.manager.dispatcher;
 
+import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Generation;
 import dev.muster.api.KnownTable;
@@ -41,6 +42,7 @@ final class AssignmentFeed implements StopOrder.Listener {
     /** The tables that the agent reported having; kept until the first send. */
     private List<KnownTable> known;
 
+    private RouteTable sentRoutes = RouteTable.EMPTY;
     private boolean complete = true;
     private boolean closed;
     private volatile long confirmedVersion = -1;
@@ -202,7 +204,19 @@ final class AssignmentFeed implements StopOrder.Listener {
     }
 
     private boolean due() {
-        return complete || items.marked() || tables.marked();
+        return complete || items.marked() || tables.marked() || !routes().equals(sentRoutes);
+    }
+
+    private RouteTable routes() {
+        return target.routes().forNode(target.state(), nodeId);
+    }
+
+    /** The changes of the node's own items and of its routes. They count as sent from now on. */
+    private List<AssignmentChange> takeItems() {
+        var changes = new ArrayList<>(items.take(sent.state(), target.state()));
+        changes.addAll(routes().changesSince(sentRoutes));
+        sentRoutes = routes();
+        return changes;
     }
 
     private void signalIfDue() {
@@ -249,14 +263,14 @@ final class AssignmentFeed implements StopOrder.Listener {
 
     private List<AssignmentsMessage> everything() {
         items.markAll(target.state());
-        var whole = new FullAssignments(items.take(sent.state(), target.state()), known);
+        var whole = new FullAssignments(takeItems(), known);
         tables.addAll(target, whole);
         known = List.of();
         return AssignmentMessages.numbered(AssignmentsMessage.Type.COMPLETE, whole.messages(), generations);
     }
 
     private List<AssignmentsMessage> differences() {
-        var changes = new ArrayList<>(items.take(sent.state(), target.state()));
+        var changes = takeItems();
         tables.take(sent, target, changes);
         return changes.isEmpty()
                 ? List.of()

@@ -304,6 +304,9 @@ final class Dispatcher implements AutoCloseable {
         var changes = TableChanges.of(update);
         var next = tables().after(update, changes);
         var concerned = new TreeSet<>(changes.concerned(update.after()));
+        if (!next.routes().equals(tables().routes())) {
+            concerned.addAll(update.after().selections().ingressNodes().keySet());
+        }
         // A node that has just registered is to build its tables for the newest state, from which later states inherit
         // them.
         concerned.addAll(update.touched().ids(Kind.KIND_NODE));

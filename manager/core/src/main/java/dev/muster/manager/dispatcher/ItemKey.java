@@ -5,6 +5,12 @@ import dev.muster.api.AssignmentKey;
 
 /** Names one item of what a node is assigned. Sorted by type, then id. */
 record ItemKey(AssignmentKey.Type type, String id) implements Comparable<ItemKey> {
+    static final ItemKey PROXY = new ItemKey(AssignmentKey.Type.PROXY, "");
+
+    static ItemKey virtualHost(String name) {
+        return new ItemKey(AssignmentKey.Type.VIRTUAL_HOST, name);
+    }
+
     static ItemKey task(String id) {
         return new ItemKey(AssignmentKey.Type.TASK, id);
     }
@@ -56,6 +62,8 @@ record ItemKey(AssignmentKey.Type type, String id) implements Comparable<ItemKey
             case STORAGE_WORK -> work(item.getStorageWork().getId());
             case CSI_WORK ->
                 new ItemKey(AssignmentKey.Type.CSI_WORK, item.getCsiWork().getId());
+            case PROXY -> PROXY;
+            case VIRTUAL_HOST -> virtualHost(item.getVirtualHost().getName());
             case NETWORK -> network(item.getNetwork().getNetwork().getId());
             case PEER -> peer(item.getPeer().getNetworkId(), item.getPeer().getNodeId());
             case ENDPOINT ->

@@ -14,21 +14,27 @@ import java.util.Optional;
  */
 final class NetworkTables {
     private final ClusterState state;
+    private final RouteTable routes;
 
     /** Guarded by this. */
     private PersistentMap<TableId, NetworkTable> made;
 
     NetworkTables(ClusterState state) {
-        this(state, PersistentMap.rankedBy(table -> PersistentMap.rank(table.networkId())));
+        this(state, RouteTable.of(state), PersistentMap.rankedBy(table -> PersistentMap.rank(table.networkId())));
     }
 
-    private NetworkTables(ClusterState state, PersistentMap<TableId, NetworkTable> made) {
+    private NetworkTables(ClusterState state, RouteTable routes, PersistentMap<TableId, NetworkTable> made) {
         this.state = state;
+        this.routes = routes;
         this.made = made;
     }
 
     ClusterState state() {
         return state;
+    }
+
+    RouteTable routes() {
+        return routes;
     }
 
     synchronized NetworkTable of(TableId id) {
@@ -50,7 +56,7 @@ final class NetworkTables {
                 next = next.minus(TableId.whole(networkId)).minus(new TableId(networkId, true));
             }
         }
-        return new NetworkTables(update.after(), next);
+        return new NetworkTables(update.after(), routes.after(update), next);
     }
 
     private synchronized PersistentMap<TableId, NetworkTable> made() {

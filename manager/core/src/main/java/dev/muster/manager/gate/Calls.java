@@ -9,6 +9,7 @@ import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
+import dev.muster.api.RouteCalls;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
 import dev.muster.api.StorageCalls;
@@ -92,6 +93,7 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.removeNetwork(), (control, q) -> control.networks().remove(q));
         on(ControlCalls.listVolumes(), (control, q) -> control.volumes().list(q));
         on(ControlCalls.removeVolume(), (control, q) -> control.volumes().remove(q));
+        on(RouteCalls.listRoutes(), (control, q) -> control.routes().list(q));
         on(StorageCalls.listStorage(), (control, q) -> control.storage().list(q));
         on(StorageCalls.backupVolume(), (control, q) -> control.storage().backup(q));
         on(StorageCalls.moveVolume(), (control, q) -> control.storage().move(q));

@@ -12,11 +12,12 @@ import dev.muster.api.TaskStates;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.Platforms;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.stack.label.RouteLabels;
 import java.util.Optional;
 
 /**
- * Whether a task is outdated: its spec differs from its service's in a field that tasks are made from. Labels, mode,
- * replicas, update settings and the restart policy are not such fields. Pure.
+ * Whether a task is outdated: its spec differs from its service's in a field that tasks are made from. Mode, replicas,
+ * update settings and the restart policy are not such fields, and labels only by the ports of their routes. Pure.
  */
 public final class Dirtiness {
     private Dirtiness() {}
@@ -34,6 +35,11 @@ public final class Dirtiness {
         var wantedSpec = service.getSpec().getTask();
         var endpoint = service.getSpec().getEndpoint();
         if (!made.getEndpoint().equals(endpoint) && !(isDefault(made.getEndpoint()) && isDefault(endpoint))) {
+            return true;
+        }
+        if (!made.getServiceLabelsMap()
+                        .equals(service.getSpec().getAnnotations().getLabelsMap())
+                && !made.getRoutePortsList().equals(RouteLabels.ports(service.getSpec()))) {
             return true;
         }
         if (made.getTask().equals(wantedSpec)) {
@@ -64,6 +70,7 @@ public final class Dirtiness {
     public static boolean replacesAll(ServiceSpec before, ServiceSpec after) {
         return !(before.getEndpoint().equals(after.getEndpoint())
                         || (isDefault(before.getEndpoint()) && isDefault(after.getEndpoint())))
+                || !RouteLabels.ports(before).equals(RouteLabels.ports(after))
                 || !relevantFields(before.getTask()).equals(relevantFields(after.getTask()));
     }
 

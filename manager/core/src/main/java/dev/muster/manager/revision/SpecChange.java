@@ -11,6 +11,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
+import dev.muster.stack.label.RouteLabels;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
@@ -182,6 +183,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
                 .putAllServiceLabels(spec.getAnnotations().getLabelsMap())
                 .setTask(spec.getTask())
                 .setEndpoint(spec.getEndpoint())
+                .addAllRoutePorts(RouteLabels.ports(spec))
                 .build();
     }
 

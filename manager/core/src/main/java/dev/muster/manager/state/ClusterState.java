@@ -2,10 +2,12 @@ package dev.muster.manager.state;
 
 import com.google.protobuf.Message;
 import dev.muster.api.AuditEntry;
+import dev.muster.api.CertificateIssuer;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.Config;
+import dev.muster.api.HostCertificate;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
@@ -248,6 +250,18 @@ public final class ClusterState {
         return table(Kind.KIND_CLUSTER_VOLUME);
     }
 
+    public SortedMap<String, HostCertificate> certificates() {
+        return table(Kind.KIND_CERTIFICATE);
+    }
+
+    public SortedMap<String, CertificateIssuer> issuers() {
+        return table(Kind.KIND_ISSUER);
+    }
+
+    public RouteIndex routes() {
+        return indexes.routes();
+    }
+
     /** All objects of a kind. */
     public SortedMap<String, Message> objects(Kind kind) {
         return table(kind);
@@ -303,17 +317,7 @@ public final class ClusterState {
     }
 
     public Collection<Task> tasksBySlot(Slot slot) {
-        var slots = indexes.tasks().slots(slot.serviceId());
-        if (slot.number() != 0 || !slot.nodeId().isEmpty()) {
-            return slots.at(slot).values();
-        }
-        // The first task of a job: it is filed under the node that it was given.
-        var tasks = new ArrayList<Task>();
-        slots.entries()
-                .headMap(Slot.replica(slot.serviceId(), 1))
-                .values()
-                .forEach(filed -> tasks.addAll(filed.values()));
-        return Collections.unmodifiableList(tasks);
+        return indexes.tasks().inSlot(slot);
     }
 
     /** All tasks that name the node, ended ones too, by id. */

@@ -67,6 +67,9 @@ public final class FeatureLevels {
     /** Backups and moves: an older manager cannot read operations, and an older agent does no work for them. */
     public static final int STORAGE = 8;
 
+    /** Routes: an older manager cannot read certificates, and an older agent runs no proxy. */
+    public static final int ROUTES = 9;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */
@@ -78,12 +81,21 @@ public final class FeatureLevels {
     }
 
     private static int needed(Change change) {
+        if (change.getObject().hasCertificate()
+                || change.getObject().hasIssuer()
+                || change.getObject().getCluster().getSpec().hasRoutes()) {
+            return ROUTES;
+        }
         if (change.getObject().hasVolume()
                 || change.getObject().hasOperation()
                 || change.getObject().hasClusterVolume()
                 || change.getObject().getCluster().hasBackupTarget()) {
             return STORAGE;
         }
+        return neededUpToLevel7(change);
+    }
+
+    private static int neededUpToLevel7(Change change) {
         if (change.getObject().getService().hasStopped()) {
             return STOPPED_SERVICES;
         }

@@ -74,7 +74,7 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
 
     /** The keys whose values are not the same object in the other map. If one map was made from the other, the cost is that of the changes. */
     @SuppressWarnings("unchecked") // only plus() puts keys into nodes
-    List<K> differingKeys(PersistentMap<K, V> other) {
+    public List<K> differingKeys(PersistentMap<K, V> other) {
         var keys = new ArrayList<K>();
         MapDifference.keys(root, other.root, key -> keys.add((K) key));
         return keys;

@@ -123,6 +123,8 @@ final class ReferenceRules {
                     KIND_REGISTRY,
                     KIND_OPERATION,
                     KIND_CLUSTER_VOLUME,
+                    KIND_CERTIFICATE,
+                    KIND_ISSUER,
                     KIND_UNSPECIFIED,
                     UNRECOGNIZED -> {}
         }

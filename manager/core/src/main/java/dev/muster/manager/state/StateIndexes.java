@@ -16,6 +16,7 @@ record StateIndexes(
         AddressIndex addresses,
         NodeRanking ranking,
         Selections selections,
+        RouteIndex routes,
         Index<Integer, AuditEntry> auditByCategory) {
     static final StateIndexes EMPTY = new StateIndexes(
             NodeIndex.EMPTY,
@@ -24,6 +25,7 @@ record StateIndexes(
             AddressIndex.EMPTY,
             NodeRanking.EMPTY,
             Selections.EMPTY,
+            RouteIndex.EMPTY,
             Index.rankedBy(Integer::longValue));
 
     /** The indexes after an object was created ({@code before} null), changed, or deleted ({@code after} null). */
@@ -52,6 +54,7 @@ record StateIndexes(
                 addresses.with(before, after),
                 newRanking,
                 selections.with(key, before, after),
+                routes.with(key, before, after),
                 key.kind() == Kind.KIND_AUDIT
                         ? auditByCategory.with(key.id(), category(before), category(after), (AuditEntry) after)
                         : auditByCategory);

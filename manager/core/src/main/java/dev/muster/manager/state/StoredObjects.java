@@ -2,10 +2,12 @@ package dev.muster.manager.state;
 
 import com.google.protobuf.Message;
 import dev.muster.api.AuditEntry;
+import dev.muster.api.CertificateIssuer;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.Config;
+import dev.muster.api.HostCertificate;
 import dev.muster.api.Kind;
 import dev.muster.api.Meta;
 import dev.muster.api.Network;
@@ -45,6 +47,8 @@ public final class StoredObjects {
             case REGISTRY -> stored.getRegistry();
             case OPERATION -> stored.getOperation();
             case CLUSTER_VOLUME -> stored.getClusterVolume();
+            case CERTIFICATE -> stored.getCertificate();
+            case ISSUER -> stored.getIssuer();
             case OBJECT_NOT_SET -> throw new IllegalArgumentException("a stored object of a kind unknown here");
         };
     }
@@ -67,6 +71,9 @@ public final class StoredObjects {
             case ClusterLogin login -> stored.setRegistry(login).build();
             case StorageOperation operation -> stored.setOperation(operation).build();
             case ClusterVolume volume -> stored.setClusterVolume(volume).build();
+            case HostCertificate certificate ->
+                stored.setCertificate(certificate).build();
+            case CertificateIssuer issuer -> stored.setIssuer(issuer).build();
             default -> throw notStored(object);
         };
     }
@@ -88,6 +95,8 @@ public final class StoredObjects {
             case ClusterLogin login -> ObjectKey.registry(login.getId());
             case StorageOperation operation -> new ObjectKey(Kind.KIND_OPERATION, operation.getId());
             case ClusterVolume volume -> new ObjectKey(Kind.KIND_CLUSTER_VOLUME, volume.getId());
+            case HostCertificate certificate -> new ObjectKey(Kind.KIND_CERTIFICATE, certificate.getId());
+            case CertificateIssuer issuer -> new ObjectKey(Kind.KIND_ISSUER, issuer.getId());
             default -> throw notStored(object);
         };
     }
@@ -109,6 +118,8 @@ public final class StoredObjects {
             case ClusterLogin login -> login.getMeta();
             case StorageOperation operation -> operation.getMeta();
             case ClusterVolume volume -> volume.getMeta();
+            case HostCertificate certificate -> certificate.getMeta();
+            case CertificateIssuer issuer -> issuer.getMeta();
             default -> throw notStored(object);
         };
     }
@@ -131,6 +142,9 @@ public final class StoredObjects {
             case StorageOperation operation ->
                 operation.toBuilder().setMeta(meta).build();
             case ClusterVolume volume -> volume.toBuilder().setMeta(meta).build();
+            case HostCertificate certificate ->
+                certificate.toBuilder().setMeta(meta).build();
+            case CertificateIssuer issuer -> issuer.toBuilder().setMeta(meta).build();
             default -> throw notStored(object);
         };
     }
@@ -152,7 +166,6 @@ public final class StoredObjects {
                         : network.getSpec().getAnnotations().getName();
             case Secret secret -> secret.getSpec().getAnnotations().getName();
             case Config config -> config.getSpec().getAnnotations().getName();
-
             case User user -> user.getName();
             default -> "";
         };

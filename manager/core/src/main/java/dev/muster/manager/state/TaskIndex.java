@@ -7,6 +7,9 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -198,5 +201,19 @@ record TaskIndex(
         var changed = loads.getOrDefault(task.getNodeId(), NodeLoad.NONE)
                 .change(task.getServiceId(), TaskStates.active(task), reserved, by);
         return changed.isNone() ? loads.minus(task.getNodeId()) : loads.plus(task.getNodeId(), changed);
+    }
+
+    Collection<Task> inSlot(Slot slot) {
+        var slots = slots(slot.serviceId());
+        if (slot.number() != 0 || !slot.nodeId().isEmpty()) {
+            return slots.at(slot).values();
+        }
+        // The first task of a job: it is filed under the node that it was given.
+        var tasks = new ArrayList<Task>();
+        slots.entries()
+                .headMap(Slot.replica(slot.serviceId(), 1))
+                .values()
+                .forEach(filed -> tasks.addAll(filed.values()));
+        return Collections.unmodifiableList(tasks);
     }
 }

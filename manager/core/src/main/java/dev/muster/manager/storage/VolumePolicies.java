@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** Reads the labels that ask for backups and standby copies. Pure. */
 public final class VolumePolicies {
-    static final String BEFORE = "muster.backup.before";
+    public static final String BEFORE = "muster.backup.before";
 
     private static final String BACKUP = "muster.backup";
     private static final String KEEP = "muster.backup.keep";

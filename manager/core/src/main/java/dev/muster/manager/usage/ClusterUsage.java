@@ -90,7 +90,7 @@ public final class ClusterUsage {
             tasks.replaceAll(
                     (id, usage) -> id.compareTo(lastWhole) > 0 ? own.copied(id).orElse(usage) : usage);
         }
-        return new UsageView(response.getNodesMap(), tasks);
+        return new UsageView(response.getNodesMap(), tasks, response.getTrafficMap());
     }
 
     /** The last 24 hours of a node in steps of five minutes, oldest first; without the time in which it was silent. */

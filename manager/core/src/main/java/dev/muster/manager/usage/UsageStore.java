@@ -23,6 +23,7 @@ public final class UsageStore {
     private static final int KEPT_SECONDS = NodeHistory.STEPS * NodeHistory.STEP_SECONDS;
 
     private final NavigableMap<String, NodeRecord> nodes = new ConcurrentSkipListMap<>();
+    private final TrafficWindow traffic = new TrafficWindow();
     private final LongSupplier nanoTime;
     private final long beginNanos;
     private final AtomicInteger cleared = new AtomicInteger();
@@ -41,6 +42,7 @@ public final class UsageStore {
         int now = second();
         int freshUntil = now + 1 + (int) period.multipliedBy(MISSED_HEARTBEATS).toSeconds();
         record(nodeId, now).report(now, freshUntil, heartbeat.getUsage(), heartbeat.getWholeUsage());
+        traffic.report(now, freshUntil, heartbeat.getTrafficList());
     }
 
     /** Adds the leader's latest report of a node to its history. */
@@ -103,6 +105,9 @@ public final class UsageStore {
             } else {
                 break;
             }
+        }
+        if (request.getMaxTasks() == 0 || request.getAllNodes()) {
+            latest.putAllTraffic(traffic.rates(now));
         }
         return latest.build();
     }

@@ -3,6 +3,7 @@ package dev.muster.manager.usage;
 import dev.muster.api.Ids;
 import dev.muster.api.LatestUsageResponse;
 import dev.muster.api.NodeUsage;
+import dev.muster.api.ServiceTraffic;
 import dev.muster.api.Task;
 import java.util.Map;
 import java.util.Optional;
@@ -12,10 +13,12 @@ import java.util.Optional;
  *
  * @param nodes by node id; without nodes that are silent
  * @param tasks the reports in which the tasks of these nodes are found
+ * @param traffic the requests through routes in the last minute, by service id; without services that had none
  */
-public record UsageView(Map<String, NodeUsage> nodes, Map<String, NodeUsage> tasks) {
+public record UsageView(
+        Map<String, NodeUsage> nodes, Map<String, NodeUsage> tasks, Map<String, ServiceTraffic> traffic) {
     /** The view without any reports. */
-    public static final UsageView NOTHING = new UsageView(Map.of(), Map.of());
+    public static final UsageView NOTHING = new UsageView(Map.of(), Map.of(), Map.of());
 
     private static final int BYTES_PER_KIB = 1024;
 
@@ -27,7 +30,7 @@ public record UsageView(Map<String, NodeUsage> nodes, Map<String, NodeUsage> tas
     public record TaskUsage(int cpuPercent, long memoryBytes) {}
 
     static UsageView of(LatestUsageResponse latest) {
-        return new UsageView(latest.getNodesMap(), latest.getNodesMap());
+        return new UsageView(latest.getNodesMap(), latest.getNodesMap(), latest.getTrafficMap());
     }
 
     public Optional<NodeUsage> node(String nodeId) {

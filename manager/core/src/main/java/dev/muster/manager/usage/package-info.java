@@ -1,7 +1,8 @@
 /**
  * The resource usage of nodes and tasks: processors, memory, disk. Nodes report it to the leader with their heartbeats,
  * and the other managers copy it ({@link dev.muster.manager.usage.UsageCopier}). Each keeps 24 hours of a node and 15
- * minutes of a task ({@link dev.muster.manager.usage.UsageStore}), in memory only.
+ * minutes of a task ({@link dev.muster.manager.usage.UsageStore}), in memory only. The leader also keeps a minute of
+ * the requests through routes, for which the others ask it.
  *
  * <p>Code that shows usage, on any manager, asks {@link dev.muster.manager.usage.ClusterUsage}: start reading there.
  * May depend on {@code dev.muster.api} and gRPC.

@@ -18,6 +18,7 @@ import dev.muster.api.UpdateNodeRequest;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerKeys;
+import dev.muster.manager.certificates.Outbound;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.raft.Closing;
@@ -103,7 +104,15 @@ final class TestNodes implements AutoCloseable {
 
     static ManagerContext context(EventLoopGroup loops, Consumer<Throwable> failed) {
         return new ManagerContext(
-                loops, NO_REGISTRY, Repositories.NONE, failed, _ -> {}, SOURCES, new SimpleMeterRegistry(), List.of());
+                loops,
+                NO_REGISTRY,
+                Repositories.NONE,
+                Outbound.DIRECT,
+                failed,
+                _ -> {},
+                SOURCES,
+                new SimpleMeterRegistry(),
+                List.of());
     }
 
     static void fail(Throwable cause) {

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.muster.api.CertificateIssuer;
 import dev.muster.api.Cluster;
 import dev.muster.api.Config;
+import dev.muster.api.HostCertificate;
 import dev.muster.api.StoredObject;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateLoader;
+import dev.muster.manager.state.StoredObjects;
 import dev.muster.manager.state.UnreadableLogException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -42,6 +45,12 @@ class BackupFileTest {
                     .setName("n" + i);
             loader.add(StoredObject.newBuilder().setConfig(config).build());
         }
+        loader.add(StoredObjects.wrap(HostCertificate.newBuilder()
+                .setId("acme:a.org")
+                .setKeyPem(SECRET)
+                .build()));
+        loader.add(StoredObjects.wrap(
+                CertificateIssuer.newBuilder().setId("acme").setKeyPem(SECRET).build()));
         return loader.load(4711);
     }
 
@@ -65,6 +74,9 @@ class BackupFileTest {
         var bytes = backup(keys, Optional.empty());
         var contents = read(bytes, Optional.empty());
         assertThat(contents.state().configs()).isEqualTo(state().configs());
+        assertThat(contents.state().certificates().get("acme:a.org").getKeyPem())
+                .isEqualTo(SECRET);
+        assertThat(contents.state().issuers().get("acme").getKeyPem()).isEqualTo(SECRET);
         assertThat(contents.state().version()).isEqualTo(4711);
         assertThat(contents.state().epoch()).isEqualTo(7);
         assertThat(contents.header().getIndex()).isEqualTo(99);

@@ -13,7 +13,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
-import dev.muster.manager.control.service.Counts;
+import dev.muster.manager.state.Counts;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -7,6 +7,7 @@ import dev.muster.api.Ids;
 import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
 import dev.muster.api.NodeUsage;
+import dev.muster.api.RouteTraffic;
 import dev.muster.api.Task;
 import dev.muster.api.TaskUsageHistoryRequest;
 import dev.muster.api.TaskUsageHistoryResponse;
@@ -84,6 +85,23 @@ class UsageStoreTest {
         public Optional<TaskUsageHistoryResponse> history(TaskUsageHistoryRequest request) {
             return Optional.empty();
         }
+    }
+
+    @Test
+    void aFollowerShowsTheTrafficThatTheLeaderHasHeard() {
+        var traffic = RouteTraffic.newBuilder().setServiceId("web").setRequests(50);
+        for (int i = 0; i < 3; i++) {
+            store.report(
+                    "node1", HeartbeatRequest.newBuilder().addTraffic(traffic).build(), PERIOD);
+            pass(5);
+        }
+        var answer = store.latest(
+                LatestUsageRequest.newBuilder().setMaxTasks(1).setAllNodes(true).build());
+        var follower =
+                new ClusterUsage(new UsageStore(nanos::get), new Leader(Optional.of(answer)), () -> NOW, nanos::get);
+        assertThat(follower.latest().traffic())
+                .containsOnlyKeys("web")
+                .isEqualTo(cluster().latest().traffic());
     }
 
     @Test

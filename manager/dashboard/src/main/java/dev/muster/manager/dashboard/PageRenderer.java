@@ -16,6 +16,7 @@ import dev.muster.manager.dashboard.page.JteoverviewGenerated;
 import dev.muster.manager.dashboard.page.JtepayloadGenerated;
 import dev.muster.manager.dashboard.page.JtepayloadsGenerated;
 import dev.muster.manager.dashboard.page.JteregistriesGenerated;
+import dev.muster.manager.dashboard.page.JteroutesGenerated;
 import dev.muster.manager.dashboard.page.JteserviceFormGenerated;
 import dev.muster.manager.dashboard.page.JteserviceGenerated;
 import dev.muster.manager.dashboard.page.JteservicesGenerated;
@@ -50,6 +51,7 @@ import dev.muster.manager.dashboard.view.PayloadView;
 import dev.muster.manager.dashboard.view.PayloadsView;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.RegistriesView;
+import dev.muster.manager.dashboard.view.RoutesView;
 import dev.muster.manager.dashboard.view.ServiceFormView;
 import dev.muster.manager.dashboard.view.ServiceView;
 import dev.muster.manager.dashboard.view.ServicesView;
@@ -146,6 +148,13 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
         boolean wrap = !request.query().text("wrap").equals("off");
         boolean times = !request.query().text("times").equals("off");
         return render(JtelogsGenerated::render, LogsView.of(model, request.logs(), wrap, times));
+    }
+
+    String routes() {
+        if (!isList()) {
+            throw new HttpFailure(404, "There is no page /routes/" + request.name());
+        }
+        return render(JteroutesGenerated::render, RoutesView.of(model, request.query()));
     }
 
     String networks() {

@@ -57,6 +57,7 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
         add(router, "nodes", all, PageRenderer::nodes);
         add(router, "health", all, PageRenderer::health);
         add(router, "logs", all, PageRenderer::logs);
+        add(router, "routes", all, PageRenderer::routes);
         add(router, "networks", all, PageRenderer::networks);
         add(router, "secrets", all, page -> page.payloads(Kind.KIND_SECRET));
         add(router, "configs", all, page -> page.payloads(Kind.KIND_CONFIG));

@@ -36,6 +36,7 @@ public final class DashboardMain {
             "/nodes",
             "/nodes/n0",
             "/stacks",
+            "/routes",
             "/networks",
             "/volumes",
             "/registries",

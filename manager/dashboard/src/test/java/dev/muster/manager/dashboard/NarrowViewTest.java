@@ -62,6 +62,7 @@ class NarrowViewTest {
             "deploy/shop",
             "nodes/node1",
             "logs",
+            "routes",
             "networks",
             "networks/shop_net",
             "secrets",
@@ -89,7 +90,8 @@ class NarrowViewTest {
     }
 
     private ClusterState deployShop() {
-        var spec = Specs.replicated("shop_db", 2).setAnnotations(inShop("shop_db"));
+        var spec =
+                Specs.replicated("shop_db", 2).setAnnotations(inShop("shop_db").putLabels("muster.route", "db.test"));
         spec.getTaskBuilder()
                 .getContainerBuilder()
                 .addMounts(Mount.newBuilder()

@@ -48,8 +48,17 @@ public final class KnownTables {
             case PEER -> Optional.of(item.getPeer().getNetworkId());
             case ENDPOINT -> Optional.of(item.getEndpoint().getNetworkId());
             case SERVICE -> Optional.of(item.getService().getNetworkId());
-            case TASK, REVISION, SECRET, CONFIG, NETWORK, LOGIN, STORAGE_WORK, CSI_WORK, ITEM_NOT_SET ->
-                Optional.empty();
+            case TASK,
+                    REVISION,
+                    SECRET,
+                    CONFIG,
+                    NETWORK,
+                    LOGIN,
+                    STORAGE_WORK,
+                    CSI_WORK,
+                    PROXY,
+                    VIRTUAL_HOST,
+                    ITEM_NOT_SET -> Optional.empty();
         };
     }
 

@@ -70,7 +70,17 @@ public final class TablePart {
             case PEER -> row.getPeer().getNodeId();
             case ENDPOINT -> row.getEndpoint().getTaskId();
             case SERVICE -> row.getService().getServiceId();
-            case TASK, REVISION, SECRET, CONFIG, NETWORK, LOGIN, STORAGE_WORK, CSI_WORK, ITEM_NOT_SET ->
+            case TASK,
+                    REVISION,
+                    SECRET,
+                    CONFIG,
+                    NETWORK,
+                    LOGIN,
+                    STORAGE_WORK,
+                    CSI_WORK,
+                    PROXY,
+                    VIRTUAL_HOST,
+                    ITEM_NOT_SET ->
                 throw new IllegalArgumentException("no row of a network's table: " + row.getItemCase());
         };
     }

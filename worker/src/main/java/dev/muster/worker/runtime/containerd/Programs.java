@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds and runs other programs. A shell's path may lack the administrator's directories. */
-final class Programs {
+public final class Programs {
     /** Searched after the PATH of this process. */
     static final String STANDARD_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
@@ -19,13 +19,13 @@ final class Programs {
     private Programs() {}
 
     /** All directories with programs, separated by colons. */
-    static String path(Map<String, String> environment) {
+    public static String path(Map<String, String> environment) {
         String own = environment.getOrDefault("PATH", "");
         return own.isEmpty() ? STANDARD_PATH : own + ":" + STANDARD_PATH;
     }
 
-    /** @param program a name, or a path */
-    static Optional<Path> find(String program, String path) {
+    /** Finds a program by its name or path. */
+    public static Optional<Path> find(String program, String path) {
         return Stream.of(path.split(":", -1))
                 .filter(directory -> !directory.isBlank())
                 .map(directory -> Path.of(directory).resolve(program))
@@ -39,7 +39,7 @@ final class Programs {
      * @param input for its standard input
      * @throws IOException if it fails, with its output as the message, or if it times out
      */
-    static String run(Duration atMost, byte[] input, String... command) throws IOException {
+    public static String run(Duration atMost, byte[] input, String... command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (var standardInput = process.getOutputStream()) {
             standardInput.write(input);

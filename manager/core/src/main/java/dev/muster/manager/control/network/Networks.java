@@ -34,6 +34,7 @@ import dev.muster.manager.state.AttachedContainers;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.rpc.RpcCode;
+import dev.muster.stack.label.RouteLabels;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -277,7 +278,8 @@ public final class Networks {
     }
 
     private static boolean publishes(Service service) {
-        return service.getSpec().getEndpoint().getPortsList().stream()
-                .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS);
+        return !RouteLabels.ports(service.getSpec()).isEmpty()
+                || service.getSpec().getEndpoint().getPortsList().stream()
+                        .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS);
     }
 }

@@ -16,7 +16,9 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Redaction;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.VersionCheck;
+import dev.muster.manager.control.route.RouteSettingsCheck;
 import dev.muster.manager.settings.ClusterSettings;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.trust.RootUpdate;
 import dev.muster.manager.trust.TrustFailure;
 import dev.muster.manager.write.CurrentActor;
@@ -25,6 +27,7 @@ import dev.muster.pki.TrustRoots;
 import dev.muster.pki.UnlockKey;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 
 /** The cluster itself: its settings and join tokens. */
@@ -34,11 +37,13 @@ public final class Clusters {
 
     private final Transactions transactions;
     private final RootUpdate roots;
+    private final InstantSource clock;
     private final SecureRandom secureRandom;
 
-    public Clusters(Transactions transactions, RootUpdate roots, SecureRandom secureRandom) {
+    public Clusters(Transactions transactions, RootUpdate roots, InstantSource clock, SecureRandom secureRandom) {
         this.transactions = transactions;
         this.roots = roots;
+        this.clock = clock;
         this.secureRandom = secureRandom;
     }
 
@@ -118,6 +123,7 @@ public final class Clusters {
                     .setSpec(ClusterSettings.inForce(cluster))
                     .setSpecChangedAfter(cluster.getMeta().getVersion());
             wanted.ifPresent(next -> updated.setSpec(next.getSpec()).setRootCa(next.getRootCa()));
+            setRoutes(state, updated.getSpecBuilder(), cluster.getSpec());
             lock(updated, cluster, request.getRotateUnlockKey());
             if (request.getRotateWorkerToken()) {
                 updated.getRootCaBuilder().setWorkerTokenSecret(JoinToken.newSecret(secureRandom));
@@ -128,6 +134,15 @@ public final class Clusters {
             changes.update(updated.build());
             return true;
         });
+    }
+
+    /** Docker's clients do not know the settings of routes, so a spec without them keeps them. */
+    private void setRoutes(ClusterState state, ClusterSpec.Builder spec, ClusterSpec stored) {
+        if (spec.hasRoutes() && !spec.getRoutes().equals(stored.getRoutes())) {
+            spec.setRoutes(RouteSettingsCheck.checked(state, spec.getRoutes(), clock.instant()));
+        } else if (stored.hasRoutes()) {
+            spec.setRoutes(stored.getRoutes());
+        }
     }
 
     /** The cluster with its new spec and the resulting root. */

@@ -1,9 +1,11 @@
 package dev.muster.manager.control.payload;
 
+import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.PayloadUsers;
 import dev.muster.api.Service;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.route.RouteSecrets;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import java.util.List;
@@ -86,6 +88,9 @@ public final class PayloadUse {
                 .filter(service -> !service.getPendingDelete() && !leaving.contains(service.getId()))
                 .map(PayloadUse::name)
                 .forEach(users::add);
+        if (key.kind() == Kind.KIND_SECRET) {
+            state.secret(key.id()).ifPresent(secret -> users.addAll(RouteSecrets.userNames(state, secret, leaving)));
+        }
     }
 
     private static String name(Service service) {

@@ -17,7 +17,7 @@ public final class ImagePins {
      * The container label with the id that a local image had at the last deploy: a new id replaces the tasks. Such an
      * image is not pinned, because each node that imports the same files gives them another id.
      */
-    private static final String ID_LABEL = "muster.image-id";
+    static final String ID_LABEL = "muster.image-id";
 
     /**
      * A spec with its image pinned, or the reason why it is not.

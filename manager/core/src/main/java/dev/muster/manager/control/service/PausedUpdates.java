@@ -7,6 +7,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Counts;
 
 /** The status of a paused update. Pure. */
 final class PausedUpdates {

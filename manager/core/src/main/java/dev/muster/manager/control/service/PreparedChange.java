@@ -126,6 +126,7 @@ public final class PreparedChange {
         warnings.addAll(ConstraintCheck.unmet(state, placement));
         warnings.addAll(ConstraintCheck.unsupported(state, spec));
         warnings.addAll(VolumePolicies.warnings(state, spec));
+        warnings.addAll(UnknownLabels.warnings(spec));
         return warnings;
     }
 }

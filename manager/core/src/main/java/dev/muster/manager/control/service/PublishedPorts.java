@@ -2,16 +2,19 @@ package dev.muster.manager.control.service;
 
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.LetterCase;
+import dev.muster.api.Node;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.settings.HostListeners;
 import dev.muster.manager.settings.OwnPorts;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,7 +73,7 @@ final class PublishedPorts {
             if (port.getPublishMode() != PublishMode.PUBLISH_INGRESS || had.contains(Port.of(port))) {
                 continue;
             }
-            var hosts = HostListeners.at(state.nodes().values(), port.getProtocol(), port.getPublishedPort());
+            var hosts = HostListeners.at(withoutProxyAt(state, port), port.getProtocol(), port.getPublishedPort());
             if (!hosts.isEmpty()) {
                 throw ControlFailure.invalid("port " + port.getPublishedPort() + "/" + word(port.getProtocol())
                         + " cannot be published: a process of "
@@ -80,6 +83,16 @@ final class PublishedPorts {
                         + " stop the process or its container and try again some seconds later");
             }
         }
+    }
+
+    /** A proxy gives up its ports with the last route, and a route that stays is a conflict of its own. */
+    private static List<Node> withoutProxyAt(ClusterState state, PortConfig port) {
+        var routes = RouteNodes.settings(state);
+        boolean ofProxy = port.getProtocol() == PortProtocol.PROTOCOL_TCP
+                && List.of(routes.getHttpPort(), routes.getHttpsPort()).contains(port.getPublishedPort());
+        return state.nodes().values().stream()
+                .filter(node -> !ofProxy || !node.getDescription().getProxy().getRunning())
+                .toList();
     }
 
     private static String word(PortProtocol protocol) {

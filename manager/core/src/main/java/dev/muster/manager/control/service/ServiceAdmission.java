@@ -1,7 +1,7 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.CsiLabel;
-import dev.muster.api.EndpointSpec;
+import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -11,6 +11,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Selections;
 import dev.muster.manager.storage.VolumePolicies;
+import dev.muster.stack.label.RouteLabels;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
@@ -77,11 +78,20 @@ public record ServiceAdmission(
                 spec.getEndpoint(), stored.map(Service::getId).orElse(""), services);
         PublishedPorts.requireNotOwn(state, spec.getEndpoint(), before.getEndpoint());
         PublishedPorts.requireNoListener(state, spec.getEndpoint(), before.getEndpoint());
-        if (!ingress && publishes(spec.getEndpoint()) && !publishes(before.getEndpoint())) {
+        if (!ingress && needsIngress(spec) && !needsIngress(before)) {
             throw ControlFailure.precondition("service needs ingress network, but no ingress network is present:"
                     + " create one with 'network create --driver overlay --ingress NAME', or publish in host mode");
         }
+        if (hasUnreachableRoute(spec) && !hasUnreachableRoute(before)) {
+            throw ControlFailure.invalid("a route cannot reach a service in network host or none");
+        }
         TaskLimit.require(state, services, slots, spec, stored);
+    }
+
+    private static boolean hasUnreachableRoute(ServiceSpec spec) {
+        var networks = PredefinedNetwork.of(spec);
+        return (networks.contains(PredefinedNetwork.HOST) || networks.contains(PredefinedNetwork.NONE))
+                && !RouteLabels.ports(spec).isEmpty();
     }
 
     private static boolean runsTheSame(ServiceSpec spec, ServiceSpec before) {
@@ -91,7 +101,9 @@ public record ServiceAdmission(
                 && spec.getTask().getLogDriver().equals(before.getTask().getLogDriver());
     }
 
-    private static boolean publishes(EndpointSpec endpoint) {
-        return endpoint.getPortsList().stream().anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS);
+    private static boolean needsIngress(ServiceSpec spec) {
+        return !RouteLabels.ports(spec).isEmpty()
+                || spec.getEndpoint().getPortsList().stream()
+                        .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS);
     }
 }

@@ -29,11 +29,14 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Redaction;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.VersionCheck;
+import dev.muster.manager.control.route.RouteAdmission;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Counts;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -98,7 +101,7 @@ public final class Services {
      * The spec with its references resolved, if such a service is allowed. {@code id} is the service's id if it already
      * exists.
      */
-    static ServiceSpec check(ClusterState state, ServiceSpec spec, String id) {
+    private ServiceSpec check(ClusterState state, ServiceSpec spec, String id) {
         var name = spec.getAnnotations().getName();
         if (state.serviceNamed(name).filter(taken -> !taken.getId().equals(id)).isPresent()) {
             throw ControlFailure.exists("name conflicts with an existing object: service " + name + " already exists");
@@ -106,6 +109,7 @@ public final class Services {
         var admission = ServiceAdmission.beside(state);
         var resolved = admission.references().resolve(spec);
         var stored = state.service(id);
+        new RouteAdmission(state, List.of(), Set.of(id), clock.instant()).require(List.of(resolved));
         admission.require(resolved, stored);
         DependencyCheck.beside(state).require(resolved, stored.map(Service::getSpec));
         return resolved;

@@ -23,6 +23,7 @@ import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.payload.PayloadVersions;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.control.route.RouteAdmission;
 import dev.muster.manager.control.service.DependencyCheck;
 import dev.muster.manager.control.service.Dependents;
 import dev.muster.manager.control.service.References;
@@ -126,6 +127,10 @@ final class StackPlan {
                 staying.remove(stored.getId());
             });
         }
+        var leaving = state.services().keySet().stream()
+                .filter(id -> !staying.containsKey(id))
+                .collect(Collectors.toSet());
+        new RouteAdmission(state, versions.secrets(), leaving, now).require(services);
         DependencyOrder.of(services).forEach(this::service);
         followers(services);
         dependencies(services);

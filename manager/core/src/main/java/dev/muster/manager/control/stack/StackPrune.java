@@ -7,14 +7,17 @@ import dev.muster.api.Names;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.route.RouteSecrets;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
+import dev.muster.stack.label.RouteLabels;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -77,17 +80,26 @@ final class StackPrune {
                 || named(key.kind()).contains(Names.key(annotations.getName()))) {
             return false;
         }
-        var users = staying.stream()
-                .filter(service ->
-                        !service.getPendingDelete() && uses(service.getSpec().getTask(), key.id()))
-                .map(service -> service.getSpec().getAnnotations().getName())
-                .sorted()
-                .collect(Collectors.joining(", "));
+        var services = staying.stream()
+                .filter(service -> !service.getPendingDelete()
+                        && (uses(service.getSpec().getTask(), key.id())
+                                || (key.kind() == Kind.KIND_SECRET
+                                        && routesUse(service.getSpec(), annotations.getName()))))
+                .map(service -> service.getSpec().getAnnotations().getName());
+        var settings = state.secret(key.id()).stream()
+                .flatMap(secret ->
+                        RouteSecrets.userNames(state, secret, state.services().keySet()).stream());
+        var users = Stream.concat(services, settings).sorted().collect(Collectors.joining(", "));
         if (!users.isEmpty()) {
             kept.add(ObjectKey.word(key.kind()) + " " + annotations.getName()
                     + " is not in the stack files any more, but stays, as it is in use by " + users);
         }
         return users.isEmpty();
+    }
+
+    private boolean routesUse(ServiceSpec spec, String secret) {
+        return RouteLabels.of(spec.getAnnotations().getLabelsMap()).routes().stream()
+                .anyMatch(route -> RouteSecrets.uses(RouteSecrets.resolved(route, spec, state::secretNamed), secret));
     }
 
     private static boolean uses(TaskSpec task, String id) {

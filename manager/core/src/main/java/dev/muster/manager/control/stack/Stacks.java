@@ -16,6 +16,7 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.service.ConstraintCheck;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.StoppedServices;
+import dev.muster.manager.control.service.UnknownLabels;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.VolumePolicies;
@@ -60,6 +61,7 @@ public final class Stacks {
                 .addAllWarnings(decided.warnings())
                 .addAllWarnings(plan.notes());
         decided.services().forEach(spec -> response.addAllWarnings(ConstraintCheck.unsupported(before, spec)));
+        decided.services().forEach(spec -> response.addAllWarnings(UnknownLabels.warnings(spec)));
         decided.services().stream()
                 .flatMap(spec -> VolumePolicies.warnings(before, spec).stream())
                 .distinct()

@@ -39,6 +39,7 @@ public record ClusterHealth(
         Optional<Summary> unsettled,
         boolean publishes,
         List<String> unserved,
+        List<RouteHealth> routes,
         FailureTolerance tolerance) {
 
     public record Lacking(String name, long running, long desired) {}
@@ -75,18 +76,19 @@ public record ClusterHealth(
                         .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS),
                 model.services().stream()
                         .filter(health -> health.desired() > 0
-                                && (health.running() == 0 || health.mark().isTrouble()))
+                                && (health.running() == 0 || (health.mark().isTrouble() && !health.isRouteTrouble())))
                         .filter(health -> !ports(state, health).isEmpty())
                         .filter(health ->
                                 health.running() == 0 || health.mark() == Mark.BAD || nothingListens(state, health))
                         .map(ServiceHealth::name)
                         .toList(),
+                model.routes(),
                 FailureTolerance.of(state));
     }
 
     /** A service that restarts over and over counts also in the moments in which its tasks run. */
     private static boolean lacks(ServiceHealth service) {
-        return service.isShort() || service.mark() == Mark.BAD;
+        return !service.isRouteTrouble() && (service.isShort() || service.mark() == Mark.BAD);
     }
 
     private static List<PortConfig> ports(ClusterState state, ServiceHealth service) {
@@ -137,7 +139,11 @@ public record ClusterHealth(
         return new Summary(
                 down.isEmpty() && !lost ? Mark.WARN : Mark.BAD,
                 Words.list(parts) + ".",
-                more(apart ? Words.sentence(others) : "", portsText(), down.isEmpty() ? "" : tolerance.text(true)),
+                more(
+                        apart ? Words.sentence(others) : "",
+                        routesText(),
+                        portsText(),
+                        down.isEmpty() ? "" : tolerance.text(true)),
                 Words.count(problems, "problem", "problems"));
     }
 
@@ -181,6 +187,19 @@ public record ClusterHealth(
             parts.add(Words.count(unhealthy.size(), "service needs attention", "services need attention"));
         }
         return Words.list(parts);
+    }
+
+    private String routesText() {
+        List<String> broken = routes.stream()
+                .filter(route -> route.mark() == Mark.BAD)
+                .map(RouteHealth::address)
+                .toList();
+        if (!broken.isEmpty()) {
+            return broken.size() == 1 ? broken.getFirst() + " does not work." : broken.size() + " routes do not work.";
+        }
+        boolean work = !routes.isEmpty()
+                && routes.stream().allMatch(route -> route.status().getWorks());
+        return work && failing.isEmpty() ? "Every route still works." : "";
     }
 
     private String portsText() {

@@ -122,7 +122,7 @@ final class ErrorTexts {
             new Rule(
                     Kind.PORT,
                     "service needs ingress network",
-                    "it publishes a port, but the cluster has no ingress network",
+                    "it has a published port or a route, but the cluster has no ingress network",
                     "no ingress network"),
             new Rule(Kind.ELSEWHERE, "(.*no space left on device.*)", "the disk of the node is full", "disk full"),
             new Rule(

@@ -14,6 +14,7 @@ import java.time.Instant;
  * @param host which manager answers
  * @param services the number of services that need attention
  * @param nodes the number of nodes that are down
+ * @param routes the number of routes that need attention
  * @param hasAccounts whether anybody can sign in with a password
  * @param freshness how reliable the page's data is
  */
@@ -25,6 +26,7 @@ public record Frame(
         UserRole role,
         long services,
         long nodes,
+        long routes,
         boolean hasAccounts,
         Summary summary,
         Freshness freshness) {
@@ -50,6 +52,9 @@ public record Frame(
                         .count(),
                 state.nodes().values().stream()
                         .filter(node -> Nodes.mark(node).isTrouble())
+                        .count(),
+                model.routes().stream()
+                        .filter(route -> route.mark().isTrouble())
                         .count(),
                 state.users().values().stream().anyMatch(MetricsTokens::isPerson),
                 freshness

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,8 +60,9 @@ public record HealthView(
                 .toList();
         Cluster cluster = state.cluster().orElse(Cluster.getDefaultInstance());
         List<Problem> problems = StorageProblems.of(model);
+        List<Problem> routes = RouteHealth.problems(model.routes().stream(), model.now());
         return new HealthView(
-                StorageProblems.added(summary(state), problems),
+                StorageProblems.added(summary(state), problems).with(routes, RouteHealth.SEVERAL),
                 managers,
                 state.managers().values().stream()
                         .filter(node -> node.getManagerStatus().getLeader() && !freshness.readOnly())
@@ -69,7 +71,7 @@ public record HealthView(
                         .findFirst(),
                 size(state),
                 BackupView.of(model, cluster),
-                problems,
+                Stream.concat(routes.stream(), problems.stream()).toList(),
                 certificates(model, cluster),
                 facts(model, cluster, ClusterSettingsView.of(ClusterSettings.inForce(cluster))),
                 ClusterSettingsView.of(ClusterSettings.inForce(cluster)),

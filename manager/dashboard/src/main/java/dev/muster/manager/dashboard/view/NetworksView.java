@@ -87,13 +87,15 @@ public record NetworksView(Summary summary, Page<Row> networks) implements PageV
                 network.getErr());
     }
 
-    /** All services with a published port are in the ingress network. */
+    /** All services with a published port or a route to their tasks are in the ingress network. */
     static UsedBy users(ClusterState state, Network network) {
         return network.getSpec().getIngress()
                 ? UsedBy.of(state.services().values().stream()
                         .filter(service -> !service.getPendingDelete())
                         .filter(service -> service.getSpec().getEndpoint().getPortsList().stream()
-                                .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS))
+                                        .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS)
+                                || state.routes().ofService(service.getId()).stream()
+                                        .anyMatch(route -> route.getRedirect().isEmpty()))
                         .map(UsedBy::name)
                         .toList())
                 : UsedBy.of(state, new ObjectKey(Kind.KIND_NETWORK, network.getId()));
@@ -101,7 +103,7 @@ public record NetworksView(Summary summary, Page<Row> networks) implements PageV
 
     static String kind(Network network) {
         return network.getSpec().getIngress()
-                ? "published ports"
+                ? "published ports, routes"
                 : Stream.of(
                                 NetworkDriver.MACVLAN.drives(network.getSpec()) ? "macvlan" : "",
                                 network.getSpec().getInternal() ? "internal" : "",

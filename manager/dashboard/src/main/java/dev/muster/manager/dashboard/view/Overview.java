@@ -9,9 +9,11 @@ import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The overview page: whether everything is in the desired state and, if not, where the problems are. Pure.
@@ -53,7 +55,8 @@ public record Overview(
     public static Overview of(PageModel model, Query query) {
         ClusterState state = model.state();
         List<Problem> storage = StorageProblems.of(model);
-        List<Problem> problems = problems(model, storage);
+        List<Problem> routes = routes(model);
+        List<Problem> problems = problems(model, storage, routes);
         var grouping = new Grouping(query.text("group"));
         boolean small =
                 state.nodes().size() <= TaskGrid.MAX_NODES && grouping.by().isEmpty();
@@ -69,7 +72,10 @@ public record Overview(
             unknown.add("group=" + grouping.by());
         }
         String highlighted = query.text("service");
-        Summary summary = StorageProblems.added(ClusterHealth.of(model).summary(), storage);
+        Summary cluster = ClusterHealth.of(model).summary();
+        // The summary of a cluster in trouble already says whether its routes work.
+        Summary summary = StorageProblems.added(
+                cluster.mark().isTrouble() ? cluster : cluster.with(routes, RouteHealth.SEVERAL), storage);
         // A service that restarts over and over is down, although some of its tasks run at times.
         boolean bad = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD)
                 || model.services().stream().anyMatch(service -> service.mark() == Mark.BAD);
@@ -96,9 +102,28 @@ public record Overview(
                 model.services().isEmpty());
     }
 
-    private static List<Problem> problems(PageModel model, List<Problem> storage) {
+    /** The problems of routes, except those that a service's problem covers: its worst route, or its missing tasks. */
+    private static List<Problem> routes(PageModel model) {
+        var troubled = model.services().stream()
+                .filter(service -> service.mark().isTrouble())
+                .collect(Collectors.toMap(ServiceHealth::id, service -> service));
+        var seen = new HashSet<String>();
+        var others = new ArrayList<RouteHealth>();
+        for (var route : model.routes()) {
+            var service = troubled.get(route.route().getServiceId());
+            boolean lacksTasks =
+                    route.status().getDesiredTasks() > 0 && route.status().getReadyTasks() == 0;
+            if (service == null || !(service.isRouteTrouble() ? seen.add(service.id()) : lacksTasks)) {
+                others.add(route);
+            }
+        }
+        return RouteHealth.problems(others.stream(), model.now());
+    }
+
+    private static List<Problem> problems(PageModel model, List<Problem> storage, List<Problem> routes) {
         List<Problem> problems = new ArrayList<>(nodes(model));
         problems.addAll(storage);
+        problems.addAll(routes);
         model.services().stream()
                 .filter(service -> service.mark().isTrouble())
                 .sorted(Comparator.comparing(ServiceHealth::since))

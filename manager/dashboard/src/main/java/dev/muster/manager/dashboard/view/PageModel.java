@@ -14,12 +14,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The data that all pages share at one moment. Pure.
  *
  * @param services the health of each service: those with problems first, then by name
+ * @param routes the health of each route, the worst first
  * @param failures task failures of the last hour, by service id
  */
 public record PageModel(
@@ -27,13 +29,15 @@ public record PageModel(
         UsageView usage,
         Instant now,
         List<ServiceHealth> services,
+        List<RouteHealth> routes,
         Map<String, Failures> failures) {
 
     private static final Comparator<ServiceHealth> TROUBLE_FIRST =
             Comparator.comparingInt(PageModel::rank).thenComparing(ServiceHealth::name);
 
     public static PageModel of(ClusterState state, UsageView usage, Instant now) {
-        return new PageModel(ClusterState.EMPTY, usage, now, List.of(), Map.of()).next(state, usage, now, Map.of());
+        return new PageModel(ClusterState.EMPTY, usage, now, List.of(), List.of(), Map.of())
+                .next(state, usage, now, Map.of());
     }
 
     /** A later moment. Unchanged services are not evaluated again. */
@@ -58,9 +62,13 @@ public record PageModel(
                     .filter(service -> !service.getPendingDelete())
                     .ifPresent(service -> health.add(ServiceHealth.of(later, service, then)));
         }
+        List<RouteHealth> routesThen = RouteHealth.all(later, usageThen, health, then);
+        Map<String, List<RouteHealth>> byService = routesThen.stream()
+                .collect(Collectors.groupingBy(one -> one.route().getServiceId()));
+        health.replaceAll(service -> service.with(byService.getOrDefault(service.id(), List.of())));
         // Those that were kept are in order already, which the sort makes use of.
         health.sort(TROUBLE_FIRST);
-        return new PageModel(later, usageThen, then, Collections.unmodifiableList(health), failuresThen);
+        return new PageModel(later, usageThen, then, Collections.unmodifiableList(health), routesThen, failuresThen);
     }
 
     /** By mark, then those that are short of tasks, then those that are healthy. */

@@ -7,11 +7,13 @@ import dev.muster.api.Kind;
 import dev.muster.api.Meta;
 import dev.muster.api.Names;
 import dev.muster.api.Secret;
+import dev.muster.manager.route.RouteSecrets;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -81,9 +83,17 @@ record Payload(Kind kind, String id, Meta meta, Annotations annotations, long ve
     /** The services that use this or an earlier version. While there are any, no version can be removed. */
     UsedBy users(ClusterState state) {
         return UsedBy.of(Stream.concat(Stream.of(this), earlier(state).stream())
-                .flatMap(version -> state.servicesUsing(version.key()).values().stream())
-                .filter(service -> !service.getPendingDelete())
-                .map(UsedBy::name)
+                .flatMap(version -> version.userNames(state).stream())
                 .toList());
+    }
+
+    /** The services and settings that use this version, in tasks or in routes. */
+    List<String> userNames(ClusterState state) {
+        var inTasks = state.servicesUsing(key()).values().stream()
+                .filter(service -> !service.getPendingDelete())
+                .map(UsedBy::name);
+        var inRoutes = state.secret(id).filter(_ -> kind == Kind.KIND_SECRET).stream()
+                .flatMap(secret -> RouteSecrets.userNames(state, secret, Set.of()).stream());
+        return Stream.concat(inTasks, inRoutes).toList();
     }
 }

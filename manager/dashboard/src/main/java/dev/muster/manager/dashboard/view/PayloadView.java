@@ -74,7 +74,7 @@ public record PayloadView(
                         .map(version -> new Version(
                                 Math.max(1, version.version()),
                                 model.age(version.meta().getCreatedAt()),
-                                UsedBy.of(state, version.key())))
+                                UsedBy.of(version.userNames(state))))
                         .toList(),
                 facts(payload, text));
     }

@@ -8,12 +8,12 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
-import dev.muster.manager.control.service.Counts;
 import dev.muster.manager.dashboard.view.SlotHealth.Kind;
 import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Counts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -56,6 +56,7 @@ public record ServiceHealth(
     private static final String GIVEN_UP = "Its restart policy allows no more attempts";
     private static final String FAILED = "failed";
     private static final String FAILING = "failing";
+    private static final String ROUTE_TROUBLE = "has a route in trouble";
 
     private record Trouble(Instant since, String reason, Cause cause) {
         Trouble(Instant since, String reason) {
@@ -150,6 +151,38 @@ public record ServiceHealth(
                 .orElse("in trouble");
     }
 
+    /**
+     * Takes on the trouble of a route, unless the service has its own. The result is valid only for this moment,
+     * because routes also depend on nodes and certificates.
+     *
+     * @param routes those of this service, the worst first
+     */
+    ServiceHealth with(List<RouteHealth> routes) {
+        if (mark.isTrouble() || routes.isEmpty() || !routes.getFirst().mark().isTrouble()) {
+            return this;
+        }
+        RouteHealth route = routes.getFirst();
+        String text = route.address() + " " + route.predicate() + ": " + route.reason() + ".";
+        var why = new Cause(Cause.Kind.UNKNOWN, text, text, "", text);
+        return new ServiceHealth(
+                id,
+                name,
+                running,
+                desired,
+                route.mark(),
+                route.since(),
+                text,
+                why,
+                updating,
+                ROUTE_TROUBLE,
+                Instant.MIN);
+    }
+
+    /** Whether its mark comes from a route, and not from its tasks. */
+    boolean isRouteTrouble() {
+        return status.equals(ROUTE_TROUBLE);
+    }
+
     /** Whether it is meant to complete, and fails. */
     boolean isFailedJob() {
         return status.equals(FAILED) || status.equals(FAILING);
@@ -159,6 +192,8 @@ public record ServiceHealth(
     String predicate() {
         return switch (status) {
             case FAILED -> "has failed";
+            case ROUTE_TROUBLE ->
+                mark == Mark.BAD ? "has a route that does not work" : "has a route that needs attention";
             case FAILING -> "keeps failing";
             default -> running > desired ? "needs attention" : "has " + counts();
         };

@@ -69,6 +69,7 @@ final class ServiceSummaries {
 
     private static Summary trouble(ServiceHealth health, String runs, String risk) {
         boolean fits = !health.isFailedJob()
+                && !health.isRouteTrouble()
                 && !health.reason().isEmpty()
                 && health.reason().length() <= MAX_LENGTH;
         return new Summary(

@@ -35,6 +35,7 @@ public record ServiceView(
         Optional<UpdateView> update,
         List<SlotView> slots,
         int more,
+        ServiceRoutes routes,
         UsageCharts use,
         List<RevisionView> revisions,
         Timeline timeline,
@@ -59,7 +60,8 @@ public record ServiceView(
     private static ServiceView of(
             PageModel model, Service service, Function<List<Task>, Map<String, List<TaskPoint>>> history) {
         ClusterState state = model.state();
-        ServiceHealth health = ServiceHealth.of(state, service, model.now());
+        ServiceRoutes routes = ServiceRoutes.of(model, service.getId());
+        ServiceHealth health = ServiceHealth.of(state, service, model.now()).with(routes.routes());
         List<SlotView> slots = state.slots(service.getId()).values().stream()
                 .map(slot -> Map.entry(SlotView.isTrouble(state, slot.values()), slot.values()))
                 .sorted(Comparator.comparing(slot -> !slot.getKey()))
@@ -86,6 +88,7 @@ public record ServiceView(
                 update,
                 slots,
                 state.slots(service.getId()).size() - slots.size(),
+                routes,
                 UsageCharts.of(model, seen, seen.isEmpty() ? Map.of() : history.apply(seen)),
                 RevisionView.of(model, service),
                 Timeline.of(model, service),

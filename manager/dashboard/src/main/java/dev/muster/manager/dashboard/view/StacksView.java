@@ -76,7 +76,7 @@ public record StacksView(Summary summary, Page<Row> stacks) implements PageView 
                         .orElse(mark(services) == Mark.OK ? "healthy" : "stopped")
                 : Words.list(troubled.stream()
                         .limit(3)
-                        .map(one -> one.name() + " has " + one.counts())
+                        .map(one -> one.name() + " " + (one.isRouteTrouble() ? one.predicate() : "has " + one.counts()))
                         .toList());
     }
 

@@ -109,18 +109,7 @@ final class StorageProblems {
                 + (failure.getNode().isEmpty() ? "" : " on " + failure.getNode()) + ": " + failure.getMessage());
     }
 
-    /** A page with such problems does not say that all is well. Other trouble is more urgent, and stays first. */
     static Summary added(Summary summary, List<Problem> problems) {
-        if (problems.isEmpty()) {
-            return summary;
-        }
-        String sentence = problems.size() == 1
-                ? problems.getFirst().name() + " " + problems.getFirst().text() + "."
-                : "Backups and copies have " + problems.size() + " problems.";
-        return summary.mark().isTrouble()
-                ? new Summary(
-                        summary.mark(), summary.sentence(), (summary.more() + " " + sentence).strip(), summary.title())
-                : new Summary(
-                        Mark.WARN, sentence, summary.sentence(), Words.count(problems.size(), "problem", "problems"));
+        return summary.with(problems, "Backups and copies have " + problems.size() + " problems.");
     }
 }

@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The services that use something, by name.
+ * The services that use something, by name. A setting of routes that uses a secret is named by its flag.
  *
  * @param more the number of services that are not named
  */
@@ -28,6 +28,10 @@ public record UsedBy(List<String> services, int more) {
 
     static String name(Service service) {
         return service.getSpec().getAnnotations().getName();
+    }
+
+    public static String link(String name) {
+        return name.startsWith("--") ? "/routes" : "/services/" + name;
     }
 
     public boolean isNone() {

@@ -29,6 +29,7 @@ class ClusterHealthTest {
                 Optional.empty(),
                 true,
                 List.of(),
+                List.of(),
                 MAY);
     }
 
@@ -45,6 +46,7 @@ class ClusterHealthTest {
                 9,
                 Optional.empty(),
                 true,
+                List.of(),
                 List.of(),
                 MAY);
     }
@@ -63,6 +65,7 @@ class ClusterHealthTest {
                 one.unsettled(),
                 one.publishes(),
                 one.unserved(),
+                List.of(),
                 one.tolerance());
     }
 
@@ -80,6 +83,7 @@ class ClusterHealthTest {
                 one.unsettled(),
                 one.publishes(),
                 unserved,
+                List.of(),
                 tolerance);
     }
 
@@ -97,6 +101,7 @@ class ClusterHealthTest {
                 one.unsettled(),
                 one.publishes(),
                 one.unserved(),
+                List.of(),
                 one.tolerance());
     }
 

@@ -1,11 +1,10 @@
-package dev.muster.manager.control.service;
+package dev.muster.manager.state;
 
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
-import dev.muster.manager.state.ClusterState;
 
 /** How many tasks a service has, and should have. Pure. */
 public final class Counts {

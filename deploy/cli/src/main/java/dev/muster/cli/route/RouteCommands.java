@@ -1,0 +1,112 @@
+package dev.muster.cli.route;
+
+import dev.muster.api.ListRoutesRequest;
+import dev.muster.api.ListRoutesResponse;
+import dev.muster.api.Route;
+import dev.muster.api.RouteCalls;
+import dev.muster.api.RouteStatus;
+import dev.muster.api.ShownText;
+import dev.muster.api.Timestamps;
+import dev.muster.cli.command.Command;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.output.Listing;
+import dev.muster.cli.output.Row;
+import dev.muster.cli.transport.DaemonFailure;
+import java.util.List;
+
+/** The commands of {@code muster route}. They only read: a route is a label of its service. */
+public final class RouteCommands {
+    private static final Listing LISTING =
+            Listing.columns("Route", "ROUTE", "Service", "SERVICE", "Tasks", "TASKS", "Certificate", "CERTIFICATE");
+
+    private RouteCommands() {}
+
+    public static List<Command> commands() {
+        return List.of(
+                Command.of(
+                                "ls",
+                                "[OPTIONS] [SERVICE...]",
+                                "List routes, and why they do not work",
+                                () -> new Flags().format().quiet("Show hosts and paths only"),
+                                RouteCommands::list)
+                        .alias("list"),
+                Command.of(
+                        "root",
+                        "",
+                        "Print the root certificate that clients need for tls=internal",
+                        Flags::none,
+                        RouteCommands::root));
+    }
+
+    /** The routes of these services, or all routes if none is given. Fails if the daemon is too old to have routes. */
+    public static ListRoutesResponse fetch(Invocation invocation, List<String> services) {
+        try {
+            return invocation.call(
+                    RouteCalls.listRoutes(),
+                    ListRoutesRequest.newBuilder().addAllServices(services).build());
+        } catch (DaemonFailure failure) {
+            if (failure.code().equals("unimplemented")
+                    || (failure.isNotFound() && !failure.daemonMessage().contains("service"))) {
+                throw new CommandFailure("this daemon is too old for routes: upgrade Muster on all nodes");
+            }
+            throw failure;
+        }
+    }
+
+    private static int list(Invocation invocation) {
+        var routes = fetch(invocation, invocation.operands()).getRoutesList();
+        LISTING.list(invocation, "", routes, RouteCommands::address, RouteCommands::row);
+        if (!Listing.isQuiet(invocation)) {
+            routes.forEach(status -> warn(invocation, status));
+        }
+        return 0;
+    }
+
+    static void warn(Invocation invocation, RouteStatus status) {
+        for (String problem : status.getProblemsList()) {
+            invocation
+                    .console()
+                    .warn(ShownText.line("route " + address(status) + " ("
+                            + status.getRoute().getServiceName() + "): " + problem));
+        }
+    }
+
+    private static String address(RouteStatus status) {
+        return status.getRoute().getHost() + status.getRoute().getPath();
+    }
+
+    private static Row row(RouteStatus status) {
+        var route = status.getRoute();
+        return Row.of(
+                "Route", address(status),
+                "Service", service(route),
+                "Tasks", route.getRedirect().isEmpty() ? status.getReadyTasks() + "/" + status.getDesiredTasks() : "-",
+                "Certificate", status.getCertificate(),
+                "URL", status.getUrl(),
+                "Expires",
+                        status.hasExpiresAt()
+                                ? Timestamps.instant(status.getExpiresAt()).toString()
+                                : "",
+                "Works", status.getWorks(),
+                "Problems", String.join("; ", status.getProblemsList()));
+    }
+
+    private static String service(Route route) {
+        if (!route.getRedirect().isEmpty()) {
+            return route.getServiceName() + " -> " + route.getRedirect();
+        }
+        return route.getServiceName() + ":" + route.getPort()
+                + (route.hasWeight() ? " (weight " + route.getWeight() + ")" : "");
+    }
+
+    private static int root(Invocation invocation) {
+        String root = fetch(invocation, List.of()).getInternalRootPem();
+        if (root.isEmpty()) {
+            throw new CommandFailure("there is no private root yet: the first route with tls=internal creates it");
+        }
+        invocation.print(root.strip());
+        return 0;
+    }
+}

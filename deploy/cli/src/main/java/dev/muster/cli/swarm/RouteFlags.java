@@ -1,0 +1,72 @@
+package dev.muster.cli.swarm;
+
+import dev.muster.api.ClusterSpec;
+import dev.muster.cli.flag.Arguments;
+import dev.muster.cli.flag.Flags;
+import dev.muster.stack.grammar.SyntaxFailure;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The cluster's settings for routes as flags of {@code swarm update}. The managers validate the values. */
+final class RouteFlags {
+    private RouteFlags() {}
+
+    static Flags flags() {
+        return new Flags()
+                .section("Routes")
+                .text("acme-dns", "provider", "", "DNS provider, as lego names it, for wildcards and private hosts")
+                .text("acme-dns-secret", "secret", "", "Secret with the DNS provider's variables, as lines KEY=VALUE")
+                .text(
+                        "acme-email",
+                        "address",
+                        "",
+                        "Order certificates, and accept the authority's terms; '' stops ordering")
+                .text("acme-root", "file", "", "Root certificate to trust when connecting to the authority")
+                .text("acme-url", "url", "", "Directory of the ACME authority; '' for Let's Encrypt")
+                .text("dashboard-name", "host", "", "Host name of the dashboard: HOST[,tls=internal|secret:NAME]")
+                .list("route-constraint", "Only nodes that match serve routes; replaces the list, '' clears it")
+                .checked("route-ports", "ports", "80,443", "Ports of all routes: HTTP,HTTPS", RouteFlags::ports)
+                .list(
+                        "route-trusted-proxy",
+                        "Keep X-Forwarded-* headers from this subnet; replaces the list, '' clears it");
+    }
+
+    static boolean areGiven(Arguments given) {
+        return flags().all().stream().anyMatch(flag -> given.has(flag.name()));
+    }
+
+    /** Changes only the settings whose flags are given. An empty value restores the default. */
+    static void apply(Arguments flags, ClusterSpec.Builder spec) {
+        var routes = spec.getRoutesBuilder();
+        var acme = routes.getAcmeBuilder();
+        flags.find("acme-dns").ifPresent(acme::setDnsProvider);
+        flags.find("acme-dns-secret").ifPresent(acme::setDnsSecret);
+        flags.find("acme-email").ifPresent(acme::setEmail);
+        flags.find("acme-root").ifPresent(file -> acme.setRootPem(file.isEmpty() ? "" : PemFile.read(file)));
+        flags.find("acme-url").ifPresent(acme::setUrl);
+        flags.find("dashboard-name").ifPresent(routes::setDashboard);
+        flags.find("route-ports")
+                .map(RouteFlags::ports)
+                .ifPresent(ports -> routes.setHttpPort(ports.getFirst()).setHttpsPort(ports.getLast()));
+        if (flags.has("route-constraint")) {
+            routes.clearConstraints().addAllConstraints(values(flags, "route-constraint"));
+        }
+        if (flags.has("route-trusted-proxy")) {
+            routes.clearTrustedProxies().addAllTrustedProxies(values(flags, "route-trusted-proxy"));
+        }
+    }
+
+    private static List<String> values(Arguments flags, String name) {
+        return flags.list(name).stream().filter(value -> !value.isEmpty()).toList();
+    }
+
+    private static List<Integer> ports(String text) {
+        if (text.isEmpty()) {
+            return List.of(0, 0);
+        }
+        if (!text.matches("[1-9][0-9]{0,4},[1-9][0-9]{0,4}")) {
+            throw new SyntaxFailure("write the ports for HTTP and HTTPS, such as 8080,8443");
+        }
+        return Stream.of(text.split(",", -1)).map(Integer::valueOf).toList();
+    }
+}

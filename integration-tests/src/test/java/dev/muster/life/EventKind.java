@@ -1,0 +1,24 @@
+package dev.muster.life;
+
+/** What can happen in a life. {@link Events} applies them. */
+enum EventKind {
+    TASK_EXITS,
+    TASK_IS_KILLED,
+    TASK_IS_UNHEALTHY,
+    TASK_IS_PAUSED,
+    UPDATE,
+    UPDATE_THAT_CANNOT_WORK,
+    ROLLBACK,
+    NEW_SECRET,
+    SCALE,
+    CREATE_AGAIN,
+    REDEPLOY,
+    DRAIN,
+    DAEMON_RESTARTS,
+    DAEMON_IS_KILLED,
+    LEADER_CHANGES,
+    POWER_CUT,
+    ROUTE_IS_RENAMED,
+    VOLUME_MOVES,
+    VOLUME_IS_RESTORED
+}

@@ -1,0 +1,98 @@
+package dev.muster.manager.certificates;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The variables in the secret of {@code --acme-dns-secret}. Operators can rewrite secrets, so only those of the
+ * provider pass, and none that names a file or program of the leader. Immutable.
+ */
+final class DnsVariables {
+    private static final String RESOLVERS = "LEGO_DNS_RESOLVERS";
+    private static final String DISABLE_CP = "LEGO_DNS_DISABLE_CP";
+    private static final Set<String> GENERAL = Set.of(RESOLVERS, DISABLE_CP, "LEGO_DISABLE_CNAME_SUPPORT");
+    private static final Pattern DOCUMENTED = Pattern.compile("- \"([A-Z0-9]+_)");
+    private static final Pattern LINE = Pattern.compile("(?:export )?([A-Z0-9_]+)=([\"']?)([^\\x00]*)\\2");
+    private static final Pattern FILE = Pattern.compile(".*_(FILE|PATH|DIR|LOCATION|EDGERC)");
+
+    /** Shorter values are numbers and switches. */
+    private static final int MIN_HIDDEN = 4;
+
+    private final Map<String, String> values = new HashMap<>();
+
+    /**
+     * @param help what {@code lego dnshelp} prints for the provider. Its lists are incomplete, so prefixes count
+     * @throws OrderFailure if a line is not allowed; it is not quoted, since it may be a bare token
+     */
+    DnsVariables(String secret, String help) {
+        var prefixes = DOCUMENTED
+                .matcher(help)
+                .results()
+                .map(found -> found.group(1))
+                .distinct()
+                .toList();
+        if (prefixes.isEmpty()) {
+            throw new OrderFailure(
+                    OrderFailure.Kind.TEMPORARY,
+                    "--acme-dns needs a provider that `lego dnshelp` lists, other than exec and manual");
+        }
+        var lines = secret.lines().map(String::strip).toList();
+        for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).isEmpty() || lines.get(i).startsWith("#")) {
+                continue;
+            }
+            var line = LINE.matcher(lines.get(i));
+            var name = line.matches() ? line.group(1) : "";
+            if (FILE.matcher(name).matches()
+                    || !(GENERAL.contains(name) || prefixes.stream().anyMatch(name::startsWith))) {
+                throw new OrderFailure(
+                        OrderFailure.Kind.TEMPORARY,
+                        "line " + (i + 1) + " of the secret of --acme-dns-secret must be KEY=VALUE, with a key that"
+                                + " begins with " + String.join(" or ", prefixes) + " and names no file");
+            }
+            values.put(name, line.group(3));
+        }
+    }
+
+    Map<String, String> environment() {
+        return Map.copyOf(values);
+    }
+
+    /** What lego takes only as options. They are needed where the leader sees other records than the authority. */
+    List<String> options() {
+        var options = new ArrayList<String>();
+        if (values.containsKey(RESOLVERS)) {
+            for (var resolver : values.get(RESOLVERS).split(",", -1)) {
+                options.add("--dns.resolvers=" + resolver.strip());
+            }
+        }
+        if (values.containsKey(DISABLE_CP)) {
+            options.add("--dns.disable-cp=" + values.get(DISABLE_CP));
+        }
+        return options;
+    }
+
+    /** Providers quote credentials in their errors: whole, in a URL, or one out of a list. */
+    String hiddenIn(String text) {
+        var secrets = values.entrySet().stream()
+                .filter(entry -> !GENERAL.contains(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .flatMap(value -> Stream.concat(Stream.of(value), Stream.of(value.split("[,:@\"]"))))
+                .filter(value -> value.length() >= MIN_HIDDEN && !value.matches("https?"))
+                .flatMap(value -> Stream.of(value, URLEncoder.encode(value, UTF_8)))
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .map(Pattern::quote)
+                .collect(Collectors.joining("|"));
+        return secrets.isEmpty() ? text : text.replaceAll(secrets, "(hidden)");
+    }
+}

@@ -1,0 +1,175 @@
+package dev.muster.manager.certificates;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.manager.route.RouteSecrets;
+import dev.muster.pki.Pem;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * One order with the challenge DNS-01, made by the program lego. It gets the account's key and a signing request in a
+ * directory in memory, which closing removes. Use it on a platform thread: the kernel kills lego when the thread that
+ * started it ends.
+ */
+final class Lego implements AutoCloseable {
+    /** Debian reserves this id, so no other process can read lego's files or environment, as one of nobody could. */
+    static final int USER = 65_443;
+
+    private static final Path MEMORY = Path.of("/dev/shm");
+    private static final String STANDARD_PATH = "/usr/local/bin:/usr/bin:/bin";
+    private static final Pattern INHERITED = Pattern.compile("(?i)(https?|no)_proxy|SSL_CERT_(FILE|DIR)");
+    private static final Pattern LOG_TIME = Pattern.compile("(?m)^\\d{4}/\\d\\d/\\d\\d \\d\\d:\\d\\d:\\d\\d ");
+    private static final int MAX_BYTES = 256 * 1024;
+
+    private final OrderSettings settings;
+    private final Map<String, String> daemon;
+    private final String program;
+    private final Path directory;
+    private final boolean root;
+
+    private record Exit(int code, String output) {
+        String lastMessage() {
+            return List.of(LOG_TIME.split(output, -1)).getLast().replaceFirst("(?s).*domains had a problem:", "");
+        }
+    }
+
+    /** @param daemon the daemon's environment */
+    Lego(OrderSettings settings, Map<String, String> daemon) throws IOException {
+        this.settings = settings;
+        this.daemon = daemon;
+        this.program = Stream.of(daemon.getOrDefault("PATH", STANDARD_PATH).split(":"))
+                .map(place -> Path.of(place, "lego"))
+                .filter(file -> file.isAbsolute() && Files.isExecutable(file))
+                .findFirst()
+                .orElseThrow(() -> new OrderFailure(
+                        OrderFailure.Kind.TEMPORARY, "lego is not installed: run `apt install lego` on every manager"))
+                .toString();
+        if (!Files.getFileStore(MEMORY).type().equals("tmpfs")) {
+            throw new OrderFailure(OrderFailure.Kind.TEMPORARY, "lego needs a tmpfs at " + MEMORY + " on the leader");
+        }
+        this.directory = Files.createTempDirectory(MEMORY, "muster-lego-");
+        this.root = Files.getAttribute(directory, "unix:uid").equals(0);
+    }
+
+    DnsVariables variables() throws IOException {
+        var help = run(List.of("dnshelp", "--code=" + settings.acme().getDnsProvider()), Map.of());
+        if (help.code() != 0) {
+            throw new OrderFailure(
+                    OrderFailure.Kind.TEMPORARY, "lego ended with status " + help.code() + ": " + help.lastMessage());
+        }
+        return new DnsVariables(settings.dnsSecret().map(RouteSecrets::text).orElse(""), help.output());
+    }
+
+    /** @param request in DER */
+    List<X509Certificate> order(DnsVariables variables, PrivateKey accountKey, byte[] request) throws IOException {
+        // The account exists, so the address only names files.
+        var email = settings.acme().getEmail().replace('/', '_');
+        var server = URI.create(settings.url()).getAuthority().replace(':', '_');
+        var keys = Files.createDirectories(directory.resolve("accounts", server, email, "keys"));
+        Files.write(keys.resolve(email + ".key"), Pem.ecPrivateKey(accountKey));
+        var environment = new HashMap<>(variables.environment());
+        if (!settings.acme().getRootPem().isEmpty()) {
+            environment.put(
+                    "LEGO_CA_CERTIFICATES",
+                    Files.writeString(
+                                    directory.resolve("root.pem"),
+                                    settings.acme().getRootPem())
+                            .toString());
+        }
+        var arguments = new ArrayList<>(variables.options());
+        arguments.addAll(List.of(
+                "--accept-tos",
+                "--server=" + settings.url(),
+                "--email=" + email,
+                "--csr=" + Files.write(directory.resolve("request.der"), request),
+                "--dns=" + settings.acme().getDnsProvider(),
+                "--filename=issued",
+                "run"));
+        if (root) {
+            for (var file : files()) {
+                Files.setAttribute(file, "unix:uid", USER);
+            }
+        }
+        var exit = run(arguments, environment);
+        if (exit.code() != 0) {
+            var last = exit.lastMessage();
+            throw new OrderFailure(
+                    OrderFailure.Kind.REFUSED,
+                    last.contains("unrecognized DNS provider")
+                            ? "this lego was built without " + settings.acme().getDnsProvider()
+                                    + ": put a release of lego 4 into /usr/local/bin on every manager"
+                            : "lego ended with status " + exit.code() + ": " + variables.hiddenIn(last));
+        }
+        try (var chain =
+                Files.newInputStream(directory.resolve("certificates/issued.crt"), LinkOption.NOFOLLOW_LINKS)) {
+            return Pem.readCertificates(chain.readNBytes(MAX_BYTES));
+        }
+    }
+
+    private Exit run(List<String> arguments, Map<String, String> variables) throws IOException {
+        var command = new ArrayList<>(List.of("setpriv", "--pdeathsig=KILL", "--no-new-privs"));
+        if (root) {
+            command.addAll(List.of("--reuid=" + USER, "--regid=" + USER, "--clear-groups"));
+        }
+        command.add(program);
+        command.add("--path=" + directory);
+        command.addAll(arguments);
+        var builder = new ProcessBuilder(command)
+                .directory(directory.getRoot().toFile())
+                .redirectErrorStream(true);
+        builder.environment().clear();
+        builder.environment().putAll(daemon);
+        builder.environment().keySet().removeIf(INHERITED.asMatchPredicate().negate());
+        builder.environment().putAll(variables);
+        var process = builder.start();
+        try {
+            process.getOutputStream().close();
+            var output = new FutureTask<>(() -> {
+                try (var stream = process.getInputStream()) {
+                    return new String(stream.readNBytes(MAX_BYTES), UTF_8);
+                }
+            });
+            Thread.ofPlatform().daemon().name("output-of-lego").start(output);
+            return new Exit(process.waitFor(), output.get());
+        } catch (ExecutionException e) {
+            throw new IOException("its output cannot be read", e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new OrderFailure(OrderFailure.Kind.REFUSED, "lego did not finish in time");
+        } finally {
+            process.destroyForcibly()
+                    .onExit()
+                    .completeOnTimeout(process, 2, TimeUnit.SECONDS)
+                    .join();
+        }
+    }
+
+    /** Each directory comes after its contents. */
+    private List<Path> files() throws IOException {
+        try (var files = Files.walk(directory)) {
+            return files.toList().reversed();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (var file : files()) {
+            Files.delete(file);
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package dev.muster.manager.control.route;
+
+import dev.muster.api.AcmeSettings;
+import dev.muster.api.PortProtocol;
+import dev.muster.api.Route;
+import dev.muster.api.RouteSettings;
+import dev.muster.api.ShownText;
+import dev.muster.api.check.ConstraintSyntax;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.route.RouteConflicts;
+import dev.muster.manager.route.RouteNodes;
+import dev.muster.manager.route.RouteSecrets;
+import dev.muster.manager.settings.OwnPorts;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.RouteIndex;
+import dev.muster.pki.Pem;
+import dev.muster.pki.PkiFailure;
+import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.stack.label.RouteSpec;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Checks the cluster's settings for routes and certificates. Pure. */
+public final class RouteSettingsCheck {
+    private static final int MAX_BYTES = 64 * 1024;
+
+    private RouteSettingsCheck() {}
+
+    /** The settings as they are stored. Throws {@link ControlFailure}. */
+    public static RouteSettings checked(ClusterState state, RouteSettings wanted, Instant now) {
+        require(wanted.getSerializedSize() <= MAX_BYTES, "the settings of routes may take at most 64 KiB");
+        wanted.getConstraintsList()
+                .forEach(constraint -> refuse("--route-constraint", ConstraintSyntax.problem(constraint)));
+        checkAcme(state, wanted.getAcme());
+        try {
+            var dashboard = Optional.of(wanted.getDashboard())
+                    .filter(name -> !name.isEmpty())
+                    .map(RouteSpec::dashboard);
+            dashboard
+                    .filter(_ -> !wanted.getDashboard()
+                            .equals(RouteNodes.settings(state).getDashboard()))
+                    .ifPresent(route -> checkDashboard(state, route, now));
+            checkPorts(
+                    state,
+                    RouteNodes.withDefaults(wanted),
+                    dashboard.or(() -> ofServices(state.routes().all())));
+            return wanted.toBuilder()
+                    .clearTrustedProxies()
+                    .addAllTrustedProxies(wanted.getTrustedProxiesList().stream()
+                            .map(RouteSpec::subnet)
+                            .toList())
+                    .build();
+        } catch (SyntaxFailure e) {
+            throw ControlFailure.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void checkDashboard(ClusterState state, Route route, Instant now) {
+        refuse(
+                "--dashboard-name",
+                ofServices(state.routes().ofHost(route.getHost()).stream())
+                        .flatMap(other -> RouteConflicts.taken(route, other))
+                        .or(() -> RouteSecrets.problem(route, state::secretNamed, now)));
+    }
+
+    private static Optional<Route> ofServices(Stream<Route> routes) {
+        return routes.filter(route -> !route.getServiceId().equals(RouteIndex.DASHBOARD))
+                .findFirst();
+    }
+
+    private static void checkPorts(ClusterState state, RouteSettings settings, Optional<Route> anyRoute) {
+        require(settings.getHttpPort() != settings.getHttpsPort(), "--route-ports needs two different ports");
+        var own = OwnPorts.of(Optional.empty(), state.managers().values());
+        for (int port : List.of(settings.getHttpPort(), settings.getHttpsPort())) {
+            require(port > 0 && port <= 65_535, "--route-ports needs ports from 1 to 65535");
+            refuse("routes cannot use port " + port, own.use(PortProtocol.PROTOCOL_TCP, port));
+        }
+        anyRoute.ifPresent(route -> RoutePorts.services(state, Set.of())
+                .forEach(service -> RoutePorts.requireFree(settings, route, service)));
+    }
+
+    private static void checkAcme(ClusterState state, AcmeSettings acme) {
+        require(
+                acme.getEmail().matches("|\\w[\\w.+'=-]{0,63}@[A-Za-z0-9-]{1,63}[.][A-Za-z0-9.-]{1,190}"),
+                "--acme-email needs one address, such as admin@example.com");
+        require(
+                acme.getUrl().isEmpty() || isHttps(acme.getUrl()),
+                "--acme-url needs the https:// address of the authority's directory, without a password");
+        require(
+                acme.getDnsProvider().matches("[a-z0-9-]{0,40}"),
+                "--acme-dns needs a provider as 'lego dnshelp' lists it");
+        if (!acme.getDnsSecret().isEmpty()) {
+            require(!acme.getDnsProvider().isEmpty(), "--acme-dns-secret needs --acme-dns: set or clear both");
+            require(
+                    state.secretNamed(acme.getDnsSecret()).isPresent(),
+                    "--acme-dns-secret: secret not found: " + ShownText.line(acme.getDnsSecret()));
+        }
+        if (!acme.getRootPem().isEmpty()) {
+            require(
+                    !acme.getRootPem().contains("PRIVATE KEY"),
+                    "--acme-root: the file has a private key; give only the certificate");
+            try {
+                var _ = Pem.readCertificates(acme.getRootPemBytes().toByteArray());
+            } catch (PkiFailure e) {
+                throw ControlFailure.invalid("--acme-root: " + e.getMessage());
+            }
+        }
+    }
+
+    private static boolean isHttps(String url) {
+        try {
+            var uri = URI.create(url);
+            return "https".equals(uri.getScheme()) && uri.getHost() != null && uri.getUserInfo() == null;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static void refuse(String subject, Optional<String> problem) {
+        require(problem.isEmpty(), subject + ": " + problem.orElse(""));
+    }
+
+    private static void require(boolean holds, String problem) {
+        if (!holds) {
+            throw ControlFailure.invalid(problem);
+        }
+    }
+}

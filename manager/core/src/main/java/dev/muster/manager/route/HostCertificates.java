@@ -1,0 +1,42 @@
+package dev.muster.manager.route;
+
+import dev.muster.api.CertificateIssuer;
+import dev.muster.api.HostCertificate;
+import dev.muster.api.Route;
+import dev.muster.manager.state.ClusterState;
+import java.util.Optional;
+
+/** Finds the certificate of a route. Pure. */
+public final class HostCertificates {
+    /** The id of the account with the ACME authority. */
+    public static final String ACME = "acme";
+
+    /** The id of the private root. */
+    public static final String INTERNAL = "internal";
+
+    private HostCertificates() {}
+
+    /** The id of the stored certificate; empty if the cluster has none to get for this route. */
+    public static Optional<String> id(Route route) {
+        return switch (route.getTls()) {
+            case AUTO -> Optional.of(ACME + ":" + route.getHost());
+            case INTERNAL -> Optional.of(INTERNAL + ":" + route.getHost());
+            case OFF, SECRET, UNRECOGNIZED -> Optional.empty();
+        };
+    }
+
+    public static String host(String id) {
+        return id.substring(id.indexOf(':') + 1);
+    }
+
+    /** For a route {@linkplain VirtualHosts#routes in force}. Its chain is empty if there is no certificate. */
+    public static HostCertificate of(ClusterState state, Route route) {
+        return route.getTls() == Route.Tls.SECRET
+                ? RouteSecrets.certificate(state, route)
+                : id(route).map(id -> state.certificates().get(id)).orElse(HostCertificate.getDefaultInstance());
+    }
+
+    public static CertificateIssuer issuer(ClusterState state, String id) {
+        return state.issuers().getOrDefault(id, CertificateIssuer.getDefaultInstance());
+    }
+}

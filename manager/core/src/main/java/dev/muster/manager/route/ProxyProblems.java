@@ -1,0 +1,82 @@
+package dev.muster.manager.route;
+
+import dev.muster.api.IngressLabel;
+import dev.muster.api.Node;
+import dev.muster.api.Service;
+import dev.muster.api.ShownText;
+import dev.muster.manager.state.ClusterState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the nodes report about their proxies, with equal reports joined. Not changed after its construction. */
+final class ProxyProblems {
+    private static final int MAX_SHOWN = 3;
+    private static final String ALL_HOSTS = "";
+
+    /** The names of the nodes, by virtual host and problem. */
+    private final Map<String, SortedMap<String, List<String>>> nodes = new HashMap<>();
+
+    /** What keeps all nodes from serving. */
+    private final Optional<String> ofCluster;
+
+    ProxyProblems(ClusterState state) {
+        var chosen = RouteNodes.chosen(state);
+        ofCluster = chosen.isEmpty()
+                ? Optional.of(
+                        "no node serves routes: check --route-constraint and the nodes' label " + IngressLabel.KEY)
+                : takenPort(state);
+        for (var node : chosen) {
+            var proxy = node.getDescription().getProxy();
+            if (!RouteNodes.knowsRoutes(node)) {
+                add(ALL_HOSTS, "its version of Muster serves no routes: upgrade it", node);
+            } else if (!proxy.getProblem().isEmpty()) {
+                add(ALL_HOSTS, proxy.getProblem(), node);
+            } else if (!proxy.getRunning()) {
+                add(ALL_HOSTS, "the proxy has not started yet", node);
+            }
+            proxy.getHostProblemsMap().forEach((host, problem) -> add(host, problem, node));
+        }
+    }
+
+    /** An automatic rollback can bring such a port back. */
+    private static Optional<String> takenPort(ClusterState state) {
+        var settings = RouteNodes.settings(state);
+        return state.services().values().stream()
+                .filter(service -> !service.getPendingDelete())
+                .map(Service::getSpec)
+                .flatMap(spec -> RouteConflicts.publishedPort(settings, spec)
+                        .map(port -> "service " + spec.getAnnotations().getName() + " publishes port " + port
+                                + " and gets its requests")
+                        .stream())
+                .findFirst();
+    }
+
+    private void add(String host, String problem, Node node) {
+        nodes.computeIfAbsent(host, _ -> new TreeMap<>())
+                .computeIfAbsent(problem, _ -> new ArrayList<>())
+                .add(node.getDescription().getHostname());
+    }
+
+    List<String> of(String host) {
+        if (ofCluster.isPresent()) {
+            return List.of(ofCluster.get());
+        }
+        return Stream.of(ALL_HOSTS, host)
+                .flatMap(key -> Stream.ofNullable(nodes.get(key)))
+                .flatMap(problems -> problems.entrySet().stream().limit(MAX_SHOWN))
+                .map(problem -> ShownText.line(names(problem.getValue()) + ": " + problem.getKey()))
+                .toList();
+    }
+
+    private static String names(List<String> all) {
+        return all.stream().limit(MAX_SHOWN).sorted().collect(Collectors.joining(", "))
+                + (all.size() > MAX_SHOWN ? " and " + (all.size() - MAX_SHOWN) + " more" : "");
+    }
+}

@@ -1,0 +1,108 @@
+package dev.muster.manager.control.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.AcmeSettings;
+import dev.muster.api.HostCertificate;
+import dev.muster.api.Listening;
+import dev.muster.api.ProxyStatus;
+import dev.muster.api.Route;
+import dev.muster.api.RouteSettings;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.revision.SpecChange;
+import dev.muster.manager.route.RouteStatuses;
+import dev.muster.manager.state.FeatureLevels;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class RoutesTest {
+    private final RouteFixture routes = new RouteFixture();
+    private final ControlFixture cluster = routes.cluster;
+
+    private void runTask(int slot, Listening listening, String error) {
+        var task = Task.newBuilder()
+                .setId("t" + slot)
+                .setServiceId(cluster.state().serviceNamed("web").orElseThrow().getId())
+                .setRevision(1)
+                .setSlot(slot)
+                .setNodeId(ControlFixture.WORKER)
+                .setDesiredState(TaskState.TASK_RUNNING);
+        task.getStatusBuilder()
+                .setState(TaskState.TASK_RUNNING)
+                .setListening(listening)
+                .setErr(error);
+        cluster.change(changes -> changes.create(task.build()));
+    }
+
+    private void expect(boolean works, String... problems) {
+        assertThat(routes.status("web").getProblemsList()).containsExactly(problems);
+        assertThat(routes.status("web").getWorks()).isEqualTo(works);
+    }
+
+    @Test
+    void aRouteWorksWhenATaskListensAndEveryProxyRuns() {
+        routes.put("web", "a.example,tls=off");
+        expect(false, "no ready task");
+        runTask(1, Listening.LISTENING_CLOSED, "nothing listens on port 80/tcp");
+        expect(false, "no ready task: nothing listens on port 80/tcp (the route has port=80)");
+        runTask(2, Listening.LISTENING_OPEN, "");
+        expect(true);
+
+        routes.describe(
+                ControlFixture.WORKER,
+                node -> node.setProxy(ProxyStatus.newBuilder().setProblem("no HAProxy")));
+        expect(false, "w1: no HAProxy");
+        routes.describe(ControlFixture.WORKER, node -> node.setFeatureLevel(FeatureLevels.ROUTES - 1));
+        expect(false, "w1: its version of Muster serves no routes: upgrade it");
+        routes.settings(RouteSettings.newBuilder().addConstraints("node.role==manager"));
+        expect(true);
+    }
+
+    @Test
+    void aFailingRenewalIsAProblemBeforeTheCertificateExpires() {
+        routes.put("web", "a.example,redirect=b.example");
+        assertThat(routes.status("web").getCertificate()).contains("waiting: ", "--acme-email");
+        routes.settings(
+                RouteSettings.newBuilder().setAcme(AcmeSettings.newBuilder().setEmail("admin@a.example")));
+        expect(false, "no certificate: it is being issued");
+
+        var expiry = cluster.now.plus(Duration.ofDays(20));
+        cluster.change(changes -> changes.create(HostCertificate.newBuilder()
+                .setId("acme:a.example")
+                .setChainPem("chain")
+                .setExpiresAt(Timestamps.of(expiry))
+                .setProblem("port 80 is closed")
+                .build()));
+        expect(true, "the certificate expires in 20 days and is not renewed: port 80 is closed");
+        cluster.now = expiry.plusSeconds(1);
+        expect(false, "the certificate has expired: port 80 is closed");
+    }
+
+    @Test
+    void theDashboardsNameNeedsAManagerThatServesRoutes() {
+        routes.settings(RouteSettings.newBuilder().setDashboard("d.example").addConstraints("node.role==worker"));
+
+        assertThat(RouteStatuses.all(cluster.state(), cluster.now).getFirst().getProblemsList())
+                .anyMatch(problem -> problem.contains("must point to a manager"));
+    }
+
+    @Test
+    void theOlderServiceKeepsARouteThatARollbackClaims() {
+        routes.put("old");
+        routes.put("web", "a.example,tls=off,redirect=b.example");
+        routes.put("web");
+        routes.put("old", "a.example,tls=off");
+
+        var failed = cluster.state().serviceNamed("web").orElseThrow();
+        cluster.change(changes -> changes.update(
+                SpecChange.abandoned(failed, "failed").orElseThrow().service()));
+
+        assertThat(routes.host("a.example").getRoutesList())
+                .extracting(Route::getServiceName)
+                .containsExactly("old");
+        expect(false, "a.example is taken by service old: to share it, give both a weight");
+    }
+}

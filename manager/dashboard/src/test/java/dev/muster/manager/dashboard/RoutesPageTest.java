@@ -1,0 +1,112 @@
+package dev.muster.manager.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.CertificateIssuer;
+import dev.muster.api.HostCertificate;
+import dev.muster.api.Secret;
+import dev.muster.http.HttpCaller;
+import dev.muster.http.Router;
+import dev.muster.manager.dashboard.view.Contacts;
+import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.gate.Gate;
+import dev.muster.manager.gate.Views;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.usage.ClusterUsage;
+import dev.muster.manager.usage.LeaderUsage;
+import dev.muster.manager.usage.UsageStore;
+import dev.muster.rpc.UserRole;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RoutesPageTest {
+    private final Simulation cluster = new Simulation(1);
+
+    private String page(String path) throws IOException {
+        var usage = new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, cluster::now, () -> 0);
+        var context = new DashboardContext(
+                new Views(cluster::state, usage),
+                Map::of,
+                () -> null,
+                "node1",
+                () -> Contacts.withLeader("node1"),
+                cluster::now);
+        var router = new Router(new Gate(_ -> new HttpCaller("ann", UserRole.ADMIN, "192.0.2.1")));
+        var exchange = new AskedExchange("GET", "/view/" + path, Map.of(), "");
+        new Pages(new PageCache(context), context).addTo(router).handle(exchange);
+        return exchange.answer();
+    }
+
+    private void deployWeb(String route) {
+        cluster.nodes(1);
+        var spec = Specs.replicated("web", 1);
+        spec.getAnnotationsBuilder().putLabels("muster.route", route);
+        cluster.create(spec);
+        cluster.run(Duration.ofSeconds(5));
+    }
+
+    private void acme(String email, String dnsSecret) {
+        var changed = cluster.state().cluster().orElseThrow().toBuilder();
+        changed.getSpecBuilder()
+                .getRoutesBuilder()
+                .getAcmeBuilder()
+                .setEmail(email)
+                .setDnsSecret(dnsSecret);
+        cluster.replace(changed.build());
+    }
+
+    @Test
+    void theEmptyPageSaysHowToBegin() throws IOException {
+        assertThat(page("routes")).contains("There are no routes yet.", "muster.route=", "--acme-email");
+    }
+
+    @Test
+    void textOfUsersNodesAndTheAuthorityStaysText() throws IOException {
+        deployWeb("a.test");
+        acme("<x-user>@a.test", "");
+        cluster.put(HostCertificate.newBuilder()
+                .setId("acme:a.test")
+                .setProblem("<x-authority>")
+                .build());
+        cluster.node("node1", node -> {
+            node.getDescriptionBuilder().getProxyBuilder().setProblem("<x-node>");
+            return node;
+        });
+        for (String path : List.of("routes", "services/web", "", "health")) {
+            assertThat(page(path))
+                    .as(path)
+                    .contains("&lt;x-authority&gt;", "&lt;x-node&gt;")
+                    .doesNotContain("<x-");
+        }
+        assertThat(page("routes")).contains("&lt;x-user&gt;");
+    }
+
+    @Test
+    void thePrivateRootIsShownWithoutItsKey() throws IOException {
+        cluster.put(CertificateIssuer.newBuilder()
+                .setId("internal")
+                .setRootPem("the-root")
+                .setKeyPem("the-key")
+                .build());
+        assertThat(page("routes")).contains("the-root").doesNotContain("the-key");
+    }
+
+    @Test
+    void theSecretsOfRoutesAndOfTheirSettingsAreInUse() throws IOException {
+        for (String name : List.of("staff", "pem", "dns", "spare")) {
+            var secret = Secret.newBuilder().setId(name);
+            secret.getSpecBuilder().getAnnotationsBuilder().setName(name);
+            cluster.put(secret.build());
+        }
+        deployWeb("a.test,tls=secret:pem,users=staff");
+        acme("ann@a.test", "dns");
+        assertThat(page("secrets")).contains("4 secrets, 1 not used.", "<a href=\"/routes\">--acme-dns-secret</a>");
+        assertThat(page("secrets/staff"))
+                .contains("web uses staff.")
+                .doesNotContain("not used", "No service uses", "/do/remove-secret");
+    }
+}

@@ -1,0 +1,166 @@
+package dev.muster.manager.dashboard.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.HostCertificate;
+import dev.muster.api.Listening;
+import dev.muster.api.Network;
+import dev.muster.api.ServiceTraffic;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.usage.UsageView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RouteHealthTest {
+    private static final Query ALL = new Query(new TreeMap<>());
+
+    private final Simulation cluster = new Simulation(1);
+    private UsageView usage = UsageView.NOTHING;
+    private PageModel last = PageModel.of(ClusterState.EMPTY, usage, cluster.now());
+
+    @BeforeEach
+    void aRouteThatWorks() {
+        cluster.nodes(1);
+        proxy("");
+        var spec = Specs.replicated("web", 1);
+        spec.getAnnotationsBuilder()
+                .putLabels("com.docker.stack.namespace", "shop")
+                .putLabels("muster.route", "a.test,tls=internal");
+        cluster.create(spec);
+        cluster.run(Duration.ofSeconds(5));
+        var task = cluster.tasks("web").getFirst().toBuilder();
+        task.getStatusBuilder().setListening(Listening.LISTENING_OPEN);
+        cluster.replace(task.build());
+        var certificate = HostCertificate.newBuilder().setId("internal:a.test").setChainPem("chain");
+        certificate
+                .getExpiresAtBuilder()
+                .setSeconds(cluster.now().plus(Duration.ofDays(9)).getEpochSecond());
+        cluster.put(certificate.build());
+    }
+
+    private void proxy(String problem) {
+        cluster.node("node1", node -> {
+            node.getDescriptionBuilder()
+                    .getProxyBuilder()
+                    .setRunning(problem.isEmpty())
+                    .setProblem(problem);
+            return node;
+        });
+    }
+
+    private PageModel model() {
+        last = last.next(cluster.state(), usage, cluster.now(), Map.of());
+        return last;
+    }
+
+    private ServiceView service() {
+        return ServiceView.of(model(), "web", _ -> Map.of()).orElseThrow();
+    }
+
+    private List<Mark> marks() {
+        var model = model();
+        List<PageView> pages = List.of(
+                Overview.of(model, ALL),
+                RoutesView.of(model, ALL),
+                ServicesView.of(model, ALL),
+                StacksView.of(model, ALL),
+                StackView.of(model, "shop", false).orElseThrow(),
+                service());
+        return pages.stream().map(page -> page.summary().mark()).toList();
+    }
+
+    @Test
+    void noPageIsGreenWhileARouteIsDown() {
+        assertThat(marks()).containsOnly(Mark.OK);
+        proxy("install haproxy");
+        assertThat(marks()).containsOnly(Mark.BAD);
+        var overview = Overview.of(model(), ALL);
+        assertThat(overview.summary().sentence()).isEqualTo("web needs attention.");
+        assertThat(overview.summary().more()).isEqualTo("a.test does not work.");
+        assertThat(overview.problems())
+                .map(Problem::reason)
+                .containsExactly("a.test does not work: node1: install haproxy.");
+        assertThat(RoutesView.of(model(), ALL).proxies()).map(Problem::name).containsExactly("node1");
+        var health = HealthView.of(model(), Freshness.of(cluster.state(), Contacts.withLeader("node1"), cluster.now()));
+        assertThat(health.summary().sentence()).isEqualTo("a.test does not work.");
+        proxy("");
+        assertThat(marks()).containsOnly(Mark.OK);
+    }
+
+    @Test
+    void aFailedRenewalIsAWarning() {
+        cluster.replace(cluster.state().certificates().get("internal:a.test").toBuilder()
+                .setProblem("refused")
+                .build());
+        assertThat(marks()).containsOnly(Mark.WARN);
+        assertThat(service().summary().more()).contains("a.test", "refused");
+        assertThat(Overview.of(model(), ALL).summary().more()).isEqualTo("Every route still works.");
+    }
+
+    @Test
+    void aStoppedOrStartingServiceIsNoProblem() {
+        cluster.scale("web", 0);
+        cluster.run(Duration.ofSeconds(30));
+        assertThat(marks()).noneMatch(Mark::isTrouble);
+        cluster.scale("web", 1);
+        assertThat(marks()).containsOnly(Mark.RUN);
+    }
+
+    @Test
+    void theRouteOfTheDashboardIsAProblemWithoutAService() {
+        var changed = cluster.state().cluster().orElseThrow().toBuilder();
+        changed.getSpecBuilder().getRoutesBuilder().setDashboard("admin.test");
+        cluster.replace(changed.build());
+        assertThat(Overview.of(model(), ALL).summary().sentence()).isEqualTo("admin.test does not work.");
+    }
+
+    @Test
+    void aRoutedServiceUsesTheIngressNetwork() {
+        var redirect = Specs.replicated("old", 1);
+        redirect.getAnnotationsBuilder().putLabels("muster.route", "b.test,redirect=a.test");
+        cluster.create(redirect);
+        var ingress = Network.newBuilder();
+        ingress.getSpecBuilder().setIngress(true);
+        assertThat(model().routes()).hasSize(2);
+        assertThat(NetworksView.users(cluster.state(), ingress.build()).services())
+                .containsExactly("web");
+    }
+
+    @Test
+    void aRouteWhoseRequestsFailIsNotGreen() {
+        var traffic = ServiceTraffic.newBuilder().setRequestsPerSecond(2).setErrorsPerSecond(2);
+        usage = new UsageView(Map.of(), Map.of(), Map.of(cluster.service("web").getId(), traffic.build()));
+
+        assertThat(marks()).containsOnly(Mark.WARN);
+    }
+
+    @Test
+    void theOverviewHasEachBrokenRouteOfAServiceOnce() {
+        var service = cluster.service("web").toBuilder();
+        service.getSpecBuilder()
+                .getAnnotationsBuilder()
+                .putLabels("muster.route.b", "b.test")
+                .putLabels("muster.route.c", "c.test");
+        cluster.replace(service.build());
+
+        assertThat(Overview.of(model(), ALL).problems()).map(Problem::name).containsExactlyInAnyOrder("web", "c.test");
+    }
+
+    @Test
+    void aServiceShowsItsTraffic() {
+        var traffic = ServiceTraffic.newBuilder()
+                .setRequestsPerSecond(1234)
+                .setErrorsPerSecond(6.17)
+                .setLatencyMs(12.34);
+        usage = new UsageView(Map.of(), Map.of(), Map.of(cluster.service("web").getId(), traffic.build()));
+        assertThat(service().routes().traffic())
+                .map(Facts.Fact::value)
+                .containsExactly("1230 a second", "0.5 % with a status of 500 or more", "12.3 ms on average");
+    }
+}

@@ -1,0 +1,143 @@
+package dev.muster.worker.route;
+
+
+import dev.muster.api.Ids;
+import dev.muster.api.Route;
+import dev.muster.api.RouteSyntax;
+import dev.muster.api.VirtualHost;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** HAProxy's files for a set of routes. A host that is wrong keeps only its name, and answers 503. Immutable and pure. */
+final class ProxyPlan {
+    static final String CONFIG = "haproxy.cfg";
+
+    private final Routes routes;
+    private final Map<String, String> problems = new TreeMap<>();
+    private final Map<String, Backend> backends = new TreeMap<>();
+    private final Map<String, Route> services = new HashMap<>();
+
+    /** By HOST/PATH/. */
+    private final Map<String, List<Share>> shares = new TreeMap<>();
+
+    private final Map<String, String> certificates = new TreeMap<>();
+
+    /** The files that change only with a reload. */
+    private final Map<String, String> fixed;
+
+    private final String version;
+
+    /** @param refused the hosts whose certificates HAProxy does not take, with its reasons */
+    ProxyPlan(Routes assigned, Map<VirtualHost, String> refused, ProxyHost machine) {
+        var hosts = new TreeMap<String, VirtualHost>();
+        for (var host : assigned.hosts().values()) {
+            var name = host.getName();
+            var problem = RouteCheck.problem(host).or(() -> Optional.ofNullable(refused.get(host)));
+            problem.ifPresent(why -> problems.put(name, why));
+            if (RouteSyntax.isHost(name)) {
+                hosts.put(
+                        name,
+                        problem.isEmpty()
+                                ? host
+                                : VirtualHost.newBuilder().setName(name).build());
+            }
+        }
+        routes = new Routes(assigned.settings(), hosts);
+        hosts.values().forEach(this::add);
+        fixed = Frontend.files(routes, shares, machine);
+        var all = new StringBuilder(fixed.toString());
+        shares.forEach((prefix, parts) ->
+                all.append(prefix).append(parts.stream().map(Share::backend).toList()));
+        version = digest(all.toString());
+    }
+
+    private void add(VirtualHost host) {
+        if (host.getRoutesCount() == 0) {
+            shares.put(host.getName() + "/", List.of());
+        }
+        for (var route : host.getRoutesList()) {
+            var made = Backend.of(route, routes);
+            var backend = backends.computeIfAbsent(made.name(), _ -> made);
+            shares.computeIfAbsent(host.getName() + route.getPath() + "/", _ -> new ArrayList<>())
+                    .add(new Share(backend, route.hasWeight() ? route.getWeight() : 1));
+            if (!route.getServiceId().isEmpty()) {
+                services.put(route.getServiceId(), route);
+            }
+        }
+        if (!host.getChainPem().isEmpty()) {
+            certificates.put(host.getName(), RouteCheck.pem(host));
+        }
+    }
+
+    /** The routes that are served. */
+    Routes routes() {
+        return routes;
+    }
+
+    /** Why hosts are left out, by name. */
+    Map<String, String> problems() {
+        return problems;
+    }
+
+    Map<String, Backend> backends() {
+        return backends;
+    }
+
+    /** One route of each service, by the service's id. */
+    Map<String, Route> services() {
+        return services;
+    }
+
+    /** Chain and key, by host. */
+    Map<String, String> certificates() {
+        return certificates;
+    }
+
+    /** The same for plans that differ only in weights and certificates. */
+    String version() {
+        return version;
+    }
+
+    /** The content of backends.map. */
+    Map<String, String> targets(ReadyTasks tasks) {
+        var targets = new LinkedHashMap<String, String>();
+        shares.forEach((prefix, parts) -> targets.put(prefix, Share.text(parts, tasks)));
+        return targets;
+    }
+
+    /** All files by name. */
+    Map<String, String> files(ReadyTasks tasks) {
+        var files = new HashMap<>(fixed);
+        var config = new StringBuilder("global\n  description " + version + "\n" + fixed.get(CONFIG));
+        backends.values().forEach(backend -> config.append(backend.text(tasks)));
+        files.put(CONFIG, config.toString());
+        files.put(
+                "backends.map",
+                lines(targets(tasks).entrySet().stream().map(one -> one.getKey() + " " + one.getValue())));
+        files.put(
+                "certificates.list",
+                lines(certificates.keySet().stream().map(host -> certificateFile(host) + " " + host)));
+        certificates.forEach((host, pem) -> files.put(certificateFile(host), pem));
+        return files;
+    }
+
+    /** A host's name may be too long for a file. */
+    static String certificateFile(String host) {
+        return digest(host) + ".pem";
+    }
+
+    static String lines(Stream<String> lines) {
+        return lines.map(line -> line + "\n").collect(Collectors.joining());
+    }
+
+    static String digest(String text) {
+        return Ids.hash(text).substring(0, 24);
+    }
+}

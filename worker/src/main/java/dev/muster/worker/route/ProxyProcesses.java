@@ -1,0 +1,145 @@
+package dev.muster.worker.route;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.worker.runtime.containerd.Programs;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/** The HAProxy processes of one directory. They outlive the daemon, and are known by their command lines. One thread. */
+record ProxyProcesses(Path directory) {
+    private static final System.Logger LOG = System.getLogger(ProxyProcesses.class.getName());
+
+    /** A thousand certificates take two seconds on an idle machine. */
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
+
+    private static final Duration POLL = Duration.ofMillis(10);
+    private static final int MAX_POLLS = 500;
+
+    /** One long connection keeps an old process, with all its memory, for an hour. */
+    private static final int MAX_PROCESSES = 32;
+
+    /** The process that accepts connections. */
+    Optional<Long> current() {
+        try {
+            return Optional.of(Long.parseLong(
+                            Files.readString(directory.resolve("pid")).strip()))
+                    .filter(this::isOurs);
+        } catch (IOException | NumberFormatException e) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean isOurs(long pid) {
+        try {
+            return new String(Files.readAllBytes(Path.of("/proc/" + pid + "/cmdline")), UTF_8)
+                    .contains("\0-D\0-C\0" + directory + "\0");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** The newest first. */
+    List<ProcessHandle> all() {
+        return ProcessHandle.allProcesses()
+                .filter(process -> isOurs(process.pid()))
+                .sorted(Comparator.comparing(
+                        process -> process.info().startInstant().orElse(Instant.MIN), Comparator.reverseOrder()))
+                .toList();
+    }
+
+    static Path program(ProxyHost host) throws IOException {
+        return Programs.find("haproxy", host.path())
+                .orElseThrow(() -> new IOException("HAProxy is not installed: apt install haproxy"));
+    }
+
+    /** A new process that finds a port taken would pause the running one while it tries again. */
+    static void requireFree(ProxyHost host, int port) throws IOException {
+        for (var address : host.addresses()) {
+            try (var socket = new ServerSocket()) {
+                socket.bind(new InetSocketAddress(InetAddress.ofLiteral(address), port));
+            } catch (BindException e) {
+                throw new IOException(
+                        "port " + port + " is in use: stop the program that `ss -ltnp` names, or move the routes"
+                                + " with `muster swarm update --route-ports`",
+                        e);
+            } catch (SocketException e) {
+                // Java does without IPv6 if the host has no such address.
+                LOG.log(System.Logger.Level.DEBUG, "{0} cannot be tried: {1}", address, e.getMessage());
+            }
+        }
+    }
+
+    /**
+     * Starts a process. It checks all files, and only then takes over the sockets of the current one, which finishes its
+     * requests.
+     */
+    void start(Path program) throws IOException {
+        var command = new ArrayList<>(List.of(
+                "env",
+                "-i",
+                program.toString(),
+                "-D",
+                "-C",
+                directory.toString(),
+                "-f",
+                ProxyPlan.CONFIG,
+                "-p",
+                "pid"));
+        current().ifPresent(pid -> command.addAll(List.of("-x", "admin.sock", "-sf", pid.toString())));
+        try {
+            Programs.run(START_TIMEOUT, new byte[0], command.toArray(String[]::new));
+        } catch (IOException e) {
+            var words = String.valueOf(e.getMessage());
+            throw new IOException(
+                    "HAProxy does not start: "
+                            + words.substring(Math.max(0, words.indexOf("[ALERT]")))
+                                    .replaceAll("\\[[A-Z]+] +\\([0-9]+\\) : |^env (failed: )?", ""),
+                    e);
+        }
+        var newest = current();
+        all().stream()
+                .filter(process -> !newest.equals(Optional.of(process.pid())))
+                .skip(MAX_PROCESSES - 1)
+                .forEach(ProcessHandle::destroy);
+    }
+
+    /** For a moment after a reload, the old process accepts connections too. */
+    AdminSocket connect() throws IOException {
+        for (int i = 0; i < MAX_POLLS; i++) {
+            var socket = new AdminSocket(directory.resolve("admin.sock"));
+            try {
+                if (current().map(String::valueOf).equals(Optional.of(socket.info("Pid")))) {
+                    return socket;
+                }
+            } catch (IOException e) {
+                socket.close();
+                throw e;
+            }
+            socket.close();
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+        throw new IOException("an old HAProxy does not give up its socket");
+    }
+
+    void killAll() {
+        var all = all();
+        all.forEach(ProcessHandle::destroyForcibly);
+        for (int i = 0; i < MAX_POLLS && all.stream().anyMatch(process -> isOurs(process.pid())); i++) {
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+}

@@ -1,0 +1,272 @@
+package dev.muster.worker.route;
+
+import dev.muster.api.PortConfig;
+import dev.muster.api.PortProtocol;
+import dev.muster.api.ProxyStatus;
+import dev.muster.api.VirtualHost;
+import dev.muster.worker.mount.MountFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps HAProxy running with the assigned routes and tasks: through its socket where that is possible, otherwise by a
+ * reload. While a reload is due or fails, the earlier routes still follow their tasks. One thread.
+ */
+final class ProxySupervisor implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(ProxySupervisor.class.getName());
+    private static final Duration RELOAD_PAUSE = Duration.ofSeconds(1);
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(3);
+    private static final Duration COUNT_PAUSE = Duration.ofSeconds(2);
+
+    /** A process that has not answered for this long is replaced. */
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
+
+    /** One reload serves many tasks of an update. See {@link ProxySession#wastesConnections}. */
+    private static final Duration OPTIONAL_RELOAD_PAUSE = Duration.ofSeconds(30);
+
+    private static final int MAX_HOST_PROBLEMS = 20;
+    private static final int MAX_PROBLEM_LENGTH = 400;
+
+    private final ProxyFiles files;
+    private final ProxyProcesses processes;
+    private final Supplier<ProxyHost> host;
+    private final RouteMetrics metrics;
+    private final LongSupplier nanos;
+    private final Map<VirtualHost, String> refused = new HashMap<>();
+    private final List<ProxySession> draining = new ArrayList<>();
+
+    private @Nullable Routes assigned;
+    private @Nullable ProxyPlan desired;
+    private @Nullable ProxyPlan served;
+    private @Nullable ProxySession session;
+    private @Nullable Long silentSince;
+    private String problem = "";
+    private long nextStart;
+    private long nextCount;
+
+    ProxySupervisor(Path directory, Supplier<ProxyHost> host, RouteMetrics metrics, LongSupplier nanos) {
+        this.files = new ProxyFiles(directory);
+        this.processes = new ProxyProcesses(directory);
+        this.host = host;
+        this.metrics = metrics;
+        this.nanos = nanos;
+        nextStart = nanos.getAsLong();
+        nextCount = nextStart;
+    }
+
+    /** Gives the tasks to the current process, and counts the requests of all. Adopts a process that has no session. */
+    void follow(ReadyTasks tasks) {
+        boolean counts = isDue(nextCount);
+        if (counts) {
+            nextCount = after(COUNT_PAUSE);
+        }
+        try {
+            if (served == null) {
+                served = files.saved().map(this::plan).orElse(null);
+            }
+            if (served == null || processes.current().isEmpty()) {
+                if (session != null) {
+                    problem = "HAProxy has ended, and is started again";
+                    LOG.log(System.Logger.Level.WARNING, problem);
+                }
+                disconnect();
+            } else {
+                if (session == null) {
+                    session = new ProxySession(processes.connect(), served, true);
+                    metrics.services(served.services());
+                }
+                session.follow(tasks);
+                if (counts) {
+                    session.count(metrics);
+                    session.sweep();
+                }
+            }
+            silentSince = null;
+        } catch (IOException e) {
+            lost(e);
+        }
+        if (counts) {
+            draining.removeIf(old -> !drain(old));
+        }
+    }
+
+    /** False once the old process is done. */
+    private boolean drain(ProxySession old) {
+        try {
+            boolean needed = old.hasClients();
+            old.count(metrics);
+            if (needed) {
+                return true;
+            }
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "an old HAProxy has ended: {0}", e.getMessage());
+        }
+        old.close();
+        return false;
+    }
+
+    private void lost(IOException failure) {
+        disconnect();
+        problem = "no contact with HAProxy, which is replaced if this lasts: " + failure.getMessage();
+        if (silentSince == null) {
+            silentSince = nanos.getAsLong();
+        } else if (isDue(silentSince + MAX_SILENCE.toNanos())) {
+            processes.killAll();
+        }
+    }
+
+    /** One step towards these routes. Call {@link #follow} first. */
+    void serve(Routes routes, ReadyTasks tasks) {
+        if (!RouteCheck.isValid(routes.settings())) {
+            problem = "the cluster's settings for routes are not valid: correct them with `muster swarm update`";
+            return;
+        }
+        if (desired == null || !routes.equals(assigned)) {
+            refused.keySet().retainAll(routes.hosts().values());
+            assigned = routes;
+            desired = plan(routes);
+        }
+        var plan = desired;
+        try {
+            if (session != null && !plan.equals(served) && session.change(plan)) {
+                session.follow(tasks);
+                served(plan);
+            }
+        } catch (IOException e) {
+            lost(e);
+        }
+        if (session != null
+                && plan.equals(served)
+                && !session.needsReload()
+                && !(session.wastesConnections() && isDue(nextStart + OPTIONAL_RELOAD_PAUSE.toNanos()))) {
+            problem = "";
+        } else if (isDue(nextStart)
+                && (silentSince == null || processes.current().isEmpty())) {
+            reload(routes, tasks);
+        }
+    }
+
+    private void reload(Routes routes, ReadyTasks tasks) {
+        try {
+            start(routes, tasks);
+            problem = "";
+            nextStart = after(RELOAD_PAUSE);
+        } catch (IOException | MountFailure e) {
+            var words = String.valueOf(e.getMessage());
+            var culprit = routes.hosts().values().stream()
+                    .filter(one -> words.contains(ProxyPlan.certificateFile(one.getName())))
+                    .findFirst();
+            if (culprit.isPresent()) {
+                refused.put(
+                        culprit.get(),
+                        "HAProxy refuses its certificate or key: "
+                                + words.replaceFirst("(?s)^.*?('crt-list' : |$)", "")
+                                        .lines()
+                                        .findFirst()
+                                        .orElse(words));
+                desired = plan(routes);
+            } else {
+                problem = words;
+                nextStart = after(RETRY_PAUSE);
+            }
+        }
+    }
+
+    private void start(Routes routes, ReadyTasks tasks) throws IOException {
+        var machine = host.get();
+        var program = ProxyProcesses.program(machine);
+        if (served == null && files.exist()) {
+            // A daemon has ended between the first start and its record.
+            processes.killAll();
+        }
+        for (int port : routes.ports()) {
+            if (session == null || !ports().contains(port)) {
+                ProxyProcesses.requireFree(machine, port);
+            }
+        }
+        // HAProxy's user may have been added since the last plan.
+        var plan = new ProxyPlan(routes, refused, machine);
+        desired = plan;
+        files.write(plan.files(tasks));
+        processes.start(program);
+        if (session != null) {
+            draining.add(session);
+            session = null;
+        }
+        served(plan);
+        session = new ProxySession(processes.connect(), plan, false);
+    }
+
+    private void served(ProxyPlan plan) throws IOException {
+        served = plan;
+        metrics.services(plan.services());
+        files.save(plan.routes());
+    }
+
+    private ProxyPlan plan(Routes routes) {
+        return new ProxyPlan(routes, refused, host.get());
+    }
+
+    /** The ports of the routes that are in force. */
+    List<Integer> ports() {
+        return served == null ? List.of() : served.routes().ports();
+    }
+
+    ProxyStatus status(List<PortConfig> containerPorts) {
+        var status = ProxyStatus.newBuilder()
+                .setRunning(session != null)
+                .setProblem(session == null && problem.isEmpty() ? "HAProxy is starting" : shortened(problem));
+        if (session != null && served != null) {
+            status.setAcmeThumbprint(served.routes().settings().getAcmeThumbprint());
+        }
+        for (var port : containerPorts) {
+            if (problem.isEmpty()
+                    && port.getProtocol() == PortProtocol.PROTOCOL_TCP
+                    && ports().contains(port.getPublishedPort())) {
+                status.setProblem(
+                        "a container publishes port " + port.getPublishedPort()
+                                + " and gets its requests: stop it, or move the routes with `muster swarm update --route-ports`");
+            }
+        }
+        if (desired != null) {
+            desired.problems().entrySet().stream()
+                    .limit(MAX_HOST_PROBLEMS)
+                    .forEach(one -> status.putHostProblems(shortened(one.getKey()), shortened(one.getValue())));
+        }
+        return status.build();
+    }
+
+    private static String shortened(String text) {
+        return text.substring(0, Math.min(text.length(), MAX_PROBLEM_LENGTH)).replaceAll("\\s+", " ");
+    }
+
+    private long after(Duration pause) {
+        return nanos.getAsLong() + pause.toNanos();
+    }
+
+    private boolean isDue(long time) {
+        return nanos.getAsLong() - time >= 0;
+    }
+
+    private void disconnect() {
+        if (session != null) {
+            session.close();
+            session = null;
+        }
+    }
+
+    /** HAProxy keeps running. */
+    @Override
+    public void close() {
+        disconnect();
+        draining.forEach(ProxySession::close);
+    }
+}

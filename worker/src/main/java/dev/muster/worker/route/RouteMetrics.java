@@ -1,0 +1,70 @@
+package dev.muster.worker.route;
+
+import dev.muster.api.Route;
+import dev.muster.api.RouteTraffic;
+import dev.muster.metrics.Families;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The requests of each routed service, for Prometheus and for the heartbeats. Keys are ids of services. Thread-safe. */
+final class RouteMetrics {
+    private final Map<String, BackendCounts> totals = new HashMap<>();
+    private final Map<String, BackendCounts> unreported = new HashMap<>();
+    private Map<String, Route> services = Map.of();
+
+    /** Sets the services, and forgets all others. */
+    synchronized void services(Map<String, Route> routed) {
+        services = routed;
+        totals.keySet().retainAll(services.keySet());
+        unreported.keySet().retainAll(services.keySet());
+    }
+
+    synchronized void count(String serviceId, BackendCounts added) {
+        if (added.requests() > 0 && services.containsKey(serviceId)) {
+            totals.merge(
+                    serviceId,
+                    added,
+                    (sum, last) -> new BackendCounts(sum.plus(last).byClass(), last.latencyMillis()));
+            unreported.merge(serviceId, added, BackendCounts::plus);
+        }
+    }
+
+    synchronized List<RouteTraffic> take() {
+        var traffic = new ArrayList<RouteTraffic>();
+        unreported.forEach((id, counts) -> traffic.add(RouteTraffic.newBuilder()
+                .setServiceId(id)
+                .setRequests(counts.requests())
+                .setErrors(counts.errors())
+                .setLatencyMs((int) Math.round(counts.latencyMillis()))
+                .build()));
+        unreported.clear();
+        return traffic;
+    }
+
+    synchronized void addTo(Families to) {
+        var requests = to.counter(
+                "muster_route_requests_total",
+                "Requests for a service's routes, by class of status",
+                "stack",
+                "service",
+                "code");
+        var latency = to.gauge(
+                "muster_route_latency_seconds",
+                "Mean time until the head of the answer, of recent requests",
+                "stack",
+                "service");
+        services.forEach((id, route) -> {
+            var counts = totals.getOrDefault(id, BackendCounts.NONE);
+            var stack = route.getStack();
+            var name = route.getServiceName();
+            for (int i = 0; i < BackendCounts.CLASSES.size(); i++) {
+                requests.add(counts.byClass().get(i), stack, name, BackendCounts.CLASSES.get(i));
+            }
+            if (counts.requests() > 0) {
+                latency.add(counts.latencyMillis() / 1000, stack, name);
+            }
+        });
+    }
+}
