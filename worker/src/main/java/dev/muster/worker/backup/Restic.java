@@ -43,6 +43,9 @@ public final class Restic {
     private static final Pattern INHERITED = Pattern.compile("(?i)(https?|no)_proxy|SSL_CERT_(FILE|DIR)");
     private static final int FULL_ID_LENGTH = 64;
 
+    /** restic keeps up to six packs of 16 MiB in temporary files. */
+    private static final long PACKS_BYTES = 6 * (16L << 20);
+
     /** The exit code of a backup that lacks files. */
     private static final int INCOMPLETE = 3;
 
@@ -323,6 +326,12 @@ public final class Restic {
     }
 
     private WorkFailure failure(String errors, String command) {
+        // restic 0.14 may crash when it cannot write a pack, and then does not say why.
+        if (command.equals("backup")
+                && cause(errors) == Cause.OTHER
+                && cache.toFile().getUsableSpace() < PACKS_BYTES) {
+            return ResticErrors.failure(Cause.FULL, errors, repository, true);
+        }
         return ResticErrors.failure(
                 cause(errors), errors, repository, command.equals("restore") || errors.contains(cache + "/"));
     }

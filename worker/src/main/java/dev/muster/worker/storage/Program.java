@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +33,9 @@ public final class Program {
 
     private static final int KEPT_LINES = 5;
     private static final int MAX_LINE_LENGTH = 400;
+
+    /** In a program written in Go, stack traces begin with this line. They would displace the reason before them. */
+    private static final Pattern STACK_TRACE = Pattern.compile("goroutine \\d+ .*\\[.*]:");
 
     private final String name;
     private final List<String> arguments;
@@ -158,6 +162,7 @@ public final class Program {
         final Process process;
         private final Deque<String> errors = new ConcurrentLinkedDeque<>();
         private final Thread errorReader;
+        private volatile boolean crashed;
 
         private Running(Process process) {
             this.process = process;
@@ -165,7 +170,10 @@ public final class Program {
         }
 
         private void keep(String line) {
-            if (!line.isBlank()) {
+            if (STACK_TRACE.matcher(line).matches()) {
+                crashed = true;
+            }
+            if (!crashed && !line.isBlank()) {
                 errors.add(line.substring(0, Math.min(line.length(), MAX_LINE_LENGTH))
                         .strip());
             }
