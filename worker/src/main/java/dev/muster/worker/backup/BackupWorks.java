@@ -11,6 +11,7 @@ import dev.muster.api.VolumeBackup;
 import dev.muster.api.WorkVolume;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.backup.Restic.Snapshot;
+import dev.muster.worker.storage.Disk;
 import dev.muster.worker.storage.NodeStorage;
 import dev.muster.worker.storage.Program;
 import dev.muster.worker.storage.StorageLayout;
@@ -37,9 +38,6 @@ import java.util.stream.Collectors;
 public final class BackupWorks {
     /** Enough for the dump of a large database. */
     private static final Duration BEFORE_LIMIT = Duration.ofHours(1);
-
-    /** A restore leaves a twentieth of the disk to the services, but no more than this. */
-    private static final long MAX_RESERVE_BYTES = 1L << 30;
 
     private static final List<String> FILES = List.of(StorageLayout.CONTENT, StorageLayout.OPTIONS);
 
@@ -191,7 +189,7 @@ public final class BackupWorks {
 
     private static void requireSpace(Path directory, long bytes) throws IOException {
         var disk = Files.getFileStore(directory);
-        long needed = bytes + Math.min(disk.getTotalSpace() / 20, MAX_RESERVE_BYTES);
+        long needed = bytes + Disk.reserve(disk);
         if (needed > disk.getUsableSpace()) {
             throw new WorkFailure(
                     "the disk of this node is too full: the restore needs " + Math.ceilDiv(needed, 1_000_000)

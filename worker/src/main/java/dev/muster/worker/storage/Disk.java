@@ -1,6 +1,7 @@
 package dev.muster.worker.storage;
 
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -8,14 +9,19 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The file system of the volumes. Thread-safe. */
-record Disk(Path directory, String hostname) {
+public record Disk(Path directory, String hostname) {
     /** Copies leave a twentieth of the disk to the running services, but no more than this. */
     private static final long MAX_RESERVE_BYTES = 1L << 30;
+
+    /** The bytes that copies and restores leave free. */
+    public static long reserve(FileStore store) throws IOException {
+        return Math.min(store.getTotalSpace() / 20, MAX_RESERVE_BYTES);
+    }
 
     /** Fails unless so many more bytes fit. */
     void requireSpace(String volume, long bytes) throws IOException {
         var store = Files.getFileStore(directory);
-        long needed = Math.max(bytes, 0) + Math.min(store.getTotalSpace() / 20, MAX_RESERVE_BYTES);
+        long needed = Math.max(bytes, 0) + reserve(store);
         long free = store.getUsableSpace();
         if (free < needed) {
             throw new WorkFailure("not enough space on " + hostname + " for a copy of volume " + volume + ": "
