@@ -50,6 +50,10 @@ import java.util.random.RandomGenerator;
 public record DockerVolumes(
         NodeVolumes volumes, InstantSource clock, RandomGenerator random, Supplier<Control> control) {
 
+    private static final System.Logger LOG = System.getLogger(DockerVolumes.class.getName());
+    private static final String ONLY_IN_MOUNTS =
+            "labels for backups and standby copies have an effect only in the mount of a service";
+
     /** In older API versions, pruning removes named volumes too. */
     private static final String ONLY_ANONYMOUS_SINCE = "1.42";
 
@@ -162,7 +166,14 @@ public record DockerVolumes(
         }
         Volume volume = volumes.create(
                 new VolumeRequest(name, body.path("Driver").asText(""), texts(body, "DriverOpts"), labels, false));
-        request.respond(201, VolumeJson.of(volume));
+        var json = VolumeJson.of(volume);
+        if (labels.keySet().stream()
+                .anyMatch(key -> key.startsWith("muster.backup") || key.startsWith("muster.standby"))) {
+            // Docker's answer has no field for warnings, and its command prints only the name.
+            LOG.log(System.Logger.Level.WARNING, "volume {0}: {1}", name, ONLY_IN_MOUNTS);
+            json.putObject("Status").put("Warning", ONLY_IN_MOUNTS);
+        }
+        request.respond(201, json);
     }
 
     private String name() {

@@ -84,6 +84,14 @@ class DockerVolumesTest {
         assertThat(api.ask("DELETE", "/volumes/data?force=1").status()).isEqualTo(204);
     }
 
+    @Test
+    void warnsThatABackupLabelHasNoEffectHere() throws IOException {
+        var made = api.ask("POST", "/volumes/create", "{\"Name\":\"db\",\"Labels\":{\"muster.backup\":\"@daily\"}}");
+
+        assertThat(made.status()).isEqualTo(201);
+        assertThat(made.body()).contains("\"Status\":{\"Warning\":", "only in the mount of a service");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         {"Name":"a/b"}                                 | 400
