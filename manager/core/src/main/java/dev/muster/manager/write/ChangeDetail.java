@@ -74,7 +74,7 @@ final class ChangeDetail {
 
     private static String withValues(FieldChange change) {
         var field = change.getField().replaceFirst("^annotations\\.", "");
-        return change.getHidden()
+        return change.getHidden() || field.endsWith("_pem")
                 ? field
                 : field + ": " + (change.hasBefore() ? abbreviated(change.getBefore()) : "(none)") + " -> "
                         + (change.hasAfter() ? abbreviated(change.getAfter()) : "(none)");

@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.AcmeSettings;
+import dev.muster.api.Actor;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.EndpointSpec;
+import dev.muster.api.ListAuditRequest;
 import dev.muster.api.PortConfig;
 import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.Route;
@@ -23,6 +25,7 @@ import dev.muster.manager.revision.Dirtiness;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.state.FeatureLevels;
+import dev.muster.manager.write.CurrentActor;
 import dev.muster.pki.Pem;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -229,6 +232,19 @@ class RouteAdmissionTest {
         refused("does not have shop.example", () -> routes.put("web", "shop.example,tls=secret:pem"));
         refused("no private key", () -> routes.secret("pem", host.getChainPem()));
         refused("the key does not belong", () -> routes.secret("pem", host.getChainPem() + other));
+    }
+
+    @Test
+    void theAuditEntryNamesTheAuthoritysRootWithoutItsText() throws IOException {
+        var root = keyAndCertificate().replaceFirst("(?s).*END PRIVATE KEY-----", "");
+        CurrentActor.as(Actor.newBuilder().setName("root").build(), () -> {
+            routes.settings(
+                    RouteSettings.newBuilder().setAcme(AcmeSettings.newBuilder().setRootPem(root)));
+            return root;
+        });
+
+        var entries = cluster.control.audit().list(ListAuditRequest.getDefaultInstance());
+        assertThat(entries.getEntries(0).getDetail()).contains("root_pem").doesNotContain("BEGIN");
     }
 
     private static String keyAndCertificate() throws IOException {
