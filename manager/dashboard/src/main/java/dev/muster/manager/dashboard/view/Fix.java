@@ -72,6 +72,10 @@ public record Fix(String label, String address, String dialog, UserRole role) {
         if (failing.filter(slot -> slot.isGivenUp(state, service)).isPresent()) {
             fixes.addFirst(new Fix("Restart…", "/services/" + name, "restart", UserRole.RESPONDER));
         }
+        if (cause.text().startsWith("nothing listens")
+                && !state.routes().ofService(service.getId()).isEmpty()) {
+            fixes.addFirst(change(name, "Change the route…", "labels"));
+        }
         if (cause.kind() == Cause.Kind.LOGIN && state.logins().containsKey(registry(cause))) {
             fixes.replaceAll(fix -> fix.address().startsWith("/registries")
                     ? new Fix("See the login", "/registries", "", fix.role())

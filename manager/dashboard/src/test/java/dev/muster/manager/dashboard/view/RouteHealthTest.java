@@ -13,6 +13,7 @@ import dev.muster.manager.usage.UsageView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,15 @@ class RouteHealthTest {
         assertThat(health.summary().sentence()).isEqualTo("a.test does not work.");
         proxy("");
         assertThat(marks()).containsOnly(Mark.OK);
+    }
+
+    @Test
+    void aClosedPortLeadsToTheRoutesLabel() {
+        var web = cluster.state().serviceNamed("web").orElseThrow();
+
+        var fixes = Fix.of(cluster.state(), web, Optional.empty(), ErrorTexts.of("nothing listens on port 80/tcp"));
+
+        assertThat(fixes.getFirst().address()).isEqualTo("/services/web/change#labels");
     }
 
     @Test
