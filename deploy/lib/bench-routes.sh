@@ -13,9 +13,9 @@ routes_await() {
         done' await "$dir/outside/roots.crt" "$1" "${2:-${routes_nodes[@]}}" >/dev/null || die "not all nodes serve $1"
 }
 
-# routes_add LABEL: gives the service the name LABEL.routes.test.
+# routes_add LABEL [,OPTION]: gives the service the name LABEL.routes.test. A new option causes a reload.
 routes_add() {
-    on 1 docker service update -d --label-add "muster.route.$1=$1.routes.test" bench-web >/dev/null
+    on 1 docker service update -d --label-add "muster.route.$1=$1.routes.test${2:-}" bench-web >/dev/null
     routes_await "$1.routes.test"
 }
 
@@ -40,7 +40,7 @@ routes_new_names() {
     before=$(routes_orders)
     for i in 1 2 3 4 5; do
         sleep 1 # a node reloads at most once a second
-        took routes_add "new-$i"
+        took routes_add "new-$i" ",timeout=4${i}s"
     done | awk '{ print $1 / 1000 }' | percentiles routes.new-name ms "5 names, from 'docker service update' to valid HTTPS on 3 nodes"
     figure routes.orders $(($(routes_orders) - before)) orders "for these 5 names"
 }
@@ -63,7 +63,7 @@ routes_changes() {
     change node update --availability active node-3
     step "five reloads, a restart of a worker's daemon, a renewal, and the manager is killed"
     serial=$(routes_serial)
-    for i in 1 2 3 4 5; do routes_add "reload-$i"; done
+    for i in 1 2 3 4 5; do routes_add "reload-$i" ",timeout=5${i}s"; done
     host_does stop 2
     host_does start 2
     # The renewal comes first, or the short certificate could expire while there is no manager.
@@ -180,6 +180,8 @@ routes_thousand() {
     routes_memory thousand
     micros=$(took routes_add one-more)
     figure routes.thousand.new-name $((micros / 1000)) ms "one more name, to valid HTTPS on 3 nodes"
+    micros=$(took routes_add with-reload ,timeout=30s)
+    figure routes.thousand.reload $((micros / 1000)) ms "the same with a new option"
 }
 
 bench_routes() {

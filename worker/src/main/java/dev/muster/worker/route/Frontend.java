@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  * A listener's name is the scheme of its requests.
  */
 final class Frontend {
+    /** A request finds no route of a host that is not in this file. */
+    static final String HOSTS = "hosts.map";
+
     /** Longer than the minute for which load balancers keep idle connections. */
     private static final long KEEP_ALIVE_MILLIS = 65_000;
 
@@ -89,7 +92,7 @@ final class Frontend {
                 ProxyPlan.CONFIG,
                 sections(machine.user(), clientMillis) + Handover.backends(clientMillis) + "frontend routes\n"
                         + rules.indent(2));
-        files.put("hosts.map", identityMap(routes.hosts().keySet().stream()));
+        files.put(HOSTS, identityMap(routes.hosts().keySet().stream()));
         files.put("routes.map", identityMap(shares.keySet().stream()));
         files.put("lower-case.map", identityMap(shares.keySet().stream().map(LetterCase::lower)));
         files.put("with-paths.list", ProxyPlan.lines(withPaths.stream()));

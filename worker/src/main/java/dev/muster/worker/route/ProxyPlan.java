@@ -1,17 +1,19 @@
 package dev.muster.worker.route;
 
-
 import dev.muster.api.Ids;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSyntax;
 import dev.muster.api.VirtualHost;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,7 +31,7 @@ final class ProxyPlan {
 
     private final Map<String, String> certificates = new TreeMap<>();
 
-    /** The files that change only with a reload. */
+    /** The files that do not depend on tasks, weights or certificates. */
     private final Map<String, String> fixed;
 
     private final String version;
@@ -103,6 +105,51 @@ final class ProxyPlan {
     /** The same for plans that differ only in weights and certificates. */
     String version() {
         return version;
+    }
+
+    /**
+     * The commands that take a process from an earlier plan to this one, apart from weights and certificates. Empty if that
+     * needs a reload, as all changes do except new hosts for the backends and rules that it has.
+     */
+    Optional<List<SocketCommand>> additionsTo(ProxyPlan earlier, ReadyTasks tasks) {
+        var commands = new ArrayList<SocketCommand>();
+        if (version.equals(earlier.version)) {
+            return Optional.of(commands);
+        }
+        var config = fixed.getOrDefault(CONFIG, "");
+        if (!config.equals(earlier.fixed.get(CONFIG)) || !onlyAddsHostsTo(earlier)) {
+            return Optional.empty();
+        }
+        targets(tasks).forEach((prefix, target) -> {
+            if (!earlier.shares.containsKey(prefix)) {
+                commands.add(SocketCommand.line("backends.map", prefix + " " + target));
+            }
+        });
+        // The hosts come last, so that no request meets a host with only some of its paths and guards.
+        var tables =
+                fixed.keySet().stream().filter(config::contains).sorted(Comparator.comparing(Frontend.HOSTS::equals));
+        for (var file : tables.toList()) {
+            var lines = new TreeSet<>(fixed.getOrDefault(file, "").lines().toList());
+            earlier.fixed.getOrDefault(file, "").lines().forEach(lines::remove);
+            lines.forEach(line -> commands.add(SocketCommand.line(file, line)));
+        }
+        return Optional.of(commands);
+    }
+
+    private boolean onlyAddsHostsTo(ProxyPlan earlier) {
+        return routes.settings().equals(earlier.routes.settings())
+                && backends.keySet().equals(earlier.backends.keySet())
+                && earlier.routes.hosts().values().stream()
+                        .allMatch(host -> routes.hosts().containsKey(host.getName())
+                                && routes.hosts()
+                                        .get(host.getName())
+                                        .getRoutesList()
+                                        .equals(host.getRoutesList()));
+    }
+
+    /** The keys of backends.map. */
+    Set<String> prefixes() {
+        return shares.keySet();
     }
 
     /** The content of backends.map. */

@@ -49,6 +49,8 @@ final class ProxySession implements AutoCloseable {
                 }
             }
             rows("show map backends.map", 3).forEach(row -> targets.put(row.get(1), row.get(2)));
+            // An earlier daemon may have ended while it added a host.
+            needsReload |= !targets.keySet().equals(plan.prefixes());
             if (adopted) {
                 counted = BackendCounts.parse(socket.ask(BackendCounts.COMMAND));
             }
@@ -77,11 +79,13 @@ final class ProxySession implements AutoCloseable {
         return wastesConnections;
     }
 
-    /** Takes another plan's certificates, and its weights with the next {@link #follow}. False: it needs a reload. */
-    boolean change(ProxyPlan next) throws IOException {
+    /** Takes another plan, with these tasks. False: it needs a reload. */
+    boolean change(ProxyPlan next, ReadyTasks ready) throws IOException {
+        var additions = next.additionsTo(plan, ready);
         if (needsReload
-                || !next.version().equals(plan.version())
-                || !next.certificates().keySet().containsAll(plan.certificates().keySet())) {
+                || additions.isEmpty()
+                || !next.certificates().keySet().containsAll(plan.certificates().keySet())
+                || !run(additions.get())) {
             return false;
         }
         for (var entry : next.certificates().entrySet()) {
@@ -97,6 +101,7 @@ final class ProxySession implements AutoCloseable {
         }
         plan = next;
         tasks = null;
+        follow(ready);
         return true;
     }
 

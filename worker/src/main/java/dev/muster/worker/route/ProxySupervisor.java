@@ -136,8 +136,7 @@ final class ProxySupervisor implements AutoCloseable {
         }
         var plan = desired;
         try {
-            if (session != null && !plan.equals(served) && session.change(plan)) {
-                session.follow(tasks);
+            if (session != null && !plan.equals(served) && session.change(plan, tasks)) {
                 served(plan);
             }
         } catch (IOException e) {

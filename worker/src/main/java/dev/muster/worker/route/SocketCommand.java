@@ -44,6 +44,11 @@ record SocketCommand(String text, String success) {
         return new SocketCommand("set map backends.map " + prefix + " " + target, "");
     }
 
+    /** Adds a line to a map or a list. */
+    static SocketCommand line(String file, String line) {
+        return new SocketCommand((file.endsWith(".map") ? "add map " : "add acl ") + file + " " + line, "");
+    }
+
     static List<SocketCommand> certificate(String host, String pem, boolean first) {
         var file = ProxyPlan.certificateFile(host);
         var set = new SocketCommand("set ssl cert " + file + " <<\n" + pem, "Transaction created");

@@ -83,6 +83,51 @@ class RouteChangesTest {
         assertThat(lab.pid() != pid).isEqualTo(old);
     }
 
+    private void addGuarded(String host) {
+        lab.add(lab.route(host, "web"));
+        lab.add(lab.route(host + "/admin", "web").addAllow("10.0.0.0/8"));
+    }
+
+    @Test
+    void takesAnotherHostOfAServiceWithoutAReload() throws Exception {
+        addGuarded("b.test");
+        lab.reload();
+        long pid = lab.pid();
+        assertThat(lab.get("c.test/").status()).isEqualTo(404);
+
+        addGuarded("c.test");
+        var certificate = lab.certify("c.test");
+        lab.assign();
+
+        lab.await(() -> lab.certificate("c.test").equals(certificate));
+        assertThat(lab.get("c.test/x").outcome()).isEqualTo("task 2");
+        assertThat(lab.get("c.test/.well-known/acme-challenge/t").outcome()).isEqualTo("task 2");
+        assertThat(lab.get("c.test/admin/x").status()).isEqualTo(403);
+        assertThat(lab.get("c.test//admin").status()).isEqualTo(400);
+        assertThat(lab.pid()).isEqualTo(pid);
+
+        lab.hosts.remove("c.test");
+        lab.assign();
+        awaitOnly("c.test/", "404");
+    }
+
+    @Test
+    void aNewDaemonDropsAHostThatWasAddedButNotRecorded() throws Exception {
+        lab.reload();
+        var files = new ProxyFiles(lab.directory);
+        var recorded = files.saved().orElseThrow();
+        lab.add(lab.route("b.test", "web"));
+        lab.assign();
+        awaitOnly("b.test/", "task 2");
+        lab.proxy.stop();
+        files.save(recorded);
+
+        lab.proxy = lab.newProxy();
+        lab.proxy.assign(lab.proxy.resume(), lab::tables, () -> {});
+
+        awaitOnly("b.test/", "404");
+    }
+
     private void awaitOnly(String address, String... outcomes) {
         lab.await(() -> Set.copyOf(lab.outcomes(30, address)).equals(Set.of(outcomes)));
     }
