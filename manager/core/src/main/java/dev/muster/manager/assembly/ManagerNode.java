@@ -216,7 +216,17 @@ public final class ManagerNode implements AutoCloseable {
     private Control control(LogSource logs, NodeChannel nodes) {
         var random = sources.secureRandom();
         return Control.of(
-                proposer, states, images, logs, nodes, externalCa(), repositories, sources.clock(), random, random);
+                proposer,
+                states,
+                images,
+                logs,
+                nodes,
+                externalCa(),
+                repositories,
+                () -> usage.latest().traffic(),
+                sources.clock(),
+                random,
+                random);
     }
 
     private CfsslAuthority externalCa() {

@@ -1,5 +1,6 @@
 package dev.muster.manager.control;
 
+import dev.muster.api.ServiceTraffic;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.backup.BackupTargets;
 import dev.muster.manager.control.backup.Repositories;
@@ -43,6 +44,8 @@ import dev.muster.manager.trust.ExternalAuthority;
 import dev.muster.manager.trust.RootUpdate;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -77,7 +80,7 @@ public record Control(
         Users users,
         Invitations invitations,
         SharedDashboard dashboard) {
-    /** Creates an API that cannot reach a backup target. */
+    /** Creates an API that cannot reach a backup target, and knows no traffic. */
     public static Control of(
             Proposer proposer,
             ClusterStates states,
@@ -88,13 +91,25 @@ public record Control(
             InstantSource clock,
             RandomGenerator random,
             SecureRandom secureRandom) {
-        return of(proposer, states, images, logs, nodes, outside, Repositories.NONE, clock, random, secureRandom);
+        return of(
+                proposer,
+                states,
+                images,
+                logs,
+                nodes,
+                outside,
+                Repositories.NONE,
+                Map::of,
+                clock,
+                random,
+                secureRandom);
     }
 
     /**
      * Creates the API for the cluster that the proposer writes to.
      *
      * @param outside the external authorities that hold the key of a root
+     * @param traffic the requests on routes, by service
      * @param random for ids
      * @param secureRandom for join tokens, keys and roots
      */
@@ -106,6 +121,7 @@ public record Control(
             NodeChannel nodes,
             ExternalAuthority outside,
             Repositories repositories,
+            Supplier<Map<String, ServiceTraffic>> traffic,
             InstantSource clock,
             RandomGenerator random,
             SecureRandom secureRandom) {
@@ -123,7 +139,7 @@ public record Control(
                 new Configs(transactions, clock, random),
                 new RegistryLogins(transactions, new LoginCheck(images.access(), clock)),
                 new Networks(transactions, random),
-                new Routes(transactions, clock),
+                new Routes(transactions, traffic, clock),
                 new Volumes(transactions, nodes),
                 new VolumeOperations(transactions, clock, random),
                 new ClusterVolumeRequests(transactions),

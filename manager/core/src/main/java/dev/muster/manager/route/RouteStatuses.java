@@ -8,6 +8,7 @@ import dev.muster.api.Route;
 import dev.muster.api.RouteSettings;
 import dev.muster.api.RouteStatus;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceTraffic;
 import dev.muster.api.ShownText;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -61,6 +62,23 @@ public final class RouteStatuses {
         return of(state, hosts, now).stream()
                 .filter(status -> ids.contains(status.getRoute().getServiceId()))
                 .toList();
+    }
+
+    /**
+     * Only requests show that ready tasks cannot answer, as when they speak another protocol.
+     *
+     * @param byService the requests of the last minute
+     */
+    public static RouteStatus withErrors(RouteStatus status, Map<String, ServiceTraffic> byService) {
+        var traffic = byService.getOrDefault(status.getRoute().getServiceId(), ServiceTraffic.getDefaultInstance());
+        return status.getWorks()
+                        && status.getRoute().getRedirect().isEmpty()
+                        && 2 * traffic.getErrorsPerSecond() > traffic.getRequestsPerSecond()
+                ? status.toBuilder()
+                        .addProblems("most requests to its service failed in the last minute:"
+                                + " check its logs, and the route's protocol")
+                        .build()
+                : status;
     }
 
     private static List<RouteStatus> of(ClusterState state, Set<String> hosts, Instant now) {

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.AcmeSettings;
 import dev.muster.api.HostCertificate;
+import dev.muster.api.ListRoutesRequest;
 import dev.muster.api.Listening;
 import dev.muster.api.ProxyStatus;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSettings;
+import dev.muster.api.ServiceTraffic;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
@@ -16,6 +18,7 @@ import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.route.RouteStatuses;
 import dev.muster.manager.state.FeatureLevels;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RoutesTest {
@@ -59,6 +62,22 @@ class RoutesTest {
         expect(false, "w1: its version of Muster serves no routes: upgrade it");
         routes.settings(RouteSettings.newBuilder().addConstraints("node.role==manager"));
         expect(true);
+    }
+
+    @Test
+    void aRouteWhoseRequestsMostlyFailHasAProblem() {
+        routes.put("web", "a.example,tls=off");
+        runTask(1, Listening.LISTENING_OPEN, "");
+        var id = routes.status("web").getRoute().getServiceId();
+        var traffic = ServiceTraffic.newBuilder().setRequestsPerSecond(10).setErrorsPerSecond(5);
+        var measured = new Routes(
+                cluster.control.routes().transactions(), () -> Map.of(id, traffic.build()), () -> cluster.now);
+        var all = ListRoutesRequest.getDefaultInstance();
+        assertThat(measured.list(all).getRoutes(0).getProblemsList()).isEmpty();
+
+        traffic.setErrorsPerSecond(6);
+
+        assertThat(measured.list(all).getRoutes(0).getProblems(0)).startsWith("most requests to its service failed");
     }
 
     @Test

@@ -40,7 +40,7 @@ public record RouteHealth(RouteStatus status, Mark mark, Instant since) {
         Map<String, ServiceHealth> byId = services.stream().collect(Collectors.toMap(ServiceHealth::id, one -> one));
         Optional<Meta> proxy = failingProxies(state).map(Node::getMeta).findFirst();
         return routes.stream()
-                .map(status -> withErrors(status, usage))
+                .map(status -> RouteStatuses.withErrors(status, usage.traffic()))
                 .map(status -> new RouteHealth(
                         status,
                         mark(
@@ -51,17 +51,6 @@ public record RouteHealth(RouteStatus status, Mark mark, Instant since) {
                         .thenComparing(route -> route.mark != Mark.WARN)
                         .thenComparing(route -> route.mark != Mark.RUN))
                 .toList();
-    }
-
-    /** Only requests show that ready tasks cannot answer, as when they speak another protocol. */
-    private static RouteStatus withErrors(RouteStatus status, UsageView usage) {
-        var traffic = usage.traffic().get(status.getRoute().getServiceId());
-        return status.getWorks() && traffic != null && 2 * traffic.getErrorsPerSecond() > traffic.getRequestsPerSecond()
-                ? status.toBuilder()
-                        .addProblems("most requests to its service failed in the last minute:"
-                                + " check its logs, and the route's protocol")
-                        .build()
-                : status;
     }
 
     static Stream<Node> failingProxies(ClusterState state) {
