@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Moves with a fault at each step, and backups under load. {@code MUSTER_BACKUPS} sets their number. */
+/**
+ * Moves with a fault at each step, and backups under load. {@code MUSTER_BACKUPS} sets their number. One host has ext4, and the
+ * other btrfs, or what {@code MUSTER_FILE_SYSTEM} names, such as xfs.
+ */
 @OnCluster(managers = 1, workers = 2)
 @Tag("long")
 class StorageFaultsIT {
@@ -24,7 +27,7 @@ class StorageFaultsIT {
 
     StorageFaultsIT(TestCluster cluster) throws IOException {
         this.cluster = cluster;
-        this.shop = new Shop(cluster, "btrfs", "ext4");
+        this.shop = new Shop(cluster, System.getenv().getOrDefault("MUSTER_FILE_SYSTEM", "btrfs"), "ext4");
     }
 
     @AfterAll
