@@ -98,6 +98,7 @@ final class ClusterSteps implements ParameterResolver, ExecutionCondition, TestE
         if (lease != null) {
             lease.failed = true;
             failure.addSuppressed(new Logs(lease.cluster));
+            throw lease.cluster.lastCommand().explain(failure);
         }
         throw failure;
     }

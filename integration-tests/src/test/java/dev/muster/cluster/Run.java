@@ -24,8 +24,20 @@ public record Run(List<String> command, int exit, String out, String err) {
 
     /** This outcome as the failure of a test, followed by further text. */
     AssertionError failure(String more) {
-        boolean late = exit == 124 || GAVE_UP_WAITING.matcher(err).find();
-        return new AssertionError((late ? Eventually.TIME_LIMIT : "") + this + more);
+        return new AssertionError((gaveUpWaiting() ? Eventually.TIME_LIMIT : "") + this + more);
+    }
+
+    /** Marks a failure as a time limit if this command gave up waiting, and the failure quotes its error. */
+    Throwable explain(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        boolean quoted = !err.isBlank() && err.lines().allMatch(line -> message.contains(line.strip()));
+        return gaveUpWaiting() && quoted && !message.startsWith(Eventually.TIME_LIMIT)
+                ? new AssertionError(Eventually.TIME_LIMIT + message, failure)
+                : failure;
+    }
+
+    private boolean gaveUpWaiting() {
+        return exit == 124 || (exit != 0 && GAVE_UP_WAITING.matcher(err).find());
     }
 
     public List<String> lines() {

@@ -28,6 +28,7 @@ public final class TestCluster implements AutoCloseable {
     private final Path dir;
     private final boolean empty;
     private final Map<String, String> environment = new HashMap<>();
+    private volatile Run lastCommand = new Run(List.of(), 0, "", "");
 
     private TestCluster(Path dir, boolean empty) {
         this.dir = dir;
@@ -229,21 +230,27 @@ public final class TestCluster implements AutoCloseable {
 
     /** Runs a command on a host, in all its namespaces. */
     public Run on(int host, String... command) {
-        return exec("" + host, command);
+        return on(host, COMMAND, command);
     }
 
     /** The same, for a command that may take longer than most. */
     public Run on(int host, Duration bound, String... command) {
-        return Run.command(bound, words("" + host, command));
+        return exec("" + host, bound, command);
     }
 
     /** Runs a command outside the cluster, where its users are. */
     public Run outside(String... command) {
-        return exec(OUTSIDE, command);
+        return exec(OUTSIDE, COMMAND, command);
     }
 
-    private Run exec(String where, String... command) {
-        return Run.command(COMMAND, words(where, command));
+    private Run exec(String where, Duration bound, String... command) {
+        Run run = Run.command(bound, words(where, command));
+        lastCommand = run;
+        return run;
+    }
+
+    Run lastCommand() {
+        return lastCommand;
     }
 
     /**

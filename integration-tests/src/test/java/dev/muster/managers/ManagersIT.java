@@ -175,7 +175,7 @@ class ManagersIT {
         try {
             return future.get();
         } catch (ExecutionException e) {
-            throw new AssertionError(e.getCause());
+            throw new AssertionError(future.exceptionNow().getMessage(), e);
         }
     }
 
