@@ -179,6 +179,25 @@ test("services are found by their state, and several are restarted at once", asy
   await page.getByText(/being restarted/).waitFor();
 });
 
+/**
+ * Types a command, and waits for a line of its answer. A failure says what the window shows instead.
+ * @param {import("playwright-core").Page} shell
+ * @param {string} command
+ * @param {RegExp} answer
+ * @returns {Promise<string[]>} the groups of the match
+ */
+async function ask(shell, command, answer) {
+  await shell.keyboard.type(`${command}\n`);
+  const line = await shell
+    .locator(".xterm-rows > div", { hasText: answer })
+    .innerText()
+    .catch(async (error) => {
+      const shown = await shell.locator("#state, .xterm-rows").allInnerTexts();
+      throw Object.assign(error, { message: `no ${answer} in: ${shown.join(" ").replace(/\s+/g, " ")}` });
+    });
+  return answer.exec(line) ?? [line];
+}
+
 test("twenty shells run at once while pages load, and end with their windows", async () => {
   // Not web: its update is still replacing tasks.
   await open("/services/book");
@@ -187,8 +206,7 @@ test("twenty shells run at once while pages load, and end with their windows", a
     page.getByRole("link", { name: "Shell" }).first().click(),
   ]);
   await shell.locator(".xterm-rows").getByText("#").first().waitFor();
-  await shell.keyboard.type("echo $((6 * 7))\n");
-  await shell.locator(".xterm-rows").getByText("42", { exact: true }).waitFor();
+  await ask(shell, "echo $((6 * 7))", /^42\s*$/);
   assert.match(await shell.title(), /^book\.\d on node-\d · \w{12} · Shell$/);
 
   // Eighteen more without a window, which costs much more than its socket, and the twentieth in a window again.
@@ -211,19 +229,16 @@ test("twenty shells run at once while pages load, and end with their windows", a
   await last.locator(".xterm-rows").getByText("#").first().waitFor();
   await open("/nodes");
   const rows = await last.locator(".xterm-rows > div").count();
-  await last.keyboard.type("[ $(ps | grep -c ' sh$') -ge 20 ] && echo rows $(stty size) shells 20\n");
-  await last
-    .locator(".xterm-rows")
-    .getByText(new RegExp(`rows ${rows} \\d+ shells 20`))
-    .waitFor();
+  const seen = await ask(last, "echo size $(stty size) shells $(ps | grep -c ' sh$').", /size (\d+) \d+ shells (\d+)\./);
+  assert.equal(Number(seen[1]), rows);
+  assert.ok(Number(seen[2]) >= 20, seen[0]);
 
   await shell.keyboard.type("exit 3\n");
   await shell.getByText("Ended with exit code 3.").waitFor();
   await shell.getByRole("button", { name: "Connect again" }).click();
   await shell.getByText("Connected", { exact: true }).waitFor();
   await shell.close();
-  await last.keyboard.type("until [ $(ps | grep -c ' sh$') -le 5 ]; do sleep 1; done; echo $((1 * 1)) left\n");
-  await last.locator(".xterm-rows").getByText("1 left", { exact: true }).waitFor();
+  await ask(last, "until [ $(ps | grep -c ' sh$') -le 5 ]; do sleep 1; done; echo $((1 * 1)) left", /^1 left/);
   await last.close();
 });
 

@@ -7,7 +7,7 @@ import org.awaitility.Awaitility;
 /** Waits for a condition, with a timeout. */
 public final class Eventually {
     /** Begins the message of a failure for which {@code deploy/test.sh} runs a class again. */
-    static final String TIME_LIMIT = "time limit: ";
+    public static final String TIME_LIMIT = "time limit: ";
 
     /** The pauses grow: most conditions hold soon, and frequent checks of the others would take the daemons' processors. */
     private static final Duration STEP = Duration.ofMillis(100);

@@ -2,6 +2,7 @@ package dev.muster.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.cluster.Eventually;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -23,7 +24,8 @@ record BrowserReport(int exitCode, String output) {
         return results.stream()
                 .map(result -> DynamicTest.dynamicTest(result.group(2), () -> {
                     if (!passed(result)) {
-                        throw new AssertionError(result.group());
+                        boolean late = result.group().contains("\n  name: 'TimeoutError'");
+                        throw new AssertionError((late ? Eventually.TIME_LIMIT : "") + result.group());
                     }
                 }))
                 .toList();
