@@ -50,6 +50,15 @@ cgroup_freeze() {
     if [ -z "$done_in" ] && [ "$2" = yes ]; then die "no cgroup hierarchy here can freeze $1"; fi
 }
 
+# cgroup_kill_tree NAME
+cgroup_kill_tree() {
+    local root
+    for root in $(cgroup_roots); do
+        # A process may end meanwhile.
+        find "$root/${1:?}" -name cgroup.procs -exec xargs -r -a {} kill -9 \; 2>/dev/null || true
+    done
+}
+
 # cgroup_thaw_tree NAME: also its paused containers, which under cgroup v1 die only once they are thawed.
 cgroup_thaw_tree() {
     local state

@@ -33,6 +33,8 @@ disk_keep() {
         before=$(stat -c %y "$image")
         cp --sparse=always "$image" "$image.kept"
     done
+    # Or they would run between the thaw and the end of their init, and acknowledge writes that the copy does not have.
+    cgroup_kill_tree "$(host_cgroup "node-$1")"
 }
 
 disk_rewind() {
