@@ -65,7 +65,8 @@ public final class RouteStatuses {
     }
 
     /**
-     * Only requests show that ready tasks cannot answer, as when they speak another protocol.
+     * Only requests show that ready tasks cannot answer, as when they speak another protocol. Half of them may be
+     * redirects to HTTPS, which never fail, so a third is enough.
      *
      * @param byService the requests of the last minute
      */
@@ -73,9 +74,9 @@ public final class RouteStatuses {
         var traffic = byService.getOrDefault(status.getRoute().getServiceId(), ServiceTraffic.getDefaultInstance());
         return status.getWorks()
                         && status.getRoute().getRedirect().isEmpty()
-                        && 2 * traffic.getErrorsPerSecond() > traffic.getRequestsPerSecond()
+                        && 3 * traffic.getErrorsPerSecond() > traffic.getRequestsPerSecond()
                 ? status.toBuilder()
-                        .addProblems("most requests to its service failed in the last minute:"
+                        .addProblems("many requests to its service failed in the last minute:"
                                 + " check its logs, and the route's protocol")
                         .build()
                 : status;

@@ -65,19 +65,19 @@ class RoutesTest {
     }
 
     @Test
-    void aRouteWhoseRequestsMostlyFailHasAProblem() {
+    void aRouteWhoseRequestsOftenFailHasAProblem() {
         routes.put("web", "a.example,tls=off");
         runTask(1, Listening.LISTENING_OPEN, "");
         var id = routes.status("web").getRoute().getServiceId();
-        var traffic = ServiceTraffic.newBuilder().setRequestsPerSecond(10).setErrorsPerSecond(5);
+        var traffic = ServiceTraffic.newBuilder().setRequestsPerSecond(10).setErrorsPerSecond(3);
         var measured = new Routes(
                 cluster.control.routes().transactions(), () -> Map.of(id, traffic.build()), () -> cluster.now);
         var all = ListRoutesRequest.getDefaultInstance();
         assertThat(measured.list(all).getRoutes(0).getProblemsList()).isEmpty();
 
-        traffic.setErrorsPerSecond(6);
+        traffic.setErrorsPerSecond(5);
 
-        assertThat(measured.list(all).getRoutes(0).getProblems(0)).startsWith("most requests to its service failed");
+        assertThat(measured.list(all).getRoutes(0).getProblems(0)).startsWith("many requests to its service failed");
     }
 
     @Test
