@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds and reads the secrets that routes name. A route always has a secret's newest version. Pure. */
@@ -147,7 +148,8 @@ public final class RouteSecrets {
             if (line.isEmpty() || line.startsWith("#")) {
                 continue;
             }
-            var parts = line.split(":", 2);
+            // A third field is a comment.
+            var parts = line.split(":", 3);
             if (parts.length < 2 || !RouteSyntax.isUser(parts[0])) {
                 throw new SyntaxFailure(
                         "line " + number + " is not NAME:HASH, with a name of ASCII letters, digits and . _ @ + -");
@@ -165,9 +167,14 @@ public final class RouteSecrets {
         }
     }
 
-    /** Files that are joined may each have a byte-order mark, and may lack their last line end. */
+    /** Files that are joined may each have a byte-order mark, and may lack their last line end. Pasted text may be indented. */
     private static byte[] pem(Secret secret) {
-        return text(secret).replace("-----BEGIN", "\n-----BEGIN").getBytes(StandardCharsets.UTF_8);
+        return text(secret)
+                .replace("-----BEGIN", "\n-----BEGIN")
+                .lines()
+                .map(String::strip)
+                .collect(Collectors.joining("\n"))
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     /** Throws {@link SyntaxFailure} if the secret is no plain text. */

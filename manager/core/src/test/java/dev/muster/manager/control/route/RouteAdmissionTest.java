@@ -188,7 +188,8 @@ class RouteAdmissionTest {
         routes.secret("staff", "one:" + HASH);
         routes.put("web", "a.example,users=staff");
 
-        routes.secret("staff", ByteString.copyFrom("\uFEFFtwo:" + HASH + "\r\n\r\n", Charset.forName(encoding)));
+        routes.secret(
+                "staff", ByteString.copyFrom("\uFEFFtwo:" + HASH + ":a comment\r\n\r\n", Charset.forName(encoding)));
 
         assertThat(routes.host("a.example").getRoutes(0).getUsersMap()).isEqualTo(Map.of("two", HASH));
         assertThat(routes.status("web").toString()).doesNotContain(HASH);
@@ -223,7 +224,7 @@ class RouteAdmissionTest {
                 .getFirst()
                 .getNotBefore()
                 .toInstant();
-        routes.secret("pem", own.replace("-----\n-----", "----------").replace("\n", "\r\n"));
+        routes.secret("pem", own.replace("-----\n-----", "----------").replace("\n", "\r\n  "));
         routes.put("web", "a.shop.example,tls=secret:pem");
 
         var host = routes.host("a.shop.example");
