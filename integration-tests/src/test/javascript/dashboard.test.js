@@ -229,7 +229,11 @@ test("twenty shells run at once while pages load, and end with their windows", a
   await last.locator(".xterm-rows").getByText("#").first().waitFor();
   await open("/nodes");
   const rows = await last.locator(".xterm-rows > div").count();
-  const seen = await ask(last, "echo size $(stty size) shells $(ps | grep -c ' sh$').", /size (\d+) \d+ shells (\d+)\./);
+  const seen = await ask(
+    last,
+    "echo size $(stty size) shells $(ps | grep -c ' sh$').",
+    /size (\d+) \d+ shells (\d+)\./,
+  );
   assert.equal(Number(seen[1]), rows);
   assert.ok(Number(seen[2]) >= 20, seen[0]);
 
