@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -56,13 +57,20 @@ class ContainerApiTest {
         controllers = new TaskControllers(lab.services, new TaskLab.Reports());
         controllers.assign(task(1, RestartPolicy.Condition.ANY));
         controllers.assign(task(2, RestartPolicy.Condition.NONE));
-        await("both run", () -> controllers.running().size() == 2);
+        await("both run", () -> Stream.of(1, 2).allMatch(this::runs));
         var api = new ContainerApi(
                 new Containers(lab.services, () -> controllers, Optional.empty()),
                 new HostUsage(Path.of("/proc"), directory));
         server = new HttpServer(exchange -> api.handle(asked(exchange)));
         client = new Client(directory.resolve("s"));
         server.listen(client.socket());
+    }
+
+    private boolean runs(int number) {
+        return controllers
+                .status(TaskLab.id(number))
+                .filter(status -> status.getState() == TaskState.TASK_RUNNING)
+                .isPresent();
     }
 
     private static AssignedTask task(int number, RestartPolicy.Condition condition) {
