@@ -27,11 +27,14 @@ public record Run(List<String> command, int exit, String out, String err) {
         return new AssertionError((gaveUpWaiting() ? Eventually.TIME_LIMIT : "") + this + more);
     }
 
-    /** Marks a failure as a time limit if this command gave up waiting, and the failure quotes its error. */
+    /**
+     * Marks a failure as a time limit if this command gave up waiting, and the failure quotes its error. A failure that
+     * wraps another stays as it is: the life test reports broken promises that way.
+     */
     Throwable explain(Throwable failure) {
         String message = String.valueOf(failure.getMessage());
         boolean quoted = !err.isBlank() && err.lines().allMatch(line -> message.contains(line.strip()));
-        return gaveUpWaiting() && quoted && !message.startsWith(Eventually.TIME_LIMIT)
+        return gaveUpWaiting() && quoted && failure.getCause() == null && !message.startsWith(Eventually.TIME_LIMIT)
                 ? new AssertionError(Eventually.TIME_LIMIT + message, failure)
                 : failure;
     }

@@ -22,6 +22,8 @@ class RunTest {
     void otherFailuresStayWrongResults() {
         var unrelated = new AssertionError("a write is lost");
         assertThat(LATE.explain(unrelated)).isSameAs(unrelated);
+        var brokenPromise = new AssertionError("still wrong: " + LATE, LATE.failure(""));
+        assertThat(LATE.explain(brokenPromise)).isSameAs(brokenPromise);
         for (Run run : List.of(new Run(List.of(), 1, "", "refused"), new Run(List.of(), 0, "", LATE.err()))) {
             Throwable failure = missesAWarning(run);
             assertThat(run.explain(failure)).isSameAs(failure);
