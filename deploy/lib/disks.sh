@@ -33,10 +33,13 @@ disk_keep() {
         before=$(stat -c %y "$image")
         cp --sparse=always "$image" "$image.kept"
     done
-    # Or they would run between the thaw and the end of their init, and acknowledge writes that the copy does not have.
+    # Kill the processes while they are frozen. Otherwise they could still acknowledge writes that the copy does not have.
     cgroup_kill_tree "$(host_cgroup "node-$1")"
 }
 
 disk_rewind() {
-    if [ -e "$(disk_image "$1").kept" ]; then mv "$(disk_image "$1")"{.kept,}; fi
+    if [ ! -e "$(disk_image "$1").kept" ]; then return; fi
+    mv "$(disk_image "$1")"{.kept,}
+    # Under cgroup v2 the host dies while it is frozen, so host_poweroff may have skipped the thaw.
+    cgroup_thaw_tree "$(host_cgroup "node-$1")"
 }
