@@ -19,6 +19,11 @@ public final class TaskStates {
 
     private TaskStates() {}
 
+    /** Whether the task is outside the slots of its service: a hook, a canary or a standby task. */
+    public static boolean extra(Task task) {
+        return task.getPurpose() != Task.Purpose.REPLICA;
+    }
+
     /** The rank of a state: a later state has a greater one. */
     public static int order(TaskState state) {
         return state.getNumber();

@@ -1,11 +1,14 @@
 package dev.muster.stack.label;
 
+import static dev.muster.stack.label.Options.invalid;
+import static dev.muster.stack.label.Options.isFirst;
+import static dev.muster.stack.label.Options.number;
+
 import dev.muster.api.Durations;
 import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSyntax;
-import dev.muster.api.ShownText;
 import dev.muster.api.Subnet;
 import dev.muster.stack.grammar.SyntaxFailure;
 import dev.muster.stack.schema.Suggestions;
@@ -18,7 +21,6 @@ import java.util.Set;
 /** The grammar of one route: {@code HOST[/PATH][,OPTION=VALUE]…}. Pure. */
 public final class RouteSpec {
     private static final int MAX_LENGTH = 4096;
-    private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
     private static final String SECRET = "secret:";
     private static final List<String> OPTIONS =
             List.of("port", "protocol", "strip", "redirect", "tls", "weight", "sticky", "allow", "users", "timeout");
@@ -106,7 +108,7 @@ public final class RouteSpec {
             case "sticky" -> route.setSticky(isFirst(name, value, "true", "false"));
             case "allow" -> route.addAllow(subnet(value));
             case "users" -> route.setUsersSecret(secret(value));
-            case "timeout" -> route.setTimeout(Durations.of(timeout(value)));
+            case "timeout" -> route.setTimeout(Durations.of(Options.duration(name, value, "1s", "24h")));
             default -> {
                 var near = Suggestions.near(name, OPTIONS);
                 throw invalid("option", name, near.isEmpty() ? "known are " + String.join(", ", OPTIONS) : near);
@@ -150,35 +152,10 @@ public final class RouteSpec {
         return target;
     }
 
-    private static Duration timeout(String value) {
-        return Durations.parse(value)
-                .filter(time -> time.toSeconds() >= 1 && time.compareTo(MAX_TIMEOUT) <= 0)
-                .orElseThrow(() -> invalid("timeout", value, "write a time with its unit, from 1s to 24h"));
-    }
-
     private static String secret(String name) {
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}")) {
             throw invalid("secret", name, "write the name of a secret");
         }
         return name;
-    }
-
-    private static int number(String name, String value, int min, int max) {
-        int number = value.matches("[0-9]{1,5}") ? Integer.parseInt(value) : -1;
-        if (number < min || number > max) {
-            throw invalid(name, value, "write a number from " + min + " to " + max);
-        }
-        return number;
-    }
-
-    private static boolean isFirst(String name, String value, String first, String second) {
-        if (!value.equalsIgnoreCase(first) && !value.equalsIgnoreCase(second)) {
-            throw invalid(name, value, "write " + first + " or " + second);
-        }
-        return value.equalsIgnoreCase(first);
-    }
-
-    private static SyntaxFailure invalid(String what, String value, String remedy) {
-        return new SyntaxFailure("invalid " + what + " \"" + ShownText.line(value) + "\": " + remedy);
     }
 }

@@ -3,9 +3,13 @@ package dev.muster.manager.state;
 import com.google.protobuf.Message;
 import dev.muster.api.Actor;
 import dev.muster.api.AuditEntry;
+import dev.muster.api.AuditSubject;
+import dev.muster.api.AuditText;
 import dev.muster.api.Change;
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Kind;
 import dev.muster.api.Requirement;
+import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -55,6 +59,20 @@ public final class ChangeSetBuilder {
     public ChangeSetBuilder audit(AuditEntry entry) {
         audit = Optional.of(entry);
         return this;
+    }
+
+    /** Records that the managers do this to a service by themselves, and why. */
+    public ChangeSetBuilder automatic(String action, Service service, String reason) {
+        return audit(AuditEntry.newBuilder()
+                .setCategory(AuditEntry.Category.AUTOMATIC)
+                .setActor(Actor.newBuilder().setName("muster"))
+                .setAction(action)
+                .addSubjects(AuditSubject.newBuilder()
+                        .setKind(Kind.KIND_SERVICE)
+                        .setId(service.getId())
+                        .setName(service.getSpec().getAnnotations().getName()))
+                .setDetail(AuditText.shortened(reason))
+                .build());
     }
 
     /** Adds a new object. Its meta is filled in by the reducer. */

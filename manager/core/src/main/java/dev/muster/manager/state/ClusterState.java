@@ -304,10 +304,11 @@ public final class ClusterState {
         return indexes.tasks().slots(serviceId).entries();
     }
 
-    /** All tasks of a service, ended ones too, ordered by slot, then id. */
+    /** All tasks of a service, ended ones too, ordered by slot, then id. Extra tasks are last. */
     public List<Task> tasksByService(String serviceId) {
         var tasks = new ArrayList<Task>();
         slots(serviceId).values().forEach(slot -> tasks.addAll(slot.values()));
+        tasks.addAll(taskQueries().extraTasks(serviceId));
         return Collections.unmodifiableList(tasks);
     }
 

@@ -70,6 +70,9 @@ public final class FeatureLevels {
     /** Routes: an older manager cannot read certificates, and an older agent runs no proxy. */
     public static final int ROUTES = 9;
 
+    /** Hooks, schedules, canaries and the like: an older leader or agent would ignore them. */
+    public static final int RELEASES = 10;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */

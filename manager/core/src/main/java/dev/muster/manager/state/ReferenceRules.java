@@ -92,9 +92,9 @@ final class ReferenceRules {
         var id = key.id();
         switch (key.kind()) {
             case KIND_SERVICE -> {
-                draft.slots(id).values().stream()
+                draft.tasksByService(id).stream()
                         .findFirst()
-                        .ifPresent(tasks -> reject.accept(new Rejection.InUse(key, ObjectKey.task(tasks.firstKey()))));
+                        .ifPresent(task -> reject.accept(new Rejection.InUse(key, ObjectKey.task(task.getId()))));
                 draft.revisions(id).keySet().stream()
                         .findFirst()
                         .ifPresent(revision -> reject.accept(new Rejection.InUse(key, ObjectKey.revision(revision))));

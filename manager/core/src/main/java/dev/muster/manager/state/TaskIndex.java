@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The indexes of tasks. Immutable: {@link #with} gives the index of the next state.
  *
  * @param bySlot tasks of each slot of each service
+ * @param extra tasks of each service that are outside its slots
  * @param byNode tasks of each node, ended ones too
  * @param byState tasks by desired and observed state
  * @param byNetwork tasks not ended that have an address in a network
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 record TaskIndex(
         PersistentMap<String, Index<Slot, Task>> bySlot,
+        Index<String, Task> extra,
         Index<String, Task> byNode,
         Index<StatePair, Task> byState,
         Index<String, Task> byNetwork,
@@ -42,6 +44,7 @@ record TaskIndex(
         PersistentMap<String, NodeLoad> loads) {
     static final TaskIndex EMPTY = new TaskIndex(
             PersistentMap.ofTexts(),
+            Index.ofTexts(),
             Index.ofTexts(),
             Index.rankedBy(StatePair::rank),
             Index.ofTexts(),
@@ -86,12 +89,13 @@ record TaskIndex(
             return with(id, before, null, revisions).with(id, null, after, revisions);
         }
         return new TaskIndex(
-                slots(id, before, after),
+                slots(id, replica(before), replica(after)),
+                extra.with(id, extraOf(before), extraOf(after), after),
                 byNode.with(id, node(before), node(after), after),
                 byState.with(id, state(before), state(after), after),
                 byNetwork.withAll(id, liveNetworks(before), liveNetworks(after), after),
                 count(before, after),
-                countRunning(before, after),
+                countRunning(replica(before), replica(after)),
                 waiting.with(id, awaitedRevision(before), awaitedRevision(after), after),
                 after != null && isPlaceless(after) ? placeless.plus(id, after) : placeless.minus(id),
                 failing.with(id, failingRevision(before), failingRevision(after), after),
@@ -100,6 +104,14 @@ record TaskIndex(
 
     private static boolean sameRevision(Task one, Task other) {
         return one.getRevision() == other.getRevision() && one.getServiceId().equals(other.getServiceId());
+    }
+
+    private static @Nullable Task replica(@Nullable Task task) {
+        return task == null || TaskStates.extra(task) ? null : task;
+    }
+
+    private static @Nullable String extraOf(@Nullable Task task) {
+        return task != null && TaskStates.extra(task) ? task.getServiceId() : null;
     }
 
     private static @Nullable String node(@Nullable Task task) {
@@ -131,6 +143,9 @@ record TaskIndex(
     }
 
     private PersistentMap<String, Index<Slot, Task>> slots(String id, @Nullable Task before, @Nullable Task after) {
+        if (before == null && after == null) {
+            return bySlot;
+        }
         var serviceId = (after == null ? Objects.requireNonNull(before) : after).getServiceId();
         var slots = slots(serviceId)
                 .with(id, before == null ? null : Slot.filed(before), after == null ? null : Slot.filed(after), after);

@@ -44,6 +44,11 @@ public final class TaskQueries {
         return Collections.unmodifiableList(tasks);
     }
 
+    /** The service's tasks that are outside its slots, by id. */
+    public Collection<Task> extraTasks(String serviceId) {
+        return index.extra().at(serviceId).values();
+    }
+
     /** How many tasks name the revision. */
     public int tasksOfRevision(String revisionId) {
         return index.byRevision().getOrDefault(revisionId, 0);

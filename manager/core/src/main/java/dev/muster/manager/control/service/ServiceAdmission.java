@@ -9,8 +9,11 @@ import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.Selections;
 import dev.muster.manager.storage.VolumePolicies;
+import dev.muster.stack.label.Label;
+import dev.muster.stack.label.ReleaseLabels;
 import dev.muster.stack.label.RouteLabels;
 import java.util.Collection;
 import java.util.Optional;
@@ -73,6 +76,7 @@ public record ServiceAdmission(
         CsiLabel.problem(spec).filter(_ -> CsiLabel.problem(before).isEmpty()).ifPresent(problem -> {
             throw ControlFailure.invalid(problem);
         });
+        ReleaseLabels.ALL.forEach(label -> require(label, spec, before));
         ControlFailure.check(() -> ServiceSpecCheck.predefinedNetworks(spec));
         PublishedPorts.requireFree(
                 spec.getEndpoint(), stored.map(Service::getId).orElse(""), services);
@@ -86,6 +90,17 @@ public record ServiceAdmission(
             throw ControlFailure.invalid("a route cannot reach a service in network host or none");
         }
         TaskLimit.require(state, services, slots, spec, stored);
+    }
+
+    private void require(Label<?> label, ServiceSpec spec, ServiceSpec before) {
+        var problem = label.problem(spec);
+        if (problem.isPresent() && !problem.equals(label.problem(before))) {
+            throw ControlFailure.invalid(problem.get());
+        }
+        if (label.isIn(spec) && !label.isIn(before) && state.featureLevel() < FeatureLevels.RELEASES) {
+            throw ControlFailure.precondition("label " + label.key() + " needs feature level " + FeatureLevels.RELEASES
+                    + ": upgrade all managers first");
+        }
     }
 
     private static boolean hasUnreachableRoute(ServiceSpec spec) {

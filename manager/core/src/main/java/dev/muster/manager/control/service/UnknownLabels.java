@@ -4,6 +4,8 @@ import dev.muster.api.CsiLabel;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
 import dev.muster.manager.storage.VolumePolicies;
+import dev.muster.stack.label.Label;
+import dev.muster.stack.label.ReleaseLabels;
 import dev.muster.stack.label.RouteLabels;
 import dev.muster.stack.schema.Suggestions;
 import java.util.List;
@@ -11,8 +13,12 @@ import java.util.stream.Stream;
 
 /** Finds labels that look like settings and have no effect. They are not refused: any label is valid. Pure. */
 public final class UnknownLabels {
-    private static final List<String> OF_SERVICES =
-            List.of(RouteLabels.KEY, CsiLabel.KEY, VolumePolicies.BEFORE, ImagePins.ID_LABEL);
+    private static final List<String> OF_RELEASES =
+            ReleaseLabels.ALL.stream().map(Label::key).toList();
+    private static final List<String> OF_SERVICES = Stream.concat(
+                    Stream.of(RouteLabels.KEY, CsiLabel.KEY, VolumePolicies.BEFORE, ImagePins.ID_LABEL),
+                    OF_RELEASES.stream())
+            .toList();
 
     private UnknownLabels() {}
 
@@ -24,7 +30,7 @@ public final class UnknownLabels {
                                 .map(near -> ": did you mean " + near + "?")
                                 .orElse(""));
         var misplaced = spec.getTask().getContainer().getLabelsMap().keySet().stream()
-                .filter(RouteLabels::isKey)
+                .filter(key -> RouteLabels.isKey(key) || OF_RELEASES.contains(key))
                 .map(key -> key + " has no effect on a container: put it under deploy.labels, or give it with --label");
         return Stream.concat(unknown, misplaced)
                 .sorted()

@@ -109,6 +109,7 @@ final class MovePass {
 
     private static boolean isOurs(Service service, Task task) {
         return SlotTasks.alive(task)
+                && !TaskStates.extra(task)
                 && !TaskStates.ended(task)
                 && task.getJobIteration() == service.getJobStatus().getIteration();
     }

@@ -124,6 +124,7 @@ public final class RestartReconciler implements ControlLoop {
     private static boolean isOurs(ClusterState state, Service service, Task task) {
         var mode = Mode.of(service);
         if (service.hasStopped()
+                || TaskStates.extra(task)
                 || (mode.job()
                         && task.getJobIteration() != service.getJobStatus().getIteration())) {
             return false;

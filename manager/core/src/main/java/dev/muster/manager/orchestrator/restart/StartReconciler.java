@@ -61,6 +61,7 @@ public final class StartReconciler implements ControlLoop {
             }
             var service = state.service(task.getServiceId());
             if (TaskStates.ended(task)
+                    || TaskStates.extra(task)
                     || service.isEmpty()
                     || service.get().getPendingDelete()
                     || isOfEarlierIteration(service.get(), task)) {

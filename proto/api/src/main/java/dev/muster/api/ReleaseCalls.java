@@ -1,0 +1,19 @@
+package dev.muster.api;
+
+import dev.muster.rpc.Call;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.UserRole;
+
+/** The calls of the control API about releases. Their settings are changed with their services' labels. */
+public final class ReleaseCalls {
+    private ReleaseCalls() {}
+
+    public static Call<PromoteServiceRequest, UpdateServiceResponse> promoteService() {
+        return ControlCalls.call(
+                "PromoteService",
+                UserRole.DEPLOYER,
+                ObjectType.SERVICE,
+                PromoteServiceRequest.parser(),
+                UpdateServiceResponse.parser());
+    }
+}

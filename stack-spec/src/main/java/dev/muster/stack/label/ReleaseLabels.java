@@ -1,0 +1,10 @@
+package dev.muster.stack.label;
+
+import java.util.List;
+
+/** The labels with which the managers act on a service by themselves. */
+public final class ReleaseLabels {
+    public static final List<Label<?>> ALL = List.of(CanarySpec.LABEL);
+
+    private ReleaseLabels() {}
+}
