@@ -4,7 +4,7 @@ import java.util.List;
 
 /** The labels with which the managers act on a service by themselves. */
 public final class ReleaseLabels {
-    public static final List<Label<?>> ALL = List.of(CanarySpec.LABEL);
+    public static final List<Label<?>> ALL = List.of(CanarySpec.LABEL, FollowSpec.LABEL);
 
     private ReleaseLabels() {}
 }

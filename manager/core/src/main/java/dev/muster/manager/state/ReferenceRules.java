@@ -125,6 +125,7 @@ final class ReferenceRules {
                     KIND_CLUSTER_VOLUME,
                     KIND_CERTIFICATE,
                     KIND_ISSUER,
+                    KIND_FOLLOWED_STACK,
                     KIND_UNSPECIFIED,
                     UNRECOGNIZED -> {}
         }

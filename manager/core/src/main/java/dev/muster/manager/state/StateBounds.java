@@ -59,6 +59,7 @@ public final class StateBounds {
             Kind.KIND_USER,
             Kind.KIND_REGISTRY,
             Kind.KIND_CLUSTER_VOLUME,
+            Kind.KIND_FOLLOWED_STACK,
             Kind.KIND_STACK);
 
     private StateBounds() {}

@@ -7,6 +7,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.Config;
+import dev.muster.api.FollowedStack;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Kind;
 import dev.muster.api.Meta;
@@ -49,6 +50,7 @@ public final class StoredObjects {
             case CLUSTER_VOLUME -> stored.getClusterVolume();
             case CERTIFICATE -> stored.getCertificate();
             case ISSUER -> stored.getIssuer();
+            case FOLLOWED_STACK -> stored.getFollowedStack();
             case OBJECT_NOT_SET -> throw new IllegalArgumentException("a stored object of a kind unknown here");
         };
     }
@@ -74,6 +76,7 @@ public final class StoredObjects {
             case HostCertificate certificate ->
                 stored.setCertificate(certificate).build();
             case CertificateIssuer issuer -> stored.setIssuer(issuer).build();
+            case FollowedStack stack -> stored.setFollowedStack(stack).build();
             default -> throw notStored(object);
         };
     }
@@ -97,6 +100,7 @@ public final class StoredObjects {
             case ClusterVolume volume -> new ObjectKey(Kind.KIND_CLUSTER_VOLUME, volume.getId());
             case HostCertificate certificate -> new ObjectKey(Kind.KIND_CERTIFICATE, certificate.getId());
             case CertificateIssuer issuer -> new ObjectKey(Kind.KIND_ISSUER, issuer.getId());
+            case FollowedStack stack -> new ObjectKey(Kind.KIND_FOLLOWED_STACK, stack.getId());
             default -> throw notStored(object);
         };
     }
@@ -120,6 +124,7 @@ public final class StoredObjects {
             case ClusterVolume volume -> volume.getMeta();
             case HostCertificate certificate -> certificate.getMeta();
             case CertificateIssuer issuer -> issuer.getMeta();
+            case FollowedStack stack -> stack.getMeta();
             default -> throw notStored(object);
         };
     }
@@ -145,6 +150,7 @@ public final class StoredObjects {
             case HostCertificate certificate ->
                 certificate.toBuilder().setMeta(meta).build();
             case CertificateIssuer issuer -> issuer.toBuilder().setMeta(meta).build();
+            case FollowedStack stack -> stack.toBuilder().setMeta(meta).build();
             default -> throw notStored(object);
         };
     }

@@ -8,6 +8,7 @@ import dev.muster.api.Change;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
+import dev.muster.api.FollowedStack;
 import dev.muster.api.Kind;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
@@ -103,6 +104,7 @@ final class Audit {
             case Node node -> node.getDescription().getHostname();
             case Task task -> SlotNames.of(state, task);
             case Stack stack -> stack.getId();
+            case FollowedStack stack -> stack.getId();
             case Volume volume -> volume.getId();
             case ClusterVolume volume -> volume.getId();
             case StorageOperation operation ->
