@@ -15,7 +15,15 @@ public final class AuditText {
                 : text;
     }
 
+    /** {@code run job} for the action {@code RunJob}. */
+    public static String actionWords(AuditEntry entry) {
+        return LetterCase.lower(entry.getAction().replaceAll("(?<=[a-z])(?=[A-Z])", " "));
+    }
+
     public static String from(AuditEntry entry) {
+        if (entry.getCategory() == AuditEntry.Category.AUTOMATIC) {
+            return "automatic";
+        }
         return entry.getActor().getAddress().isEmpty()
                 ? "local"
                 : entry.getActor().getAddress();

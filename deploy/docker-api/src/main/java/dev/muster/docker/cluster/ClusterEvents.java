@@ -2,6 +2,8 @@ package dev.muster.docker.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Message;
+import dev.muster.api.AuditEntry;
+import dev.muster.api.AuditText;
 import dev.muster.api.Config;
 import dev.muster.api.Kind;
 import dev.muster.api.Meta;
@@ -40,7 +42,7 @@ final class ClusterEvents {
      * One event.
      *
      * @param type the kind of the object
-     * @param action create, update or remove, for cluster objects
+     * @param action create, update, remove or an automatic act, for cluster objects
      * @param attributes the object's name and, for an update, the changes worth reporting
      */
     record Event(String type, String action, String id, Map<String, String> attributes, Instant time) {
@@ -98,11 +100,17 @@ final class ClusterEvents {
                 }
             }
         }
+        for (String id : ids(Kind.KIND_AUDIT, before, after, touched)) {
+            var entry = after.audit().get(id);
+            if (entry != null && !before.audit().containsKey(id)) {
+                automatic(entry).ifPresent(events::add);
+            }
+        }
         events.sort(Comparator.comparing(Event::time));
         return events;
     }
 
-    /** The past events that the objects' timestamps show: the creation and the last update of each object. */
+    /** The past events that the state shows: each object's creation and last update, and the automatic acts. */
     static List<Event> since(ClusterState state, Instant since) {
         List<Event> events = new ArrayList<>();
         for (Kind kind : KINDS) {
@@ -120,8 +128,27 @@ final class ClusterEvents {
                 });
             }
         }
+        state.audit().values().stream()
+                .flatMap(entry -> automatic(entry).stream())
+                .filter(event -> !event.time().isBefore(since))
+                .forEach(events::add);
         events.sort(Comparator.comparing(Event::time));
         return events;
+    }
+
+    /** The event for something that the managers did by themselves. Other audit entries are for admins only. */
+    private static Optional<Event> automatic(AuditEntry entry) {
+        if (entry.getCategory() != AuditEntry.Category.AUTOMATIC) {
+            return Optional.empty();
+        }
+        return entry.getSubjectsList().stream()
+                .findFirst()
+                .map(subject -> new Event(
+                        AuditText.type(subject),
+                        AuditText.actionWords(entry).replace(' ', '_'),
+                        subject.getId(),
+                        new TreeMap<>(Map.of("name", subject.getName(), "reason", entry.getDetail())),
+                        Timestamps.instant(entry.getMeta().getCreatedAt())));
     }
 
     private static SortedSet<String> ids(Kind kind, ClusterState before, ClusterState after, Touched touched) {

@@ -9,6 +9,7 @@ import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.Touched;
 import java.time.Instant;
@@ -166,5 +167,26 @@ class ClusterEventsTest {
         assertThat(event.json().node().toString())
                 .startsWith("{\"Type\":\"network\"")
                 .contains("\"scope\":\"local\"");
+    }
+
+    @Test
+    void anAutomaticActIsOneEventWithItsReason() {
+        var cluster = state().cluster().orElseThrow().toBuilder().setFeatureLevel(FeatureLevels.RELEASES);
+        change(MADE, changes -> service(changes).update(cluster.build()));
+        var web = state().service("s1").orElseThrow();
+        String event = text("service", "run_job", "s1", "\"name\":\"web\",\"reason\":\"due\"", CHANGED);
+        try (var updates = log.states().subscribe()) {
+            var before = change(CHANGED, changes -> changes.automatic("RunJob", web, "due"));
+            assertThat(texts(ClusterEvents.between(
+                            before, state(), updates.poll().orElseThrow().touched(), NOW)))
+                    .containsExactly(event);
+        }
+
+        var byPerson = state().audit().values().iterator().next().toBuilder()
+                .clearCategory()
+                .build();
+        assertThat(since(change(NOW, changes -> changes.audit(byPerson)))).isEmpty();
+        assertThat(texts(ClusterEvents.since(state(), CHANGED))).containsExactly(event);
+        assertThat(ClusterEvents.since(state(), NOW)).isEmpty();
     }
 }
