@@ -42,6 +42,7 @@ import dev.muster.api.NodeContents;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.PrunePlan;
+import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RemoveBackupTargetResponse;
 import dev.muster.api.RemoveNodeResponse;
 import dev.muster.api.RemoveStackResponse;
@@ -219,6 +220,7 @@ final class SampleCluster {
                         CreateServiceResponse.newBuilder().setService(WEB).build())
                 .on(ControlCalls.stopService(), UpdateServiceResponse.getDefaultInstance())
                 .on(ControlCalls.startService(), UpdateServiceResponse.getDefaultInstance())
+                .on(ReleaseCalls.promoteService(), UpdateServiceResponse.getDefaultInstance())
                 .on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance())
                 .answer(
                         ControlCalls.getService(),

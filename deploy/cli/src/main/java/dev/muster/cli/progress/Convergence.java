@@ -83,6 +83,9 @@ final class Convergence {
         if (service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob()) {
             return job(now);
         }
+        if (Snapshot.isOnTrial(service)) {
+            return CanaryProgress.of(now);
+        }
         if (toComplete) {
             return completion(now);
         }
@@ -121,6 +124,10 @@ final class Convergence {
                 yield Optional.empty();
             }
             case ROLLBACK_COMPLETED -> {
+                // Canaries are removed in less time than lies between two polls.
+                if (rollbackCause.isEmpty()) {
+                    rollbackCause = status.getMessage().replaceFirst("^[^:]*", "");
+                }
                 rollback = rollback.map(_ -> "rollback: " + status.getMessage());
                 yield changed && isRolledBack(service)
                         ? Optional.of(new View.End.Failed(
@@ -263,7 +270,7 @@ final class Convergence {
         return TaskStates.before(one.getStatus().getState(), other.getStatus().getState()) ? other : one;
     }
 
-    private static boolean runs(Task task) {
+    static boolean runs(Task task) {
         return task.getStatus().getState() == TaskState.TASK_RUNNING
                 && TaskStates.order(task.getDesiredState()) <= TaskStates.order(TaskState.TASK_RUNNING);
     }

@@ -72,7 +72,9 @@ final class ServiceProgress {
     void observe(Snapshot now, long nanos, Instant clock) {
         last = convergence.observe(now, nanos);
         notes = now.notes().stream().map(note -> "; " + note).collect(Collectors.joining());
+        boolean onTrial = Snapshot.isOnTrial(now.service());
         problem = now.tasks().stream()
+                .filter(task -> !onTrial || TaskStates.active(task))
                 .map(Task::getStatus)
                 .filter(status -> !status.getErr().isEmpty() && status.getState() != TaskState.TASK_RUNNING)
                 .max(Comparator.comparing(status -> Timestamps.instant(status.getTimestamp())))
@@ -81,7 +83,7 @@ final class ServiceProgress {
         awaited = now.awaited();
         stopped = now.service().hasStopped();
         idle = now.tasks().stream().noneMatch(TaskStates::active);
-        if (problem.isEmpty() && now.isUpdating() && !awaited.isEmpty()) {
+        if (problem.isEmpty() && now.isUpdating() && (onTrial || !awaited.isEmpty())) {
             problem = now.service().getUpdateStatus().getMessage();
         }
         if (unchanged && !stopped && last.converged() && isSettled(now) && hasRunLong(now, clock)) {
@@ -109,22 +111,27 @@ final class ServiceProgress {
     }
 
     boolean done() {
-        return last.end().filter(View.End.Done.class::isInstance).isPresent();
+        return ended() && !failed();
+    }
+
+    private boolean held() {
+        return last.end().filter(View.End.Held.class::isInstance).isPresent();
     }
 
     private boolean failed() {
-        return ended() && !done();
+        return last.end().filter(View.End.Failed.class::isInstance).isPresent();
     }
 
-    /** The failed or stopped service for which this one waits, directly or through others. */
+    /** The failed, stopped or held service for which this one waits, directly or through others. */
     private Optional<ServiceProgress> blocker(List<ServiceProgress> all, Set<ServiceProgress> seen) {
         if (ended() || !seen.add(this)) {
             return Optional.empty();
         }
         return awaited.stream()
                 .flatMap(dependency -> all.stream().filter(other -> other.is(dependency)))
-                .flatMap(
-                        other -> other.failed() || other.stopped ? Stream.of(other) : other.blocker(all, seen).stream())
+                .flatMap(other -> other.failed() || other.stopped || other.held()
+                        ? Stream.of(other)
+                        : other.blocker(all, seen).stream())
                 .findFirst();
     }
 
@@ -142,6 +149,7 @@ final class ServiceProgress {
         String state = last.end()
                 .map(end -> switch (end) {
                     case View.End.Done(String message) -> message.isEmpty() ? "converged" : message;
+                    case View.End.Held _ -> problem;
                     // The whole message is printed at the end.
                     case View.End.Failed failed ->
                         failed.message().lines().findFirst().orElse("").replaceFirst("^service ([a-z ]+): .*", "$1");
@@ -167,9 +175,17 @@ final class ServiceProgress {
             return new View(lines, converged, Optional.empty());
         }
         List<String> failed = new ArrayList<>();
+        List<String> held = new ArrayList<>();
         for (ServiceProgress progress : progresses) {
             if (progress.last.end().orElse(null) instanceof View.End.Failed end) {
                 failed.add(progress.name + ": " + reason.apply(end));
+            } else if (progress.last.end().orElse(null) instanceof View.End.Held(String message)) {
+                held.add(message);
+            }
+            ServiceProgress blocker = blockers.get(progress);
+            if (blocker != null && blocker.held()) {
+                held.add(progress.name + " waits for the update of " + blocker.name + ".");
+                blockers.remove(progress);
             }
         }
         progresses.stream().filter(blockers::containsKey).forEach(progress -> {
@@ -185,9 +201,10 @@ final class ServiceProgress {
                 .distinct()
                 .sorted()
                 .forEach(failed::add);
-        View.End end = failed.isEmpty()
-                ? new View.End.Done("")
-                : new View.End.Failed(String.join("\n", failed), Optional.empty());
+        String message = Stream.concat(failed.stream(), held.stream()).collect(Collectors.joining("\n"));
+        View.End end = !failed.isEmpty()
+                ? new View.End.Failed(message, Optional.empty())
+                : held.isEmpty() ? new View.End.Done("") : new View.End.Held(message);
         return new View(lines, converged, Optional.of(end));
     }
 

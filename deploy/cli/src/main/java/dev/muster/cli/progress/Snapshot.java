@@ -1,5 +1,6 @@
 package dev.muster.cli.progress;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.Dependency;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Service;
@@ -13,12 +14,16 @@ import java.util.stream.Stream;
 /**
  * The state of a service at one moment, as the daemon reports it.
  *
- * @param tasks the tasks of the service's current revision; all its tasks while a stop is awaited
+ * @param tasks the replicas of the service's current revision; all its tasks during a stop or a trial of canaries
  * @param activeNodes ids of the tasks' nodes that are not down
  */
 record Snapshot(Service service, List<Task> tasks, Set<String> activeNodes) {
 
     private static final int MAX_NOTES = 3;
+
+    static boolean isOnTrial(Service service) {
+        return Canaries.isOpen(service) && service.getUpdateStatus().getState() == UpdateStatus.State.UPDATING;
+    }
 
     /** Whether an update or a rollback is under way. */
     boolean isUpdating() {

@@ -11,6 +11,7 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,11 @@ public final class StackProgress {
 
         // Services before tasks, so that the tasks are at least as new as the state of the update.
         List<Service> services = waitedFor.stream().map(this::service).toList();
-        List<Task> all = tasks(waitedFor);
+        List<Task> all = new ArrayList<>();
+        services.stream()
+                .collect(Collectors.groupingBy(
+                        Snapshot::isOnTrial, Collectors.mapping(Service::getId, Collectors.toList())))
+                .forEach((onTrial, ids) -> all.addAll(tasks(ids, !onTrial)));
         Set<String> active = Progress.activeNodes(invocation, all);
         Map<String, List<Task>> tasks = all.stream().collect(Collectors.groupingBy(Task::getServiceId));
         services.stream()
@@ -122,11 +127,11 @@ public final class StackProgress {
         return invocation.call(ControlCalls.getService(), request).getService();
     }
 
-    private List<Task> tasks(List<String> services) {
-        var request = ListTasksRequest.newBuilder()
-                .addFilters(Filters.filter("service", services))
-                .addFilters(Filters.filter("_up-to-date", "true"))
-                .build();
-        return invocation.call(ControlCalls.listTasks(), request).getTasksList();
+    private List<Task> tasks(List<String> services, boolean onlyUpToDate) {
+        var request = ListTasksRequest.newBuilder().addFilters(Filters.filter("service", services));
+        if (onlyUpToDate) {
+            request.addFilters(Filters.filter("_up-to-date", "true"));
+        }
+        return invocation.call(ControlCalls.listTasks(), request.build()).getTasksList();
     }
 }

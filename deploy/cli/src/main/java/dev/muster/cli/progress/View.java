@@ -18,6 +18,9 @@ record View(List<Line> lines, boolean converged, Optional<End> end) {
     sealed interface End {
         record Done(String message) implements End {}
 
+        /** Nothing has failed, but a person must act. The message says how, and is printed even without progress. */
+        record Held(String message) implements End {}
+
         /**
          * It is useless to wait longer.
          *

@@ -52,6 +52,7 @@ public final class ServiceCommands {
                         .alias("remove"),
                 ServiceHistory.command(),
                 pause(),
+                ServiceUpdateCommand.promoteCommand(),
                 replace(),
                 Command.of(
                         "rollback",

@@ -158,6 +158,7 @@ final class ServiceFlags {
                         "",
                         "Credentials of a managed service account",
                         Pairs::credentialSpec);
+        ReleaseFlags.addTo(flags);
         health(flags, create);
         resources(flags, create);
         updates(flags, "update", "pause, continue or rollback", create);

@@ -1,5 +1,6 @@
 package dev.muster.cli.service;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
 import dev.muster.api.ListServicesResponse;
@@ -83,10 +84,16 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
         String outdated = UpdateMessages.completedWithFailures(service.getUpdateStatus())
                 ? count(own, slot -> isOutdated(service, slot), "not updated")
                 : "";
-        return failed + outdated + update(service.getUpdateStatus(), own);
+        return failed + outdated + update(service, own);
     }
 
-    private static String update(UpdateStatus status, List<Task> tasks) {
+    private static String update(Service service, List<Task> tasks) {
+        UpdateStatus status = service.getUpdateStatus();
+        if (status.getState() == UpdateStatus.State.UPDATING
+                && Canaries.isOpen(service)
+                && service.getCanary().hasRunningSince()) {
+            return service.getCanary().getWaitsForPerson() ? " (canary waits for promotion)" : " (canary on trial)";
+        }
         // While an update waits for another service, it creates no task.
         boolean waits = UpdateMessages.isWaiting(status)
                 || tasks.stream()
@@ -103,7 +110,7 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
 
     private static String count(List<Task> tasks, Predicate<List<Task>> slots, String what) {
         long count = tasks.stream()
-                .filter(task -> task.getDesiredState() != TaskState.TASK_REMOVE)
+                .filter(task -> task.getDesiredState() != TaskState.TASK_REMOVE && !TaskStates.extra(task))
                 .collect(Collectors.groupingBy(
                         task -> task.getSlot() == 0 ? task.getNodeId() : Long.toString(task.getSlot())))
                 .values()

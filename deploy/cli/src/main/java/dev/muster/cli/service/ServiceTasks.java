@@ -1,7 +1,8 @@
 package dev.muster.cli.service;
 
+import dev.muster.api.Canaries;
+import dev.muster.api.ReleaseText;
 import dev.muster.api.Service;
-import dev.muster.api.ServiceSpec;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.node.NodeNames;
@@ -19,13 +20,13 @@ final class ServiceTasks {
 
     static int run(Invocation invocation) {
         List<String> ids = new ArrayList<>();
-        List<ServiceSpec> specs = new ArrayList<>();
+        List<Service> services = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         for (String name : invocation.operands()) {
             try {
                 Service service = ServiceCommands.get(invocation, name);
                 ids.add(service.getId());
-                specs.add(service.getSpec());
+                services.add(service);
             } catch (DaemonFailure failure) {
                 problems.add(
                         failure.isNotFound()
@@ -36,12 +37,38 @@ final class ServiceTasks {
         if (!ids.isEmpty()) {
             TaskTable.print(invocation, TaskTable.fetch(invocation, NodeNames.taskFilters(invocation, ids)));
             if (!Listing.isQuiet(invocation)) {
-                RouteNotes.problems(invocation, specs);
+                services.forEach(service -> canaryNotes(service).forEach(invocation.console()::warn));
+                RouteNotes.problems(
+                        invocation, services.stream().map(Service::getSpec).toList());
             }
         }
         if (!problems.isEmpty()) {
             throw new CommandFailure(String.join("\n", problems));
         }
         return 0;
+    }
+
+    private static List<String> canaryNotes(Service service) {
+        if (!Canaries.isOpen(service) || service.hasStopped()) {
+            return List.of();
+        }
+        String name = service.getSpec().getAnnotations().getName();
+        List<String> notes = new ArrayList<>();
+        notes.add(name + ": " + service.getUpdateStatus().getMessage());
+        if (service.getCanary().hasCounts()) {
+            var counts = service.getCanary().getCounts();
+            notes.add(traffic("canary", service.getRevision(), counts.getRequests(), counts.getErrors()));
+            notes.add(traffic(
+                    "stable", service.getPreviousRevision(), counts.getStableRequests(), counts.getStableErrors()));
+        }
+        if (service.getCanary().getWaitsForPerson()) {
+            notes.add(ReleaseText.choices(name));
+        }
+        return notes;
+    }
+
+    private static String traffic(String side, long revision, long requests, long errors) {
+        return "  " + side + ", revision " + revision + ": requests " + requests + ", errors "
+                + ReleaseText.errors(errors, requests);
     }
 }

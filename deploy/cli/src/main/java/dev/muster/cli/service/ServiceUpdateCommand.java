@@ -3,9 +3,12 @@ package dev.muster.cli.service;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.PauseUpdateRequest;
+import dev.muster.api.PromoteServiceRequest;
+import dev.muster.api.ReleaseCalls;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
@@ -15,7 +18,7 @@ import dev.muster.cli.transport.DaemonFailure;
 import java.util.List;
 import java.util.Set;
 
-/** {@code service update}, {@code service pause} and {@code service rollback}. */
+/** {@code service update}, {@code service pause}, {@code service promote} and {@code service rollback}. */
 final class ServiceUpdateCommand {
 
     private static final Set<String> ALLOWED_WITH_ROLLBACK = Set.of("rollback", "detach", "quiet");
@@ -63,10 +66,34 @@ final class ServiceUpdateCommand {
         return 0;
     }
 
-    static Flags rollbackFlags() {
+    static Command promoteCommand() {
+        return Command.of(
+                "promote",
+                "[OPTIONS] SERVICE",
+                "Accept the canaries of a service, and continue its update",
+                ServiceUpdateCommand::waitFlags,
+                ServiceUpdateCommand::promote);
+    }
+
+    private static int promote(Invocation invocation) {
+        Service service =
+                ServiceCommands.named(invocation, invocation.arguments().first());
+        var request = PromoteServiceRequest.newBuilder()
+                .setId(service.getId())
+                .setRun(service.getCanary().getRun());
+        var response = invocation.call(ReleaseCalls.promoteService(), request.build());
+        response.getWarningsList().forEach(invocation.console()::warn);
+        return finish(invocation, response.getService());
+    }
+
+    private static Flags waitFlags() {
         return new Flags()
                 .bool("detach", 'd', "Return immediately: do not wait until the tasks run")
-                .quiet("Show no progress")
+                .quiet("Show no progress");
+    }
+
+    static Flags rollbackFlags() {
+        return waitFlags()
                 .count("to", "0", "Go back to this revision (see service history); replicas stay as they are");
     }
 

@@ -50,6 +50,7 @@ final class SpecFromFlags {
                 .setAnnotations(Annotations.newBuilder()
                         .setName(flags.text("name"))
                         .putAllLabels(Pairs.map(flags.list("label"))));
+        ReleaseFlags.apply(flags, spec);
         mode(spec);
         boolean job = spec.hasReplicatedJob() || spec.hasGlobalJob();
         if (job && (SpecParts.hasUpdateFlags(flags, "update") || SpecParts.hasUpdateFlags(flags, "rollback"))) {

@@ -47,6 +47,7 @@ final class SpecUpdate {
         spec.getAnnotationsBuilder()
                 .clearLabels()
                 .putAllLabels(labels(current.getAnnotations().getLabelsMap(), "label"));
+        ReleaseFlags.apply(flags, spec);
         mode(spec);
         for (String kind : List.of("update", "rollback")) {
             if (SpecParts.hasUpdateFlags(flags, kind) && (spec.hasReplicatedJob() || spec.hasGlobalJob())) {

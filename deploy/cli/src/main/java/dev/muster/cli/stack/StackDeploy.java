@@ -20,7 +20,7 @@ import java.util.Optional;
 final class StackDeploy {
 
     static final ExitCodes EXIT_CODES = ExitCodes.of(1)
-            .with(0, "the stack is deployed, and with --detach=false all its services run")
+            .with(0, "the stack is deployed, and with --detach=false all its services run or wait for promotion")
             .with(1, "the stack was refused and nothing has changed, or a service cannot run")
             .with(StackProgress.TIMEOUT, "the --timeout has expired; the deploy continues")
             .with(StackProgress.INTERRUPTED, "Ctrl-C ended the wait; the deploy continues");

@@ -7,6 +7,7 @@ import dev.muster.api.Ids;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.ListTasksResponse;
+import dev.muster.api.ReleaseText;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
@@ -138,7 +139,7 @@ public final class TaskTable {
 
     private String name(Task task) {
         String service = resolve && !task.getServiceName().isEmpty() ? task.getServiceName() : task.getServiceId();
-        return service + "." + place(task);
+        return service + "." + place(task) + ReleaseText.suffix(task);
     }
 
     /** The part of a task's name after the service's name: its slot, or its node if it has no slot. */

@@ -140,4 +140,27 @@ class StackProgressTest {
         assertThat(view.end())
                 .contains(new View.End.Failed("s_api: service update paused: mOptional[t]", Optional.empty()));
     }
+
+    @Test
+    void canariesEndTheWaitOnlyWhenTheyNeedAPersonAndTheStableTasksHaveStarted() {
+        String trial = "update_status { state: UPDATING message: 'm' } canary { tasks: 1 waits_for_person: %s }";
+        String canary = RUNNING + " purpose: CANARY";
+        observe(web, snapshot(trial.formatted(false), RUNNING, canary), 0);
+        observe(web, snapshot(trial.formatted(false), RUNNING, canary), 9_000_000_000L);
+        assertThat(lines()).first().isEqualTo("s_web: 1 out of 1 canaries, 1 out of 1 stable tasks, m");
+        assertThat(web.ended()).isFalse();
+        observe(web, snapshot(trial.formatted(true), canary), 0);
+        assertThat(web.ended()).isFalse();
+
+        observe(web, snapshot(trial.formatted(true), FAILED, canary), 0);
+        var dependent = message(
+                "spec { dependencies { service: 's_web' } } update_status { state: UPDATING message: 'waits for s_web to start' }",
+                Service.class);
+        observe(api, new Snapshot(dependent, List.of(), Set.of()), 0);
+        assertThat(together().end().orElseThrow())
+                .isInstanceOfSatisfying(
+                        View.End.Held.class,
+                        held -> assertThat(held.message())
+                                .contains("muster service promote", "s_api waits for the update of s_web."));
+    }
 }

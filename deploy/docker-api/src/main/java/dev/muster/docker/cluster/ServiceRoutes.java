@@ -14,6 +14,7 @@ import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceRequest.AuthFrom;
 import dev.muster.docker.form.ServiceForms;
@@ -166,7 +167,14 @@ final class ServiceRoutes {
                 ControlCalls.listTasks(),
                 ListTasksRequest.newBuilder().addAllFilters(request.filters()).build());
         var forms = taskForms(calls, response.getTasksList());
+        // Proxies such as Traefik ask in this way for a service's backends, and give each an equal share.
+        boolean onlyReplicas =
+                request.filters().stream().anyMatch(filter -> filter.getKey().equals("service"))
+                        && request.filters().stream()
+                                .anyMatch(filter -> filter.getKey().equals("desired-state")
+                                        && filter.getValuesList().equals(List.of("running")));
         return response.getTasksList().stream()
+                .filter(task -> !onlyReplicas || !TaskStates.extra(task))
                 .map(task ->
                         forms.of(task, id -> response.getRevisionsOrDefault(id, ServiceRevision.getDefaultInstance())));
     }

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.api.Ids;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
+import dev.muster.api.ReleaseText;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.docker.form.ServiceForms;
 import dev.muster.docker.form.SharedForms;
@@ -43,7 +45,9 @@ final class TaskJson {
                 Ids.revision(task),
                 id -> ServiceForms.TASK.write(revisions.apply(id).getTask()));
         Json json = ObjectJson.identity(task.getId(), task.getMeta())
-                .put("Labels", Json.object())
+                .put(
+                        "Labels",
+                        Json.object().some("muster.purpose", TaskStates.extra(task) ? ReleaseText.purpose(task) : ""))
                 .put("Spec", spec)
                 .some("ServiceID", task.getServiceId())
                 .some("Slot", task.getSlot())

@@ -127,9 +127,12 @@ final class TaskFilter {
                 .orElseGet(() -> state.revision(task).getServiceLabelsMap());
     }
 
+    /** Clients count these tasks as replicas, to see whether an update is done. */
     private boolean upToDate(Task task) {
-        return state.service(task.getServiceId())
-                .map(service -> !Dirtiness.dirty(service, task, state.revision(task), state.node(task.getNodeId())))
-                .orElse(false);
+        return !TaskStates.extra(task)
+                && state.service(task.getServiceId())
+                        .map(service ->
+                                !Dirtiness.dirty(service, task, state.revision(task), state.node(task.getNodeId())))
+                        .orElse(false);
     }
 }

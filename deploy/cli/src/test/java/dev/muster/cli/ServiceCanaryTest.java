@@ -1,0 +1,93 @@
+package dev.muster.cli;
+
+import static dev.muster.cli.Messages.message;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.ControlCalls;
+import dev.muster.api.GetServiceResponse;
+import dev.muster.api.ListNodesResponse;
+import dev.muster.api.ListTasksResponse;
+import dev.muster.api.PromoteServiceRequest;
+import dev.muster.api.ReleaseCalls;
+import dev.muster.api.UpdateServiceResponse;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class ServiceCanaryTest {
+    private static final String WEB = """
+        id: 'sid' revision: 2 previous_revision: 1
+        spec { annotations { name: 'web' labels { key: 'muster.canary' value: 'tasks=1' } } replicated { replicas: 1 } }
+        """;
+    private static final String WAITING = """
+        update_status { state: UPDATING message: 'on trial' }
+        canary { run: 2 tasks: 1 waits_for_person: true counts { requests: 200 errors: 3 stable_requests: 900 } }""";
+
+    @AutoClose
+    private final FakeDaemon daemon = FakeDaemon.start();
+
+    private void web(String status) {
+        String service = "service { " + WEB + status + " }";
+        String task = "tasks { service_name: 'web' slot: 1 desired_state: TASK_RUNNING status { state: TASK_RUNNING }";
+        daemon.on(ControlCalls.getService(), message(service, GetServiceResponse.class))
+                .on(ControlCalls.updateService(), message(service, UpdateServiceResponse.class))
+                .on(ReleaseCalls.promoteService(), message(service, UpdateServiceResponse.class))
+                .on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance())
+                .on(
+                        ControlCalls.listTasks(),
+                        message(task + "}" + task + " purpose: CANARY }", ListTasksResponse.class));
+    }
+
+    @Test
+    void aFlagSetsItsLabelAndAnEmptyOneRemovesIt() {
+        web("");
+        daemon.run("service update -d --canary= --schedule-options late=1h web");
+        assertThat(daemon.sent(ControlCalls.updateService())
+                        .getSpec()
+                        .getAnnotations()
+                        .getLabelsMap())
+                .isEqualTo(Map.of("muster.schedule.options", "late=1h"));
+    }
+
+    @Test
+    void anUpdateReturnsWithWhatToType() {
+        web(WAITING);
+        assertThat(daemon.run("service update --force web")).isEqualTo(new Run(0, """
+            web
+            overall progress: 1 out of 1 canaries, 1 out of 1 stable tasks
+            canary: on trial
+            """, """
+            web is not updated yet: its canaries wait for promotion.
+            To continue the update: muster service promote web
+            To remove the canaries: muster service rollback web
+            """));
+        assertThat(daemon.run("service update -q --force web").err()).contains("not updated yet");
+    }
+
+    @Test
+    void aRollbackBetweenTwoPollsFailsTheUpdateWithItsReason() {
+        web("update_status { state: ROLLBACK_COMPLETED message: 'rollback completed: too many errors' }");
+        Run run = daemon.run("service update --force web");
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.err()).contains("service rolled back: too many errors");
+    }
+
+    @Test
+    void promoteNamesTheTrial() {
+        web(WAITING);
+        assertThat(daemon.run("service promote -d web")).isEqualTo(new Run(0, "web\n", ""));
+        assertThat(daemon.sent(ReleaseCalls.promoteService()))
+                .isEqualTo(message("id: 'sid' run: 2", PromoteServiceRequest.class));
+    }
+
+    @Test
+    void psMarksCanariesAndComparesTheRevisions() {
+        web(WAITING);
+        Run run = daemon.run("service ps --format {{.Name}} web");
+        assertThat(run.out()).isEqualTo("web.1\nweb.1 (canary)\n");
+        assertThat(run.err())
+                .contains(
+                        "canary, revision 2: requests 200, errors 3 (1.5%)\n",
+                        "stable, revision 1: requests 900, errors 0\n");
+    }
+}

@@ -1,0 +1,30 @@
+package dev.muster.api;
+
+
+/** Canaries and extra tasks as people read them: the same in the command and the dashboard. Pure. */
+public final class ReleaseText {
+    private ReleaseText() {}
+
+    /** Such as {@code canary} or {@code pre_start}. */
+    public static String purpose(Task task) {
+        return LetterCase.lower(task.getPurpose().name());
+    }
+
+    /** What follows a task's name: {@code " (canary)"}; empty for a replica. */
+    public static String suffix(Task task) {
+        return TaskStates.extra(task) ? " (" + purpose(task) + ")" : "";
+    }
+
+    /** {@code 3 (1.5%)}. The share is rounded up, so that errors never read as 0.0%. */
+    public static String errors(long errors, long requests) {
+        return errors == 0 || requests == 0
+                ? Long.toString(errors)
+                : errors + " (" + Math.ceilDiv(1000 * errors, requests) / 10.0 + "%)";
+    }
+
+    /** The commands that end the trial of a service's canaries, a line each. */
+    public static String choices(String service) {
+        return "To continue the update: muster service promote " + service
+                + "\nTo remove the canaries: muster service rollback " + service;
+    }
+}
