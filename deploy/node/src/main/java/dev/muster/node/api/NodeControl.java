@@ -43,7 +43,7 @@ import java.util.function.Supplier;
  * throws {@link ControlFailure} if it is refused.
  */
 final class NodeControl {
-    /** Docker's clients wait about this long for a join. */
+    /** As in Docker. A manager that is catching up with a leader gets more time. */
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(20);
 
     /**

@@ -356,12 +356,12 @@ public final class ManagerNode implements AutoCloseable {
     /**
      * Waits until this manager is a member of the group and has caught up with it.
      *
-     * @return false on timeout
+     * @return false after the {@link JoinDeadline}
      */
     public boolean awaitMember(Duration timeout) {
-        long deadline = sources.nanoTime().getAsLong() + timeout.toNanos();
+        var deadline = new JoinDeadline(timeout, sources.nanoTime().getAsLong());
         while (!isMember()) {
-            if (sources.nanoTime().getAsLong() - deadline >= 0
+            if (deadline.hasPassed(sources.nanoTime().getAsLong(), raft.leader().isPresent())
                     || Thread.currentThread().isInterrupted()) {
                 return false;
             }
