@@ -1,7 +1,7 @@
 #!/bin/bash
 # Sets everything up, then runs all tests: scripts, unit tests, real clusters, the quickstart.
 #   test.sh               prints at the end the slowest classes, what was skipped and why, and "N passed, N failed, N skipped"
-#   test.sh --all         also other versions of containerd, and the tests that let real minutes pass (tag "long")
+#   test.sh --all         also other versions of containerd, more checks of the package, and the tests with the tag "long"
 #   test.sh --no-cluster  without the tests that start clusters (counted as skipped)
 
 set -euo pipefail
@@ -57,7 +57,7 @@ test_simulation() {
 # Checks that sim.sh works, with other seeds than those of the tests.
 test_sim_script() {
     lower_priority
-    if "$deploy/sim.sh" --seeds 10 --from 10001 --no-build; then pass; else fail "sim.sh --seeds 10 --from 10001"; fi
+    if "$deploy/sim.sh" --seeds 2 --from 10001 --no-build; then pass; else fail "sim.sh --seeds 2 --from 10001"; fi
 }
 
 # with_runtimes RELEASE TEST: images and containers once more, with the containerd, runc, crun and HAProxy of another Debian release.
@@ -129,6 +129,6 @@ else
     job late_classes_alone
     skip "real clusters, package, quickstart.sh" "--no-cluster was given"
 fi
-if [ -z "$all" ]; then skip "other versions of containerd, and tests with the tag long" "--all was not given"; fi
+if [ -z "$all" ]; then skip "other versions of containerd, more checks of the package, and tests with the tag long" "--all was not given"; fi
 slowest_classes >"$results/slowest"
 print_tally

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
-# Tests of the Debian packages and of the archives. Needs $deploy and $tree; sourced after tally.sh.
+# Tests of the Debian packages and of the archives. Needs $deploy, $tree and $all; sourced after tally.sh.
 
 # shellcheck source=../architecture.sh
 . "$deploy/lib/architecture.sh"
@@ -8,19 +8,24 @@ own=$(own_architecture)
 
 test_package_build() {
     lower_priority
-    step "dist/build.sh, twice"
+    step "dist/build.sh"
     rm -rf "$dist"
     if "$deploy/dist/build.sh" && (cd "$dist" && sha256sum muster*.deb muster*.tar.gz >sums); then pass; else fail "dist/build.sh"; fi
+    if [ -n "$all" ]; then test_second_build; fi
+    step "lintian"
+    if lintian --fail-on error "$dist"/muster*.deb >&2; then pass; else fail "lintian"; fi
+    check_package "$own"
+    test_other_architecture
+}
+
+test_second_build() {
+    step "dist/build.sh again"
     # Simulates another machine: a different time zone, language and umask.
     if (umask 077 && TZ=Asia/Tokyo LC_ALL=C "$deploy/dist/build.sh") && (cd "$dist" && sha256sum --quiet -c sums >&2); then
         pass
     else
         fail "dist/build.sh makes other bytes the second time"
     fi
-    step "lintian"
-    if lintian --fail-on error "$dist"/muster*.deb >&2; then pass; else fail "lintian"; fi
-    check_package "$own"
-    test_other_architecture
 }
 
 # has_code FOLDER ARCHITECTURE WHAT: checks that there is native code for no other architecture or system, also inside jars.
@@ -79,7 +84,6 @@ test_laptop_archive() {
 
 # Uses what test_package_build has made.
 test_package() {
-    local root
     await_job test_package_build
     step "the archive for laptops"
     test_laptop_archive
@@ -87,6 +91,11 @@ test_package() {
     if installs "$dist"/muster-*-linux-"$own".tar.gz; then pass; else fail "install.sh"; fi
     step "the package on a host that had the archive"
     if unshare --mount "$deploy/lib/dpkg-proof.sh" "$dist"/muster_*_"$own".deb "$dist"/muster-docker_*.deb; then pass; else fail "dpkg-proof.sh"; fi
+    if [ -n "$all" ]; then test_packaged_quickstart; fi
+}
+
+test_packaged_quickstart() {
+    local root
     step "the guide's stack on hosts that have the package, and no JDK"
     root=$(mktemp -d /tmp/muster-package.XXXX)
     dpkg-deb -x "$dist"/muster_*_"$own".deb "$root"

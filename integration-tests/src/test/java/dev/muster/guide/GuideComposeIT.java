@@ -143,6 +143,7 @@ class GuideComposeIT {
 
     @Test
     @Order(4)
+    @Tag("long")
     void theOtherStacksRunToo() {
         deploy("elk", "elasticsearch", "logstash", "kibana");
         deploy("registry", "registry", "nginx");

@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Test;
 @Tag("kernel")
 class WorkerCrashRealTest {
     private static final int TASKS = 6;
-    private static final int CRASHES = 3;
 
     private final FakeManager.Cluster cluster = new FakeManager.Cluster();
     private final long seed = Long.getLong("muster.seed", 1);
@@ -136,11 +135,11 @@ class WorkerCrashRealTest {
     }
 
     /** With each new session the manager sends everything again. */
-    private void crashRepeatedly(List<AssignmentChange> everything, Start afterwards) throws IOException {
+    private void crash(int times, List<AssignmentChange> everything, Start afterwards) throws IOException {
         assign(everything);
-        for (int i = 1; i <= CRASHES; i++) {
+        for (int i = 1; i <= times; i++) {
             LockSupport.parkNanos(Duration.ofMillis(50 + random.nextInt(1500)).toNanos());
-            restart(i < CRASHES ? this::launch : afterwards);
+            restart(i < times ? this::launch : afterwards);
             assign(everything);
         }
     }
@@ -178,15 +177,26 @@ class WorkerCrashRealTest {
 
     @Test
     void startsStopsAndRemovesEverythingInSpiteOfCrashes() throws Exception {
+        startStopAndRemove(1);
+    }
+
+    @Test
+    @Tag("long")
+    void recoversFromCrashesDuringARecovery() throws Exception {
+        startStopAndRemove(3);
+    }
+
+    /** @param crashes in each of the three phases */
+    private void startStopAndRemove(int crashes) throws Exception {
         System.out.println("moments of the crashes from seed " + seed);
         restart(this::launch);
-        crashRepeatedly(stack(TASK_RUNNING), this::launch);
+        crash(crashes, stack(TASK_RUNNING), this::launch);
         await("all running, not " + reported(), () -> reported().equals(all(TASK_RUNNING)));
 
-        crashRepeatedly(stack(TASK_SHUTDOWN), this::launch);
+        crash(crashes, stack(TASK_SHUTDOWN), this::launch);
         await("all shut down, not " + reported(), () -> reported().equals(all(TASK_SHUTDOWN)));
 
-        crashRepeatedly(List.of(), this::startInThisProcess);
+        crash(crashes, List.of(), this::startInThisProcess);
         await("nothing left", this::nothingLeft);
     }
 
