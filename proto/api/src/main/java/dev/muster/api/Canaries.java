@@ -8,4 +8,17 @@ public final class Canaries {
     public static boolean isOpen(Service service) {
         return service.hasCanary() && !service.getCanary().hasPromotedAt();
     }
+
+    /** The service as its replicas are to be: during a trial, with the previous revision. */
+    public static Service stable(Service service) {
+        return !isOpen(service)
+                ? service
+                : service.toBuilder()
+                        .setSpec(service.getPreviousSpec().toBuilder()
+                                .setReplicated(service.getSpec().getReplicated()))
+                        .setRevision(service.getPreviousRevision())
+                        .clearUpdateStatus()
+                        .clearCanary()
+                        .build();
+    }
 }

@@ -34,10 +34,15 @@ public record CanarySpec(
 
     private static final List<String> OPTIONS = List.of("tasks", "traffic", "promote", "keep", "errors", "preview");
 
-    private static CanarySpec parse(String text, ServiceSpec service) {
+    /** The settings of an open trial. They hold even if autoscaling has since made them unsuitable. */
+    public static CanarySpec ofTrial(ServiceSpec service) {
+        return parse(service.getAnnotations().getLabelsOrThrow(LABEL.key()));
+    }
+
+    private static CanarySpec parse(String text) {
         var options = new Options(text, OPTIONS);
         var tasks = options.text("tasks").orElse("1");
-        var spec = new CanarySpec(
+        return new CanarySpec(
                 tasks.equalsIgnoreCase("all")
                         ? Optional.empty()
                         : Optional.of(Options.number("tasks", tasks, 1, MAX_TASKS)),
@@ -47,6 +52,10 @@ public record CanarySpec(
                 options.duration("keep", "1s", "720h"),
                 percent("errors", options.text("errors").orElse("2%"), "([.][0-9]{1,3})?", "a percentage such as 0.5%"),
                 options.text("preview").map(CanarySpec::host));
+    }
+
+    private static CanarySpec parse(String text, ServiceSpec service) {
+        var spec = parse(text);
         spec.obstacle(service).ifPresent(obstacle -> {
             throw new SyntaxFailure(obstacle);
         });

@@ -9,6 +9,7 @@ import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
+import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RouteCalls;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
@@ -64,6 +65,7 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.getService(), (control, q) -> control.services().get(q));
         on(ControlCalls.listServices(), (control, q) -> control.services().list(q));
         on(ControlCalls.pauseUpdate(), (control, q) -> control.services().pauseUpdate(q));
+        on(ReleaseCalls.promoteService(), (control, q) -> control.services().promote(q));
         on(ControlCalls.stopService(), (control, q) -> control.services().stop(q));
         on(ControlCalls.startService(), (control, q) -> control.services().start(q));
         on(ControlCalls.removeService(), (control, q) -> control.services().remove(q));

@@ -1,5 +1,6 @@
 package dev.muster.manager.revision;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.Ids;
 import dev.muster.api.JobStatus;
 import dev.muster.api.Replicas;
@@ -41,6 +42,14 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
 
     /** A user's update of any part, including scaling and labels. */
     public static SpecChange updated(Service stored, ServiceSpec spec, Instant now) {
+        return withSpec(stored, spec, now).withTrial(stored, now);
+    }
+
+    private SpecChange withTrial(Service stored, Instant now) {
+        return new SpecChange(CanaryTrial.after(stored, service, now), revision);
+    }
+
+    private static SpecChange withSpec(Service stored, ServiceSpec spec, Instant now) {
         var next = stored.toBuilder()
                 .setSpec(spec)
                 .setPreviousSpec(stored.getSpec())
@@ -72,12 +81,12 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
      */
     public static SpecChange requested(
             Service stored, Supplier<Collection<Task>> tasks, ServiceSpec spec, Instant now) {
-        var change = updated(stored, spec, now);
+        var change = withSpec(stored, spec, now);
         boolean skipped = stored.hasPreviousSpec()
                 && !Replicas.sameSpec(spec, stored.getPreviousSpec())
                 && hasFailed(stored, tasks);
         if (!skipped && !Replicas.sameSpec(spec, stored.getSpec())) {
-            return change;
+            return change.withTrial(stored, now);
         }
         var kept = change.service().toBuilder().setPreviousRevision(stored.getPreviousRevision());
         if (stored.hasPreviousSpec()) {
@@ -85,7 +94,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
         } else {
             kept.clearPreviousSpec();
         }
-        return new SpecChange(kept.build(), change.revision());
+        return new SpecChange(kept.build(), change.revision()).withTrial(stored, now);
     }
 
     /** Whether an update is open, no task of its revision runs, and one has an error: it has ended, or finds no node. */
@@ -106,6 +115,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
 
     /**
      * A rollback that a user asked for: current and previous spec change places, so a second one takes it back.
+     * It never brings back canaries that it has ended.
      * Empty if there is no previous spec.
      */
     public static Optional<SpecChange> rolledBack(Service stored, Instant now) {
@@ -118,7 +128,11 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
                 .setPreviousSpec(stored.getSpec())
                 .setPreviousRevision(stored.getRevision())
                 .clearUpdateProgress()
+                .clearCanary()
                 .setUpdateStatus(manualRollback(now));
+        if (Canaries.isOpen(stored)) {
+            next.clearPreviousSpec().clearPreviousRevision();
+        }
         runAgain(next, stored.getPreviousSpec(), now);
         return Optional.of(new SpecChange(next.build(), Optional.empty()));
     }
@@ -130,7 +144,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
      * @param spec the spec with that revision's content
      */
     public static SpecChange rolledBackTo(Service stored, ServiceSpec spec, Instant now) {
-        var change = updated(stored, spec, now);
+        var change = withSpec(withoutTrial(stored), spec, now);
         return isJob(spec)
                 ? change
                 : new SpecChange(
@@ -138,6 +152,11 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
                                 .setUpdateStatus(manualRollback(now))
                                 .build(),
                         change.revision());
+    }
+
+    /** Rejected canaries must not be the target of the next rollback, which would give their revision to all tasks. */
+    private static Service withoutTrial(Service stored) {
+        return Canaries.stable(stored).toBuilder().clearCanary().build();
     }
 
     private static UpdateStatus manualRollback(Instant now) {
@@ -164,6 +183,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
                 .clearPreviousSpec()
                 .clearPreviousRevision()
                 .clearUpdateProgress()
+                .clearCanary()
                 .setSpecChangedAfter(stored.getMeta().getVersion());
         next.getUpdateStatusBuilder()
                 .setState(UpdateStatus.State.ROLLBACK_STARTED)

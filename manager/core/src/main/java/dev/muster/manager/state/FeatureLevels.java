@@ -84,6 +84,9 @@ public final class FeatureLevels {
     }
 
     private static int needed(Change change) {
+        if (change.getObject().getService().hasCanary()) {
+            return RELEASES;
+        }
         if (change.getObject().hasFollowedStack()) {
             return RELEASES;
         }

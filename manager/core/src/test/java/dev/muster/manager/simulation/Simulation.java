@@ -3,6 +3,7 @@ package dev.muster.manager.simulation;
 import com.google.protobuf.Message;
 import dev.muster.api.Annotations;
 import dev.muster.api.Availability;
+import dev.muster.api.CanaryCounts;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
 import dev.muster.api.Ids;
@@ -22,6 +23,7 @@ import dev.muster.manager.csi.CsiReconciler;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.LoopDriver;
 import dev.muster.manager.orchestrator.Orchestrators;
+import dev.muster.manager.orchestrator.update.CanaryReconciler;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.scheduler.Schedulers;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -56,6 +59,9 @@ public final class Simulation {
     private final List<Runnable> checks = new ArrayList<>();
     private List<LoopDriver> drivers = List.of();
     private Instant now = START;
+
+    /** What the proxies have reported to the leader. */
+    CanaryCounts canaryCounts = CanaryCounts.getDefaultInstance();
 
     public Simulation(long seed) {
         random = new SplittableRandom(seed);
@@ -98,19 +104,23 @@ public final class Simulation {
     public void changeLeader() {
         drivers.forEach(LoopDriver::close);
         var leadership = log.elect();
-        drivers = loops().stream()
+        drivers = loops(_ -> canaryCounts).stream()
                 .map(loop -> new LoopDriver(loop, log.states(), leadership.proposer(), () -> now, random.split()))
                 .toList();
     }
 
     /** One of each loop. */
     public static List<ControlLoop> loops() {
+        return loops(_ -> CanaryCounts.getDefaultInstance());
+    }
+
+    private static List<ControlLoop> loops(Function<Service, CanaryCounts> counts) {
         return Stream.of(
                         Orchestrators.loops(),
                         Allocators.loops(),
                         Schedulers.loops(),
                         StorageLoops.loops(),
-                        List.<ControlLoop>of(new CsiReconciler()))
+                        List.<ControlLoop>of(new CsiReconciler(), new CanaryReconciler(counts)))
                 .flatMap(List<ControlLoop>::stream)
                 .toList();
     }
@@ -256,7 +266,7 @@ public final class Simulation {
     public void race() {
         var state = state();
         var changeSets = new ArrayList<ChangeSet>();
-        for (var loop : loops()) {
+        for (var loop : loops(_ -> canaryCounts)) {
             changeSets.addAll(
                     loop.decide(state, now, random.split(), Touched.EVERYTHING).changeSets());
         }

@@ -51,7 +51,10 @@ public final class Trace {
         for (var task : current.tasks().values()) {
             var before = seen.tasks().get(task.getId());
             if (before == null) {
-                add(now, name(task) + " created, " + desired(task));
+                add(
+                        now,
+                        name(task) + " created" + (TaskStates.extra(task) ? " as " + purpose(task) : "") + ", "
+                                + desired(task));
             } else {
                 changed(before, task, now);
             }
@@ -73,6 +76,9 @@ public final class Trace {
     }
 
     private void changed(Task before, Task task, Instant now) {
+        if (before.getPurpose() != task.getPurpose()) {
+            add(now, name(task) + " becomes " + purpose(task));
+        }
         if (before.getDesiredState() != task.getDesiredState()) {
             add(now, name(task) + " " + desired(task));
         }
@@ -80,6 +86,10 @@ public final class Trace {
         if (before.getStatus().getState() != state && (state == TaskState.TASK_RUNNING || TaskStates.terminal(state))) {
             add(now, name(task) + " is " + TaskStates.display(state));
         }
+    }
+
+    private static String purpose(Task task) {
+        return task.getPurpose().name().toLowerCase(Locale.ROOT);
     }
 
     private static String desired(Task task) {

@@ -9,6 +9,7 @@ import dev.muster.api.Ids;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.PauseUpdateRequest;
+import dev.muster.api.PromoteServiceRequest;
 import dev.muster.api.PullOptions;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.RemoveServiceResponse;
@@ -128,6 +129,7 @@ public final class Services {
                 .setSpecChangedAfter(state.version())
                 .setSpecRepeatedAfter(repeated ? state.version() : 0)
                 .build();
+        CanaryRules.requireStableTasksReachable(service);
         DependencyCheck.rely(
                 state, service.getSpec(), state.service(service.getId()).map(Service::getSpec), changes);
         PredefinedUse.store(state, changes, service.getSpec());
@@ -218,6 +220,15 @@ public final class Services {
             return paused;
         });
         return UpdateServiceResponse.newBuilder().setService(stored(written)).build();
+    }
+
+    public UpdateServiceResponse promote(PromoteServiceRequest request) {
+        var written = transactions.write("PromoteService", Service.class, (state, changes) -> {
+            var promoted = CanaryRules.promoted(Lookup.service(state, request.getId()), request, clock.instant());
+            changes.update(promoted);
+            return promoted;
+        });
+        return updated(written).build();
     }
 
     public UpdateServiceResponse stop(StopServiceRequest request) {

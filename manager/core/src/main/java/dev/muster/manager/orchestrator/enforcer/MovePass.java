@@ -1,5 +1,6 @@
 package dev.muster.manager.orchestrator.enforcer;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
@@ -90,7 +91,8 @@ final class MovePass {
         }
         var leaving = misplaced.on(nodeId);
         for (var task : state.tasksByNode(nodeId).values()) {
-            var service = state.service(task.getServiceId()).filter(found -> !found.getPendingDelete());
+            var service =
+                    state.service(task.getServiceId()).map(Canaries::stable).filter(found -> !found.getPendingDelete());
             if (service.isEmpty() || !isOurs(service.get(), task)) {
                 continue;
             }

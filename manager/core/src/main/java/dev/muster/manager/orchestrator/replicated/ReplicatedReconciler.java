@@ -1,5 +1,6 @@
 package dev.muster.manager.orchestrator.replicated;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -43,7 +44,7 @@ public final class ReplicatedReconciler implements ControlLoop {
         var limit = new PassLimit(state, now);
         for (var service : Mode.touched(state, touched, Mode.REPLICATED)) {
             if (!isComplete(state, service)) {
-                reconcile(state, service, limit, now, random, changeSets);
+                reconcile(state, Canaries.stable(service), limit, now, random, changeSets);
             }
         }
         return limit.decided(Decision.propose(changeSets));

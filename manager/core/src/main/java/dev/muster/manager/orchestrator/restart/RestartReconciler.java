@@ -1,5 +1,6 @@
 package dev.muster.manager.orchestrator.restart;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
@@ -67,7 +68,7 @@ public final class RestartReconciler implements ControlLoop {
                 // A lost node none of whose tasks had its turn is not touched again.
                 return new Decision(changeSets, Optional.of(now));
             }
-            var service = state.service(task.getServiceId());
+            var service = state.service(task.getServiceId()).map(Canaries::stable);
             if (service.isEmpty() || service.get().getPendingDelete() || !isOurs(state, service.get(), task)) {
                 continue;
             }
@@ -113,6 +114,7 @@ public final class RestartReconciler implements ControlLoop {
         }
         for (var task : state.taskQueries().placelessTasks()) {
             if (state.service(task.getServiceId())
+                    .map(Canaries::stable)
                     .flatMap(service -> comingBack(service, task, replacements))
                     .isPresent()) {
                 found.put(task.getId(), task);

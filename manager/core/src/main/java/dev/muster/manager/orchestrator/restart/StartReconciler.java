@@ -1,5 +1,6 @@
 package dev.muster.manager.orchestrator.restart;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Durations;
 import dev.muster.api.Service;
@@ -59,7 +60,7 @@ public final class StartReconciler implements ControlLoop {
             if (changeSets.size() == MAX_STARTS) {
                 break;
             }
-            var service = state.service(task.getServiceId());
+            var service = state.service(task.getServiceId()).map(Canaries::stable);
             if (TaskStates.ended(task)
                     || TaskStates.extra(task)
                     || service.isEmpty()

@@ -32,7 +32,7 @@ public final class UpdateReconciler implements ControlLoop {
         var outdated = outdated(state, touched);
         var decision = Decision.NOTHING;
         for (var service : candidates(state, touched, outdated)) {
-            if (mayHaveWork(state, service, touched, outdated)) {
+            if (mayHaveWork(state, service, touched, outdated) && !CanarySwitch.holdsUpdate(state, service)) {
                 decision = decision.and(new UpdateRun(state, service, now, random).advance());
             }
         }

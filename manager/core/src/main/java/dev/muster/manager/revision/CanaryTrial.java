@@ -1,0 +1,92 @@
+package dev.muster.manager.revision;
+
+import dev.muster.api.Canaries;
+import dev.muster.api.CanaryStatus;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateStatus;
+import dev.muster.stack.label.CanarySpec;
+import java.time.Instant;
+import java.util.Optional;
+
+/** How changes of a service begin, continue and end the trial of a revision with canaries. Pure. */
+public final class CanaryTrial {
+    private CanaryTrial() {}
+
+    /**
+     * The changed service with its trial. An open trial keeps its stable spec as the previous one through all changes.
+     *
+     * @param next with its new spec and revision, and with the spec that a rollback would otherwise return to
+     */
+    static Service after(Service stored, Service next, Instant now) {
+        var settings = CanarySpec.LABEL.of(next.getSpec());
+        if (settings.isEmpty() && !stored.hasCanary()) {
+            return next;
+        }
+        boolean open = Canaries.isOpen(stored);
+        var service = next.toBuilder();
+        if (open) {
+            service.setPreviousSpec(stored.getPreviousSpec()).setPreviousRevision(stored.getPreviousRevision());
+        }
+        if (!Dirtiness.replacesAll(stored.getSpec(), next.getSpec())) {
+            return open ? continued(stored, service, settings, now) : next;
+        }
+        boolean serves = !stored.hasStopped() && Replicas.of(stored.getSpec()) > 0 && Replicas.of(next.getSpec()) > 0;
+        if (settings.isEmpty() || !serves || !Dirtiness.replacesAll(service.getPreviousSpec(), next.getSpec())) {
+            return service.clearCanary().build();
+        }
+        service.setCanary(CanaryStatus.newBuilder().setRun(next.getRevision()));
+        return configured(service, settings.get(), now);
+    }
+
+    /** A change that needs no other canaries. Scaling outlasts a rollback, and removing the label promotes them. */
+    private static Service continued(
+            Service stored, Service.Builder service, Optional<CanarySpec> settings, Instant now) {
+        if (Replicas.of(stored.getSpec()) != Replicas.of(service.getSpec())) {
+            service.getPreviousSpecBuilder().setReplicated(service.getSpec().getReplicated());
+        }
+        return settings.isPresent() ? configured(service, settings.get(), now) : promoted(service.build(), now);
+    }
+
+    private static Service configured(Service.Builder service, CanarySpec settings, Instant now) {
+        var status = service.getCanaryBuilder()
+                .setTasks(tasks(service.getSpec(), settings))
+                .clearWaitsForPerson()
+                .clearTrafficPercent();
+        settings.trafficPercent().ifPresent(status::setTrafficPercent);
+        return service.setUpdateStatus(updating(service.build(), "update in progress", now))
+                .build();
+    }
+
+    /** How many canaries the service needs: at most one for each replica. */
+    public static int tasks(ServiceSpec spec, CanarySpec settings) {
+        return (int) Math.min(settings.tasks().orElse(CanarySpec.MAX_TASKS), Replicas.of(spec));
+    }
+
+    /** The service after the promotion of its canaries. The canary loop then gives them their slots. */
+    public static Service promoted(Service service, Instant now) {
+        var status = service.getCanary().toBuilder()
+                .setPromotedAt(Timestamps.of(now))
+                .clearPromotesAt()
+                .clearWaitsForPerson();
+        CanarySpec.LABEL
+                .of(service.getSpec())
+                .flatMap(CanarySpec::keep)
+                .ifPresent(keep -> status.setKeepUntil(Timestamps.of(now.plus(keep))));
+        return service.toBuilder()
+                .setCanary(status)
+                .setUpdateStatus(updating(service, "update in progress", now))
+                .build();
+    }
+
+    public static UpdateStatus updating(Service service, String message, Instant now) {
+        return UpdateStatus.newBuilder()
+                .setState(UpdateStatus.State.UPDATING)
+                .setStartedAt(
+                        service.hasUpdateStatus() ? service.getUpdateStatus().getStartedAt() : Timestamps.of(now))
+                .setMessage(message)
+                .build();
+    }
+}
