@@ -96,7 +96,7 @@ final class SampleCluster {
                     + "/iLK8AHsNhVRcySUk3odRpc9+mq9bs8i5Q==";
 
     private static final Service WEB = message("""
-        id: "sidaaaaaaaaaaaaaaaaaaaaaa" meta { version: 9 }
+        id: "sidaaaaaaaaaaaaaaaaaaaaaa" meta { version: 9 } rebalance { ended_at {} }
         spec {
           annotations { name: "web" labels { key: "a" value: "1" } labels { key: "com.docker.stack.namespace" value: "s" } }
           task {
@@ -213,11 +213,17 @@ final class SampleCluster {
     }
 
     private static void services(FakeDaemon daemon) {
-        Service job = message("id: \"job\" spec { replicated_job { total_completions: 1 } }", Service.class);
+        Service job = message("""
+            id: "job" spec { replicated_job { total_completions: 1 } }
+            job_status { iteration: 1 schedule { results { iteration: 1 result: COMPLETE } } }""", Service.class);
         daemon
                 .on(
                         ControlCalls.createService(),
                         CreateServiceResponse.newBuilder().setService(WEB).build())
+                .on(
+                        ReleaseCalls.runJob(),
+                        UpdateServiceResponse.newBuilder().setService(job).build())
+                .on(ReleaseCalls.rebalanceService(), UpdateServiceResponse.getDefaultInstance())
                 .on(ControlCalls.stopService(), UpdateServiceResponse.getDefaultInstance())
                 .on(ControlCalls.startService(), UpdateServiceResponse.getDefaultInstance())
                 .on(ReleaseCalls.promoteService(), UpdateServiceResponse.getDefaultInstance())

@@ -8,6 +8,24 @@ import dev.muster.rpc.UserRole;
 public final class ReleaseCalls {
     private ReleaseCalls() {}
 
+    public static Call<RunJobRequest, UpdateServiceResponse> runJob() {
+        return ControlCalls.call(
+                "RunJob",
+                UserRole.RESPONDER,
+                ObjectType.SERVICE,
+                RunJobRequest.parser(),
+                UpdateServiceResponse.parser());
+    }
+
+    public static Call<RebalanceServiceRequest, UpdateServiceResponse> rebalanceService() {
+        return ControlCalls.call(
+                "RebalanceService",
+                UserRole.RESPONDER,
+                ObjectType.SERVICE,
+                RebalanceServiceRequest.parser(),
+                UpdateServiceResponse.parser());
+    }
+
     public static Call<PromoteServiceRequest, UpdateServiceResponse> promoteService() {
         return ControlCalls.call(
                 "PromoteService",

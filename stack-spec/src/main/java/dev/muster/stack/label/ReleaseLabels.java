@@ -4,7 +4,13 @@ import java.util.List;
 
 /** The labels with which the managers act on a service by themselves. */
 public final class ReleaseLabels {
-    public static final List<Label<?>> ALL = List.of(CanarySpec.LABEL, FollowSpec.LABEL);
+    public static final List<Label<?>> ALL = List.of(
+            CanarySpec.LABEL,
+            ScheduleOptions.TIMES,
+            ScheduleOptions.LABEL,
+            PlacementLabels.REBALANCE,
+            PlacementLabels.PRIORITY,
+            FollowSpec.LABEL);
 
     private ReleaseLabels() {}
 }

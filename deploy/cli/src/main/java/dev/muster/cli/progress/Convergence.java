@@ -1,6 +1,7 @@
 package dev.muster.cli.progress;
 
 import dev.muster.api.Durations;
+import dev.muster.api.JobRuns;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -64,6 +65,10 @@ final class Convergence {
     View observe(Snapshot now, long nanos) {
         if (now.service().hasStopped()) {
             return new View(List.of(), true, Optional.of(new View.End.Done("stopped: no task is started")));
+        }
+        var next = JobRuns.next(now.service());
+        if (next.isPresent()) {
+            return new View(List.of(), true, Optional.of(new View.End.Done("next run at " + next.get())));
         }
         changed |= now.service().getUpdateStatus().getState() == UpdateStatus.State.UPDATING;
         View view = progress(now, nanos);

@@ -3,6 +3,7 @@ package dev.muster.cli.progress;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Dependency;
 import dev.muster.api.GetServiceRequest;
+import dev.muster.api.JobRuns;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Waits until a service has converged and shows its progress. Runs on the calling thread. */
@@ -57,9 +59,37 @@ public final class Progress {
 
     /** Returns when all tasks of a stopped service have ended; fails if only tasks on nodes that are down are left. */
     public void awaitStop(String serviceId) {
-        try (var _ = new InterruptMessage(invocation, quiet, "muster service ps " + serviceId, 0)) {
-            new Watch(invocation, quiet).until(() -> stopping(snapshot(serviceId, false)));
+        watch(serviceId, Progress::stopping);
+    }
+
+    /** Returns when the iteration that this job has begun is complete, and fails if it ends otherwise. */
+    public void awaitRun(Service job) {
+        if (JobRuns.isScheduled(job)) {
+            watch(job.getId(), now -> RunProgress.of(now, job.getJobStatus().getIteration()));
+        } else {
+            await(job.getId());
         }
+    }
+
+    /** Returns when the service's tasks are spread evenly, and fails if its rebalancing ends early. */
+    public void awaitRebalance(String serviceId) {
+        watch(serviceId, Progress::rebalancing);
+    }
+
+    private void watch(String serviceId, Function<Snapshot, View> view) {
+        try (var _ = new InterruptMessage(invocation, quiet, "muster service ps " + serviceId, 0)) {
+            var lastOutput = new LastOutput(invocation);
+            new Watch(invocation, quiet).until(() -> lastOutput.add(view.apply(snapshot(serviceId, false))));
+        }
+    }
+
+    private static View rebalancing(Snapshot now) {
+        var status = now.service().getRebalance();
+        View.End end = status.getErr().isEmpty()
+                ? new View.End.Done("the tasks are spread evenly over the nodes that can take them")
+                : new View.End.Failed("the rebalancing has ended early: " + status.getErr(), Optional.empty());
+        var line = new View.Line("tasks", status.getMoved() + " moved, " + status.getMovesCount() + " moving");
+        return new View(List.of(line), status.hasEndedAt(), Optional.of(end).filter(_ -> status.hasEndedAt()));
     }
 
     private static View stopping(Snapshot now) {

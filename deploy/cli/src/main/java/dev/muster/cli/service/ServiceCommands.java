@@ -66,6 +66,8 @@ public final class ServiceCommands {
                         "Set the number of tasks of services",
                         ServiceScale::flags,
                         ServiceScale::run),
+                ServiceRebalance.command(),
+                ServiceRuns.command(),
                 ServiceStop.startCommand(),
                 ServiceStop.stopCommand(),
                 Command.of(

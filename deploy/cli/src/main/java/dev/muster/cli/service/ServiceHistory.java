@@ -1,6 +1,7 @@
 package dev.muster.cli.service;
 
 import dev.muster.api.ControlCalls;
+import dev.muster.api.JobRuns;
 import dev.muster.api.ServiceHistoryRequest;
 import dev.muster.api.ServiceVersion;
 import dev.muster.api.ShownText;
@@ -33,11 +34,18 @@ final class ServiceHistory {
     }
 
     private static Flags flags() {
-        return new Flags().format().bool("show-values", "Show values that may be passwords, too");
+        return new Flags()
+                .format()
+                .bool("runs", "Show only the runs of a scheduled job")
+                .bool("show-values", "Show values that may be passwords, too");
     }
 
     private static int run(Invocation invocation) {
         var service = ServiceCommands.named(invocation, invocation.arguments().first());
+        if (invocation.is("runs")) {
+            ServiceRuns.print(invocation, service);
+            return 0;
+        }
         var request = ServiceHistoryRequest.newBuilder()
                 .setId(service.getId())
                 .setShowValues(invocation.is("show-values"))
@@ -54,6 +62,10 @@ final class ServiceHistory {
         for (ServiceVersion version : versions) {
             invocation.print(ShownText.line(title(version, now)));
             changes(version).forEach(change -> invocation.print("    " + ShownText.line(change)));
+        }
+        if (JobRuns.isScheduled(service)) {
+            invocation.print("");
+            ServiceRuns.print(invocation, service);
         }
         return 0;
     }

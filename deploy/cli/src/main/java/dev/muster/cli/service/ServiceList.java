@@ -2,6 +2,7 @@ package dev.muster.cli.service;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
+import dev.muster.api.JobRuns;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.Replicas;
@@ -69,6 +70,9 @@ public final class ServiceList {
     static String replicas(Service service, ServiceCounts counts) {
         var spec = service.getSpec();
         String running = counts.getRunning() + "/" + counts.getDesired();
+        if (JobRuns.isIdle(service)) {
+            return running;
+        }
         if (spec.hasReplicatedJob()) {
             long total = Replicas.totalCompletions(spec.getReplicatedJob());
             return running + " (" + counts.getCompleted() + "/" + total + " completed)";

@@ -84,7 +84,8 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
         String outdated = UpdateMessages.completedWithFailures(service.getUpdateStatus())
                 ? count(own, slot -> isOutdated(service, slot), "not updated")
                 : "";
-        return failed + outdated + update(service, own);
+        boolean moving = service.hasRebalance() && !service.getRebalance().hasEndedAt();
+        return ServiceRuns.marks(service) + (moving ? " (rebalancing)" : "") + failed + outdated + update(service, own);
     }
 
     private static String update(Service service, List<Task> tasks) {

@@ -1,6 +1,7 @@
 package dev.muster.manager.dependency;
 
 import dev.muster.api.Dependency;
+import dev.muster.api.JobRuns;
 import dev.muster.api.Names;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
@@ -83,8 +84,8 @@ public final class Dependencies {
                     : Optional.of(name + ", and there is no service of that name");
         }
         var other = found.get();
-        if (Replicas.slots(other.getSpec()) == 0) {
-            // The dependency is not meant to run, so it is not waited for.
+        if (Replicas.slots(other.getSpec()) == 0 || JobRuns.isScheduled(other)) {
+            // The dependency is not meant to run now, so it is not waited for.
             return Optional.empty();
         }
         if (other.hasStopped()) {

@@ -69,6 +69,8 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.stopService(), (control, q) -> control.services().stop(q));
         on(ControlCalls.startService(), (control, q) -> control.services().start(q));
         on(ControlCalls.removeService(), (control, q) -> control.services().remove(q));
+        on(ReleaseCalls.runJob(), (control, q) -> control.services().run(q));
+        on(ReleaseCalls.rebalanceService(), (control, q) -> control.tasks().rebalance(q));
         on(ControlCalls.getTask(), (control, q) -> control.tasks().get(q));
         on(ControlCalls.listTasks(), (control, q) -> control.tasks().list(q));
         on(ControlCalls.replaceTask(), (control, q) -> control.tasks().replace(q));

@@ -31,10 +31,11 @@ public final class LoopDriver implements AutoCloseable {
     private final Proposer proposer;
     private final InstantSource clock;
     private final RandomGenerator random;
+    private final Wakeups wakeups = new Wakeups();
 
     private Touched unsettled = Touched.EVERYTHING;
-    private Optional<Instant> wakeup = Optional.empty();
     private Instant notBefore = Instant.MIN;
+    private Duration pause = Duration.ZERO;
     private Backoff errors = Backoff.NONE;
     private Backoff rejections = Backoff.NONE;
 
@@ -54,10 +55,11 @@ public final class LoopDriver implements AutoCloseable {
     /** Whether a pass has something to look at now. */
     public boolean due() {
         var now = clock.instant();
-        return !now.isBefore(notBefore)
-                && (!unsettled.nothing()
-                        || updates.pending()
-                        || wakeup.filter(at -> !at.isAfter(now)).isPresent());
+        if (notBefore.isAfter(now.plus(pause))) {
+            // The clock was set back, which must not make a pause longer.
+            notBefore = now;
+        }
+        return !now.isBefore(notBefore) && (!unsettled.nothing() || updates.pending() || wakeups.anyDue(now));
     }
 
     /** When a pass is due at the latest, even if nothing is touched; empty if only a touch makes it due. */
@@ -65,7 +67,7 @@ public final class LoopDriver implements AutoCloseable {
         if (!unsettled.nothing()) {
             return Optional.of(notBefore);
         }
-        return wakeup.map(at -> at.isBefore(notBefore) ? notBefore : at);
+        return wakeups.next().map(at -> at.isBefore(notBefore) ? notBefore : at);
     }
 
     /** The time before which no pass is due whatever is touched: a pause after a failure. */
@@ -102,12 +104,10 @@ public final class LoopDriver implements AutoCloseable {
         updates.poll()
                 .ifPresent(update -> unsettled = unsettled.and(update.listed().touched()));
         var now = clock.instant();
-        if (wakeup.filter(at -> !at.isAfter(now)).isPresent()) {
-            unsettled = Touched.EVERYTHING;
-        }
+        unsettled = unsettled.and(wakeups.due(now));
         try {
             var decision = loop.decide(updates.seen(), now, random, unsettled);
-            wakeup = unsettled.everything() ? decision.nextWakeup() : Decision.earlier(wakeup, decision.nextWakeup());
+            wakeups.decided(unsettled, decision, now);
             if (decision.changeSets().isEmpty()) {
                 settle(List.of());
             }
@@ -136,7 +136,12 @@ public final class LoopDriver implements AutoCloseable {
         }
         errors = errors.after();
         unsettled = Touched.EVERYTHING;
-        notBefore = clock.instant().plus(errors.pause());
+        pauseFor(errors);
+    }
+
+    private void pauseFor(Backoff backoff) {
+        pause = backoff.pause();
+        notBefore = clock.instant().plus(pause);
     }
 
     @Override
@@ -155,7 +160,7 @@ public final class LoopDriver implements AutoCloseable {
         rejections = rejections.after();
         boolean conflictsOnly = failed.stream().allMatch(ProposalResult.Rejected.class::isInstance);
         if (!conflictsOnly || rejections.failures() >= ORDINARY_REJECTIONS) {
-            notBefore = clock.instant().plus(rejections.pause());
+            pauseFor(rejections);
         }
         if (rejections.failures() == ORDINARY_REJECTIONS) {
             LOG.log(

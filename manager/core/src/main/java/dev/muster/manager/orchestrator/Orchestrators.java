@@ -6,6 +6,7 @@ import dev.muster.manager.orchestrator.enforcer.MoveReconciler;
 import dev.muster.manager.orchestrator.global.GlobalReconciler;
 import dev.muster.manager.orchestrator.job.GlobalJobReconciler;
 import dev.muster.manager.orchestrator.job.ReplicatedJobReconciler;
+import dev.muster.manager.orchestrator.job.ScheduleReconciler;
 import dev.muster.manager.orchestrator.reaper.HistoryReconciler;
 import dev.muster.manager.orchestrator.reaper.RemovalReconciler;
 import dev.muster.manager.orchestrator.reaper.VersionReconciler;
@@ -24,6 +25,7 @@ public final class Orchestrators {
         return List.of(
                 new ReplicatedReconciler(),
                 new GlobalReconciler(),
+                new ScheduleReconciler(),
                 new ReplicatedJobReconciler(),
                 new GlobalJobReconciler(),
                 new UpdateReconciler(),

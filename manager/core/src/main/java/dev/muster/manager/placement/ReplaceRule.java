@@ -18,8 +18,7 @@ public final class ReplaceRule {
         }
         if (service.get().getSpec().hasReplicatedJob()
                 || service.get().getSpec().hasGlobalJob()) {
-            return Optional.of(
-                    "belongs to a job: run the job again with muster service update --force " + task.getServiceName());
+            return Optional.of("belongs to a job: run the job again with muster service run " + task.getServiceName());
         }
         if (TaskStates.ended(task)) {
             return Optional.of("has ended: only a task that runs or starts can be replaced");

@@ -12,6 +12,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
+import dev.muster.manager.schedule.ScheduledJobs;
 import dev.muster.stack.label.RouteLabels;
 import java.time.Instant;
 import java.util.Collection;
@@ -34,9 +35,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
     public static SpecChange created(String id, ServiceSpec spec, Instant now) {
         var service =
                 Service.newBuilder().setId(id).setSpec(spec).setRevision(1).setLatestRevision(1);
-        if (isJob(spec)) {
-            service.setJobStatus(JobStatus.newBuilder().setIteration(1).setLastExecution(Timestamps.of(now)));
-        }
+        runAgain(service, spec, now);
         return new SpecChange(service.build(), Optional.of(revision(service.build())));
     }
 
@@ -208,7 +207,9 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
     }
 
     private static void runAgain(Service.Builder service, ServiceSpec spec, Instant now) {
-        if (isJob(spec)) {
+        if (ScheduledJobs.follow(service, service.getPreviousSpec(), now)) {
+            service.clearUpdateStatus();
+        } else if (isJob(spec)) {
             service.setJobStatus(JobStatus.newBuilder()
                     .setIteration(service.getJobStatus().getIteration() + 1)
                     .setLastExecution(Timestamps.of(now)));

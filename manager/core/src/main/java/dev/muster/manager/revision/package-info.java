@@ -3,7 +3,7 @@
  * ({@link dev.muster.manager.revision.SpecChange}), and which running tasks it makes outdated
  * ({@link dev.muster.manager.revision.Dirtiness}).
  *
- * <p>May depend on {@code dev.muster.api}, {@code state} and placement rules. Pure. Start reading at
+ * <p>May depend on {@code dev.muster.api}, {@code state}, schedules and placement rules. Pure. Start reading at
  * {@link dev.muster.manager.revision.SpecChange}.
  */
 @NullMarked

@@ -5,7 +5,10 @@ import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
 import dev.muster.api.LetterCase;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
@@ -32,10 +35,15 @@ public final class Schedule {
             "@annually",
             "0 0 1 1 *");
 
-    private final ExecutionTime times;
+    /** No zone puts its clocks forward by more for the summer. */
+    private static final Duration MAX_GAP = Duration.ofHours(2);
 
-    private Schedule(ExecutionTime times) {
+    private final ExecutionTime times;
+    private final boolean everyHour;
+
+    private Schedule(ExecutionTime times, boolean everyHour) {
         this.times = times;
+        this.everyHour = everyHour;
     }
 
     /**
@@ -50,7 +58,9 @@ public final class Schedule {
         }
         Schedule schedule;
         try {
-            schedule = new Schedule(ExecutionTime.forCron(PARSER.parse(fields).validate()));
+            schedule = new Schedule(
+                    ExecutionTime.forCron(PARSER.parse(fields).validate()),
+                    fields.matches("\\S+\\s+(\\*|0-23)(/1)?\\s.*"));
         } catch (RuntimeException _) {
             // The library has no exception of its own, and its messages are about its parser.
             throw malformed();
@@ -70,6 +80,37 @@ public final class Schedule {
     /** The first time after this one, with the fields read in UTC. */
     public Instant next(Instant time) {
         return after(time).orElseThrow();
+    }
+
+    /**
+     * The first time after this one, with the fields read in a zone. A local time that clocks skip comes as much later as
+     * they were put forward, and one that they repeat comes only the first time. A schedule for every hour keeps its pace.
+     */
+    public Instant next(Instant time, ZoneId zone) {
+        var rules = zone.getRules();
+        if (everyHour) {
+            var next = nextAtOffset(time, rules.getOffset(time));
+            for (var change = rules.nextTransition(time);
+                    change != null && !change.getInstant().isAfter(next);
+                    change = rules.nextTransition(change.getInstant())) {
+                next = nextAtOffset(change.getInstant().minusSeconds(1), change.getOffsetAfter());
+            }
+            return next;
+        }
+        // Given a zone, the library leaves out the times that clocks skip. So it gets local times as if they were UTC.
+        var local = time.plusSeconds(Math.min(
+                rules.getOffset(time).getTotalSeconds(),
+                rules.getOffset(time.minus(MAX_GAP)).getTotalSeconds()));
+        Instant next;
+        do {
+            local = next(local);
+            next = LocalDateTime.ofInstant(local, ZoneOffset.UTC).atZone(zone).toInstant();
+        } while (!next.isAfter(time));
+        return next;
+    }
+
+    private Instant nextAtOffset(Instant time, ZoneOffset offset) {
+        return next(time.plusSeconds(offset.getTotalSeconds())).minusSeconds(offset.getTotalSeconds());
     }
 
     private Optional<Instant> after(Instant time) {

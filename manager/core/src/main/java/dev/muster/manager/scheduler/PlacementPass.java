@@ -149,7 +149,8 @@ final class PlacementPass {
             var task = homes.task();
             var former = Candidate.formerOf(state, task);
             var others = sharers.of(group.revision(), task.getSlot(), homes.exclusive());
-            var place = beside(others, filters, former)
+            var place = moveTarget(task, filters)
+                    .or(() -> beside(others, filters, former))
                     .or(() -> homes.preferred()
                             .flatMap(home -> candidates.of(home.getId()))
                             .filter(home -> home.activeOf(group.serviceId()) == 0 && !tree.avoids(home))
@@ -175,6 +176,13 @@ final class PlacementPass {
         if (!left.isEmpty()) {
             explain(left, Explanation.of(filters, candidates.all(), Optional.empty()));
         }
+    }
+
+    /** The node that a rebalancing has chosen for the task, if it still fits. */
+    private Optional<Candidate> moveTarget(Task task, List<NodeFilter> filters) {
+        return state.task(task.getReplaces())
+                .flatMap(old -> candidates.of(old.getMoveTo()))
+                .filter(target -> passes(filters, target, Optional.empty()));
     }
 
     /** The node of a task that shares a volume with this one, or the node to which its own volumes will take it. */
@@ -278,7 +286,7 @@ final class PlacementPass {
         return new SpreadTree(group.serviceId(), carrying, passing, descriptors, failing);
     }
 
-    private static boolean passes(List<NodeFilter> filters, Candidate candidate, Optional<Task> former) {
+    static boolean passes(List<NodeFilter> filters, Candidate candidate, Optional<Task> former) {
         for (var filter : filters) {
             if (!filter.passes().passes(candidate, former)) {
                 return false;

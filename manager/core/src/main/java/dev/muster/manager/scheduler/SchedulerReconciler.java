@@ -11,10 +11,12 @@ import dev.muster.manager.loop.Decision;
 import dev.muster.manager.placement.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
+import dev.muster.stack.label.PlacementLabels;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,8 +27,7 @@ import java.util.random.RandomGenerator;
  * Gives each waiting task a node, or the reason why there is none. A task without a suitable node is checked again when
  * a node can take more than before. A task that waits for another service is checked again when that service changes.
  * Each placement relies on its node being unchanged: if the node was drained in between, the placement is rejected, and
- * the next pass places the task elsewhere. Nothing is moved later: nodes that join stay empty until something new is
- * placed.
+ * the next pass places the task elsewhere. Services with a higher priority come first.
  */
 public final class SchedulerReconciler implements ControlLoop {
     /** Tasks placed or explained in one pass: more would only delay the first ones. */
@@ -50,7 +51,7 @@ public final class SchedulerReconciler implements ControlLoop {
         }
         var pass = new PlacementPass(state, now, name(), MAX_TASKS);
         var groups = touched.everything() ? all(state) : worthRetrying(state, pass, touched);
-        for (var group : groups) {
+        for (var group : byPriority(state, groups)) {
             if (pass.full()) {
                 break;
             }
@@ -61,6 +62,17 @@ public final class SchedulerReconciler implements ControlLoop {
             return decision.orWakeAt(now);
         }
         return touched.roomierNodes().isEmpty() ? decision : decision.orWakeAt(now.plus(REVIEW));
+    }
+
+    private static List<TaskGroup> byPriority(ClusterState state, Collection<TaskGroup> groups) {
+        var sorted = new TreeMap<Integer, List<TaskGroup>>(Comparator.reverseOrder());
+        for (var group : groups) {
+            int priority = state.service(group.serviceId())
+                    .flatMap(service -> PlacementLabels.PRIORITY.of(service.getSpec()))
+                    .orElse(0);
+            sorted.computeIfAbsent(priority, _ -> new ArrayList<>()).add(group);
+        }
+        return sorted.values().stream().flatMap(List::stream).toList();
     }
 
     private static Collection<TaskGroup> all(ClusterState state) {

@@ -1,5 +1,6 @@
 package dev.muster.manager.state;
 
+import dev.muster.api.JobRuns;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
@@ -44,7 +45,7 @@ public final class Counts {
         long desired = spec.hasReplicatedJob() ? Replicas.maxConcurrent(spec.getReplicatedJob()) : wanted;
         return ServiceCounts.newBuilder()
                 .setRunning(running)
-                .setDesired(service.hasStopped() ? 0 : desired)
+                .setDesired(service.hasStopped() || JobRuns.isIdle(service) ? 0 : desired)
                 .setCompleted(isJob ? completed : 0)
                 .build();
     }

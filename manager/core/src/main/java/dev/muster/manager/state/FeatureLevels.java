@@ -3,6 +3,7 @@ package dev.muster.manager.state;
 import dev.muster.api.Change;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.GenericResource;
+import dev.muster.api.JobRuns;
 import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.PortAddresses;
@@ -84,7 +85,8 @@ public final class FeatureLevels {
     }
 
     private static int needed(Change change) {
-        if (change.getObject().getService().hasCanary()) {
+        var service = change.getObject().getService();
+        if (service.hasCanary() || service.hasRebalance() || JobRuns.isScheduled(service)) {
             return RELEASES;
         }
         if (change.getObject().hasFollowedStack()) {

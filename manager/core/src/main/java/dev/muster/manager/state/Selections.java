@@ -2,6 +2,7 @@ package dev.muster.manager.state;
 
 import com.google.protobuf.Message;
 import dev.muster.api.IngressLabel;
+import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The services, networks and nodes that loops look at although nobody has touched them, by id. Immutable.
  *
- * @param globalServices services and jobs with a task on each node, except those that are being removed
+ * @param globalServices services and jobs with a task on each node, unless they are being removed or between runs
  * @param ingressNetworks except those that are being removed
  * @param unallocatedNetworks networks without a subnet or VNI
  * @param leavingNetworks networks that go when nothing uses them
@@ -89,6 +90,7 @@ public record Selections(
 
     private static boolean isGlobal(Service service) {
         return !service.getPendingDelete()
+                && !JobRuns.isIdle(service)
                 && (service.getSpec().hasGlobal() || service.getSpec().hasGlobalJob());
     }
 

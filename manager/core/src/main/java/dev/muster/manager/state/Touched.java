@@ -61,6 +61,14 @@ public final class Touched {
         return collector.all();
     }
 
+    /** As if these services were written. */
+    public static Touched ofServices(List<String> ids) {
+        var collector = new Collector();
+        ids.forEach(id -> collector.ids(Kind.KIND_SERVICE).add(id));
+        collector.services.addAll(ids);
+        return collector.touched();
+    }
+
     /** Everything may differ: look at all of the state. The sets are empty then. */
     public boolean everything() {
         return everything;

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
@@ -88,6 +90,20 @@ class LoopDriverTest {
             clock.advance(Duration.ofSeconds(5));
             driver.step();
             assertThat(driver.nextWakeup()).contains(late);
+        }
+    }
+
+    @Test
+    void theWakeupOfAServiceTouchesOnlyThatService() {
+        var start = clock.instant();
+        var times = Map.of("a", start.plusSeconds(5), "b", start.plusSeconds(9));
+        try (var driver = driver(
+                (_, now) -> now.equals(start) ? new Decision(List.of(), Optional.empty(), times) : Decision.NOTHING)) {
+            driver.step();
+            clock.advance(Duration.ofSeconds(5));
+            driver.step();
+            assertThat(hints.getLast().services()).containsExactly("a");
+            assertThat(driver.nextWakeup()).contains(times.get("b"));
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
+import java.time.ZoneId;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,5 +28,20 @@ class ScheduleTest {
     @ValueSource(strings = {"", "* * * *", "0 * * * * *", "60 * * * *", "*/0 * * * *", "@reboot", "0 0 31 4 *"})
     void refusesWhatIsNoSchedule(String text) {
         assertThatThrownBy(() -> Schedule.parse(text)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "30 2 * * *, Europe/Berlin, 2026-03-28T01:30:00Z, 2026-03-29T01:30:00Z",
+        "30 2 * * *, Europe/Berlin, 2026-03-29T01:10:00Z, 2026-03-29T01:30:00Z",
+        "30 2 * * *, Europe/Berlin, 2026-10-25T00:30:00Z, 2026-10-26T01:30:00Z",
+        "30 2 * * *, Europe/Berlin, 2026-10-25T01:10:00Z, 2026-10-26T01:30:00Z",
+        "30 * * * *, Europe/Berlin, 2026-10-25T00:30:00Z, 2026-10-25T01:30:00Z",
+        "0 * * * MON, Europe/Berlin, 2026-03-25T00:00:00Z, 2026-03-29T22:00:00Z",
+        "@hourly, Asia/Kolkata, 2026-01-01T00:00:00Z, 2026-01-01T00:30:00Z",
+        "0 0 13 * FRI, UTC, 2026-01-09T00:00:00Z, 2026-01-13T00:00:00Z"
+    })
+    void readsTheFieldsInAZone(String text, ZoneId zone, Instant after, Instant next) {
+        assertThat(Schedule.parse(text).next(after, zone)).isEqualTo(next);
     }
 }

@@ -95,6 +95,11 @@ public final class Simulation {
         return now;
     }
 
+    /** Sets the clock, forward or back. Nothing happens in between. */
+    public void setClock(Instant time) {
+        now = time;
+    }
+
     /** Runs after every step; throws if something does not hold. */
     public void always(Runnable check) {
         checks.add(check);

@@ -13,6 +13,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.NodeStatus;
 import dev.muster.api.Platform;
 import dev.muster.api.PortConfig;
+import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.api.Resources;
 import dev.muster.api.RestartPolicy;
@@ -40,6 +41,16 @@ public final class Specs {
                 .setTask(TaskSpec.newBuilder()
                         .setContainer(ContainerSpec.newBuilder().setImage("v1"))
                         .setRestart(restart(RestartPolicy.Condition.ANY, Duration.ofSeconds(5), 0)));
+    }
+
+    public static ServiceSpec.Builder scheduled(String name, String times, String options) {
+        var job = service(name).setReplicatedJob(ReplicatedJobMode.getDefaultInstance());
+        return labelled(labelled(job, "muster.schedule", times), "muster.schedule.options", options);
+    }
+
+    public static ServiceSpec.Builder labelled(ServiceSpec.Builder spec, String key, String value) {
+        spec.getAnnotationsBuilder().putLabels(key, value);
+        return spec;
     }
 
     public static ServiceSpec.Builder image(ServiceSpec.Builder spec, String image) {

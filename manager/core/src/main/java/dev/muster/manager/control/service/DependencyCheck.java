@@ -1,10 +1,12 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.Dependency;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dependency.DependencyCycles;
+import dev.muster.manager.schedule.ScheduledJobs;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
@@ -50,6 +52,14 @@ public record DependencyCheck(Function<String, Optional<ServiceSpec>> services) 
                     && all.apply(dependency.getService()).isEmpty()) {
                 throw ControlFailure.invalid("the service waits for " + dependency.getService()
                         + ", and there is no service of that name: create that one first, or make it optional");
+            }
+            if (dependency.getCondition() != Dependency.Condition.STARTED
+                    && !before.contains(dependency)
+                    && all.apply(dependency.getService())
+                            .flatMap(ScheduledJobs.LABEL::of)
+                            .isPresent()) {
+                throw ControlFailure.invalid("the service waits for " + dependency.getService()
+                        + ", which runs only on its schedule: remove the dependency, or wait for a job without one");
             }
         }
         DependencyCycles.through(spec, all).ifPresent(cycle -> {

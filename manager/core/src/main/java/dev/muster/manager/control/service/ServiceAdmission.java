@@ -8,6 +8,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.schedule.ScheduledJobs;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.Selections;
@@ -77,6 +78,7 @@ public record ServiceAdmission(
             throw ControlFailure.invalid(problem);
         });
         ReleaseLabels.ALL.forEach(label -> require(label, spec, before));
+        require(ScheduledJobs.LABEL, spec, before);
         ControlFailure.check(() -> ServiceSpecCheck.predefinedNetworks(spec));
         PublishedPorts.requireFree(
                 spec.getEndpoint(), stored.map(Service::getId).orElse(""), services);

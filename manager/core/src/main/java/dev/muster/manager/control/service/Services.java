@@ -14,6 +14,7 @@ import dev.muster.api.PullOptions;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.RemoveServiceResponse;
 import dev.muster.api.Replicas;
+import dev.muster.api.RunJobRequest;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceHistoryRequest;
 import dev.muster.api.ServiceHistoryResponse;
@@ -170,7 +171,7 @@ public final class Services {
     }
 
     private static Service shown(ClusterState state, Service service) {
-        return StoppedServices.shown(PausedUpdates.explained(state, Redaction.shown(service)));
+        return StoppedServices.shown(Jobs.shown(PausedUpdates.explained(state, Redaction.shown(service))));
     }
 
     public UpdateServiceResponse update(UpdateServiceRequest request) {
@@ -237,6 +238,16 @@ public final class Services {
                 Service.class,
                 (state, changes) -> StoppedServices.stop(Lookup.service(state, request.getId()), changes));
         return UpdateServiceResponse.newBuilder().setService(stored(written)).build();
+    }
+
+    public UpdateServiceResponse run(RunJobRequest request) {
+        var written = transactions.write(
+                "RunJob",
+                Service.class,
+                (state, changes) -> Jobs.run(state, Lookup.service(state, request.getId()), changes));
+        return UpdateServiceResponse.newBuilder()
+                .setService(Redaction.shown(written))
+                .build();
     }
 
     public UpdateServiceResponse start(StartServiceRequest request) {

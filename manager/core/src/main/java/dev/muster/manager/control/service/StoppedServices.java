@@ -1,11 +1,14 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.JobRun;
+import dev.muster.api.JobRuns;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Stopped;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.schedule.ScheduledJobs;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -19,31 +22,42 @@ public final class StoppedServices {
 
     /** A second stop changes nothing, so the first one's user and time stay. */
     static Service stop(Service service, ChangeSetBuilder changes) {
-        requireNoJob(service);
+        requireStoppable(service);
         if (service.hasStopped()) {
             return service;
         }
         var stop = Stopped.newBuilder().setAt(Timestamps.of(changes.at()));
         changes.actor().ifPresent(actor -> stop.setBy(actor.getName()));
-        var stopped = withoutUpdate(service.toBuilder().setStopped(stop).build());
+        var next = service.toBuilder().setStopped(stop);
+        if (JobRuns.isScheduled(service)) {
+            ScheduledJobs.end(next, JobRun.Result.STOPPED, "", changes.at());
+            ScheduledJobs.plan(next, changes.at());
+        }
+        var stopped = withoutUpdate(next.build());
         changes.update(stopped);
         return stopped;
     }
 
     static Service start(Service service, ChangeSetBuilder changes) {
-        requireNoJob(service);
-        var started = service.toBuilder().clearStopped().build();
-        if (service.hasStopped()) {
-            changes.update(started);
+        requireStoppable(service);
+        if (!service.hasStopped()) {
+            return service;
         }
+        var next = service.toBuilder().clearStopped();
+        if (JobRuns.isScheduled(service)) {
+            ScheduledJobs.plan(next, changes.at());
+        }
+        var started = next.build();
+        changes.update(started);
         return started;
     }
 
-    private static void requireNoJob(Service service) {
-        if (service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob()) {
+    private static void requireStoppable(Service service) {
+        boolean job = service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob();
+        if (job && !JobRuns.isScheduled(service) && !service.hasStopped()) {
             throw ControlFailure.precondition("service " + name(service) + " is a " + Replicas.mode(service.getSpec())
-                    + ", and jobs are not stopped or started: `muster service rm` ends one,"
-                    + " and `muster service update --force` runs it again");
+                    + ", and jobs are not stopped or started unless they have a schedule: `muster service rm` ends one,"
+                    + " and `muster service run` runs it again");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Availability;
+import dev.muster.api.JobRuns;
 import dev.muster.api.Node;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
@@ -46,7 +47,8 @@ public final class TaskTurnovers {
                 : switch (service.getSpec().getModeCase()) {
                     case REPLICATED, MODE_NOT_SET -> replicated(state, service, living);
                     case GLOBAL -> global(state, service, living);
-                    case REPLICATED_JOB, GLOBAL_JOB -> job(state, service, living);
+                    case REPLICATED_JOB, GLOBAL_JOB ->
+                        JobRuns.isScheduled(service) ? TaskTurnover.newBuilder() : job(state, service, living);
                 };
         if (turnover.getReplacedTotal() + turnover.getStarted() > 0) {
             service.getSpec().getDependenciesList().forEach(other -> turnover.addWaitsFor(other.getService()));

@@ -6,15 +6,19 @@ import dev.muster.api.Ids;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.ListTasksResponse;
 import dev.muster.api.NodeProblems;
+import dev.muster.api.RebalanceServiceRequest;
 import dev.muster.api.ReplaceTaskRequest;
 import dev.muster.api.ReplaceTaskResponse;
+import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.api.UpdateServiceResponse;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Redaction;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.placement.RebalanceRule;
 import dev.muster.manager.placement.ReplaceRule;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SlotNames;
@@ -98,6 +102,26 @@ public final class Tasks {
         var err = (own.isEmpty() ? "" : own + "; ") + String.join("; ", problems);
         return task.toBuilder()
                 .setStatus(task.getStatus().toBuilder().setErr(err))
+                .build();
+    }
+
+    /** Begins to spread the service's tasks evenly, unless that is under way. */
+    public UpdateServiceResponse rebalance(RebalanceServiceRequest request) {
+        var written = transactions.write("RebalanceService", Service.class, (state, changes) -> {
+            var service = Lookup.service(state, request.getId());
+            boolean open = RebalanceRule.isOpen(service);
+            RebalanceRule.refusal(state, service).filter(_ -> !open).ifPresent(reason -> {
+                throw ControlFailure.precondition(
+                        "service " + service.getSpec().getAnnotations().getName() + " cannot be rebalanced: " + reason);
+            });
+            var status = open ? service.getRebalance().toBuilder() : RebalanceRule.begin(changes.at());
+            var next =
+                    service.toBuilder().setRebalance(status.setAutomatic(false)).build();
+            changes.update(next);
+            return next;
+        });
+        return UpdateServiceResponse.newBuilder()
+                .setService(Redaction.shown(written))
                 .build();
     }
 }

@@ -46,6 +46,11 @@ final class MisplacedTasks {
         return byNode.computeIfAbsent(nodeId, this::find);
     }
 
+    /** Whether a user or a rebalancing wants the task replaced. */
+    static boolean isRequested(Task task) {
+        return task.getReplaceRequested() || !task.getMoveTo().isEmpty();
+    }
+
     static boolean isReason(String text) {
         return text.equals(CONSTRAINTS) || text.equals(RESOURCES);
     }
@@ -90,7 +95,7 @@ final class MisplacedTasks {
             case AVAILABILITY_PAUSE, UNRECOGNIZED -> {}
         }
         state.tasksByNode(nodeId).values().stream()
-                .filter(task -> task.getReplaceRequested() && SlotTasks.isPlaced(task))
+                .filter(task -> isRequested(task) && SlotTasks.isPlaced(task))
                 .forEach(task -> misplaced.putIfAbsent(task.getId(), REQUESTED));
         return misplaced;
     }

@@ -146,7 +146,8 @@ final class MovePass {
     }
 
     private static boolean isReplaced(Service service, Task task) {
-        return task.getReplaceRequested() || RestartRule.policy(service).getCondition() != RestartPolicy.Condition.NONE;
+        return MisplacedTasks.isRequested(task)
+                || RestartRule.policy(service).getCondition() != RestartPolicy.Condition.NONE;
     }
 
     /** The start loop stops the task when its successor is prepared. This method only ends a wait that is in vain. */
@@ -157,7 +158,9 @@ final class MovePass {
                     .update(StopFirst.waitingFor(explained(task, reason), successor.getId(), now)));
             return;
         }
-        var until = Timestamps.instant(task.getStopsFirstSince()).plus(TIMEOUT_FOR_PREPARATION);
+        // A rebalancing is in no hurry to empty the node.
+        var until = Timestamps.instant(task.getStopsFirstSince())
+                .plus(task.getMoveTo().isEmpty() ? TIMEOUT_FOR_PREPARATION : TIMEOUT_FOR_NODE);
         if (until.isAfter(now) && !others.isEmpty() && others.stream().noneMatch(SlotTasks::isPlaceless)) {
             wakeAt(until);
         } else {

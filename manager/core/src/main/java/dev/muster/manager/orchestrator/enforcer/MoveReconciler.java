@@ -40,8 +40,9 @@ public final class MoveReconciler implements ControlLoop {
         var misplaced = new MisplacedTasks(state);
         for (var id : touched.ids(Kind.KIND_TASK)) {
             state.task(id)
-                    .filter(task ->
-                            task.getReplaceRequested() || !task.getSuccessor().isEmpty() || misplaced.mayInclude(task))
+                    .filter(task -> MisplacedTasks.isRequested(task)
+                            || !task.getSuccessor().isEmpty()
+                            || misplaced.mayInclude(task))
                     .ifPresent(task -> nodes.add(task.getNodeId()));
             state.task(id)
                     .filter(task -> SlotTasks.alive(task) && (TaskStates.up(task) || SlotTasks.isPlaceless(task)))

@@ -1,6 +1,7 @@
 package dev.muster.manager.orchestrator.job;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.JobRuns;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.GlobalSlot;
@@ -43,6 +44,7 @@ public final class GlobalJobReconciler implements ControlLoop {
             if (!global.fits()) {
                 global.evict(tasks, JobSlot::isActive, changes);
             } else if (NodeEligibility.takesTasks(global.node().orElseThrow())
+                    && !JobRuns.isIdle(service)
                     && JobSlot.of(service, tasks) == JobSlot.OPEN
                     && limit.creations(1) > 0) {
                 var task = NewTasks.inSlot(service, Optional.of(SlotTasks.of(slot, all)), random, now);

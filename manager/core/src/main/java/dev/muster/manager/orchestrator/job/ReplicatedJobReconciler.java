@@ -1,6 +1,7 @@
 package dev.muster.manager.orchestrator.job;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.JobRuns;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.TaskState;
@@ -43,7 +44,9 @@ public final class ReplicatedJobReconciler implements ControlLoop {
         var limit = new PassLimit(state, now);
         for (var service : Mode.touched(state, touched, Mode.REPLICATED_JOB)) {
             var slots = SlotTasks.all(state, service);
-            create(service, slots, limit, now, random, changeSets);
+            if (!JobRuns.isIdle(service) && !service.hasStopped()) {
+                create(service, slots, limit, now, random, changeSets);
+            }
             removeOthers(service, slots, limit, now, changeSets);
         }
         return limit.decided(Decision.propose(changeSets));

@@ -2,6 +2,7 @@ package dev.muster.manager.orchestrator.restart;
 
 import dev.muster.api.Canaries;
 import dev.muster.api.ChangeSet;
+import dev.muster.api.JobRuns;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -126,6 +127,7 @@ public final class RestartReconciler implements ControlLoop {
     private static boolean isOurs(ClusterState state, Service service, Task task) {
         var mode = Mode.of(service);
         if (service.hasStopped()
+                || JobRuns.isIdle(service)
                 || TaskStates.extra(task)
                 || (mode.job()
                         && task.getJobIteration() != service.getJobStatus().getIteration())) {

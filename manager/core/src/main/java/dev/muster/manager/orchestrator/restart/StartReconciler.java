@@ -3,6 +3,7 @@ package dev.muster.manager.orchestrator.restart;
 import dev.muster.api.Canaries;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Durations;
+import dev.muster.api.JobRuns;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -65,6 +66,7 @@ public final class StartReconciler implements ControlLoop {
                     || TaskStates.extra(task)
                     || service.isEmpty()
                     || service.get().getPendingDelete()
+                    || JobRuns.isIdle(service.get())
                     || isOfEarlierIteration(service.get(), task)) {
                 continue;
             }

@@ -2,6 +2,7 @@ package dev.muster.manager.orchestrator.slot;
 
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Durations;
+import dev.muster.api.JobRuns;
 import dev.muster.api.RestartHistory;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
@@ -29,11 +30,20 @@ public final class RestartRule {
     /** Caps the attempts that {@code window} allows time for; more make no practical difference. */
     private static final long MAX_DELAYS = 1000;
 
+    /** The default for scheduled jobs: a run that is tried for ever would never fail, and block all later ones. */
+    private static final long ATTEMPTS_IN_A_RUN = 3;
+
     private RestartRule() {}
 
     /** The policy that applies to all of the service's tasks, older ones too. */
     public static RestartPolicy policy(Service service) {
-        return service.getSpec().getTask().getRestart();
+        var policy = service.getSpec().getTask().getRestart();
+        return JobRuns.isScheduled(service) && policy.getMaxAttempts() == 0
+                ? policy.toBuilder()
+                        .setMaxAttempts(ATTEMPTS_IN_A_RUN)
+                        .clearWindow()
+                        .build()
+                : policy;
     }
 
     /** Whether the task, should it have ended, is replaced. */

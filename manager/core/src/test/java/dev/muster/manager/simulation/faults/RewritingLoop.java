@@ -33,7 +33,10 @@ final class RewritingLoop implements ControlLoop {
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var decision = loop.decide(state, now, random, touched);
-        return new Decision(decision.changeSets().stream().map(this::rewritten).toList(), decision.nextWakeup());
+        return new Decision(
+                decision.changeSets().stream().map(this::rewritten).toList(),
+                decision.nextWakeup(),
+                decision.serviceWakeups());
     }
 
     private ChangeSet rewritten(ChangeSet changeSet) {

@@ -44,6 +44,9 @@ public final class ScaleMain {
             measure(nodes / PART, tasks / PART, small::add);
             var size = " at " + nodes / PART + " nodes and " + tasks / PART + " tasks";
             measure(nodes, tasks, figure -> print(figure, small.remove(), size));
+            ScheduleCost.measure(
+                    ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime,
+                    figure -> System.out.println(figure.line()));
         }
     }
 

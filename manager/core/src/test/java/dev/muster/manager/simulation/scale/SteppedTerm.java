@@ -17,6 +17,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.LocalLog;
 import io.grpc.Status;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -51,6 +52,7 @@ final class SteppedTerm {
     private long played;
 
     private long bytesSent;
+    private Instant now = Simulation.START;
 
     /** The processor time of each part since {@link #forgetParts}. */
     private final Map<String, Long> parts = new TreeMap<>();
@@ -64,17 +66,20 @@ final class SteppedTerm {
         var random = new SplittableRandom(2);
         var leadership = log.elect();
         drivers = Simulation.loops().stream()
-                .map(loop -> new LoopDriver(
-                        loop, log.states(), leadership.proposer(), () -> Simulation.START, random.split()))
+                .map(loop -> new LoopDriver(loop, log.states(), leadership.proposer(), () -> now, random.split()))
                 .toList();
         dispatcher = new DispatcherDriver(
                 log.states(),
                 leadership.proposer(),
                 leadership.term(),
-                () -> Simulation.START,
+                () -> now,
                 () -> 1,
                 random.split(),
                 Optional::empty);
+    }
+
+    void setClock(Instant time) {
+        now = time;
     }
 
     ClusterState state() {
@@ -267,7 +272,7 @@ final class SteppedTerm {
                     ? TaskState.TASK_SHUTDOWN
                     : TaskStates.before(task.getDesiredState(), TaskState.TASK_RUNNING)
                             ? TaskState.TASK_READY
-                            : TaskState.TASK_RUNNING;
+                            : task.getDesiredState();
             return state().task(task.getId())
                     .filter(known -> TaskStates.before(known.getStatus().getState(), target))
                     .map(known -> update(known, target, ""));

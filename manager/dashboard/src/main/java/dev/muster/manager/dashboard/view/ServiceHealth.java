@@ -1,5 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.JobRun;
+import dev.muster.api.JobRuns;
 import dev.muster.api.NodeProblems;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
@@ -71,7 +73,27 @@ public record ServiceHealth(
     }
 
     public static ServiceHealth of(ClusterState state, Service service, Instant now) {
-        return service.hasStopped() ? stopped(state, service) : wanted(state, service, now);
+        if (service.hasStopped()) {
+            return stopped(state, service);
+        }
+        return JobRuns.isIdle(service) ? betweenRuns(service) : wanted(state, service, now);
+    }
+
+    private static ServiceHealth betweenRuns(Service job) {
+        Optional<JobRun> failed = JobRuns.lastOutcome(job).filter(JobRuns::isFailure);
+        return new ServiceHealth(
+                job.getId(),
+                job.getSpec().getAnnotations().getName(),
+                0,
+                0,
+                failed.isPresent() ? Mark.BAD : Mark.OK,
+                Timestamps.instant(
+                        failed.map(JobRun::getEndedAt).orElse(job.getMeta().getCreatedAt())),
+                failed.map(run -> Words.sentence(JobRuns.describe(run))).orElse(""),
+                Cause.NONE,
+                false,
+                failed.isPresent() ? FAILED : "scheduled",
+                Instant.MAX);
     }
 
     private static ServiceHealth stopped(ClusterState state, Service service) {

@@ -1,0 +1,35 @@
+package dev.muster.cli.service;
+
+import dev.muster.api.RebalanceServiceRequest;
+import dev.muster.api.ReleaseCalls;
+import dev.muster.cli.command.Command;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.progress.Progress;
+
+/** {@code service rebalance}. */
+final class ServiceRebalance {
+    private ServiceRebalance() {}
+
+    static Command command() {
+        return Command.of(
+                "rebalance",
+                "[OPTIONS] SERVICE",
+                "Move running tasks until they are spread evenly over the nodes",
+                () -> new Flags().bool("detach", 'd', "Return immediately: do not wait until the tasks have moved"),
+                ServiceRebalance::run);
+    }
+
+    private static int run(Invocation invocation) {
+        String name = invocation.arguments().first();
+        String id = ServiceCommands.named(invocation, name).getId();
+        invocation.call(
+                ReleaseCalls.rebalanceService(),
+                RebalanceServiceRequest.newBuilder().setId(id).build());
+        invocation.print(name);
+        if (!invocation.is("detach")) {
+            new Progress(invocation, false).awaitRebalance(id);
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,56 @@
+package dev.muster.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.ControlCalls;
+import dev.muster.api.GetServiceResponse;
+import dev.muster.api.ListNodesResponse;
+import dev.muster.api.ListServicesResponse;
+import dev.muster.api.ListTasksResponse;
+import dev.muster.api.ReleaseCalls;
+import dev.muster.api.UpdateServiceResponse;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ServiceRunsTest {
+    private static final String JOB = """
+        { id: "sid" spec { annotations { name: "job" } replicated_job {} }
+          job_status { iteration: 2 schedule { next_at { seconds: 3600 }
+            results { iteration: 1 result: COMPLETE due_at { seconds: 60 } started_at {} ended_at { seconds: 5 } }
+            results { iteration: 2 result: TIMED_OUT user: "ann" started_at {} ended_at { seconds: 90 } } } } }""";
+
+    @AutoClose
+    private final FakeDaemon daemon = FakeDaemon.start();
+
+    @BeforeEach
+    void answers() {
+        daemon.on(ControlCalls.getService(), Messages.message("service " + JOB, GetServiceResponse.class));
+        daemon.on(ControlCalls.listServices(), Messages.message("services " + JOB, ListServicesResponse.class));
+        daemon.on(ReleaseCalls.runJob(), Messages.message("service " + JOB, UpdateServiceResponse.class));
+        daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
+        daemon.on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance());
+        daemon.on(ControlCalls.listTasks(), ListTasksResponse.getDefaultInstance());
+    }
+
+    @Test
+    void runEndsWithTheResultOfItsOwnRun() {
+        Run run = daemon.run("service run job");
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.err()).isEqualTo("run 2 timed out\n");
+    }
+
+    @Test
+    void anUpdateWaitsForNoRun() {
+        assertThat(daemon.run("service update --force job").out()).isEqualTo("job\nnext run at 1970-01-01T01:00:00Z\n");
+    }
+
+    @Test
+    void theListShowsTheNextRunAndTheHistoryTheResults() {
+        assertThat(daemon.run("service ls --format {{.Replicas}}").out())
+                .isEqualTo("0/0 (last run timed out) (next run 1970-01-01T01:00:00Z)\n");
+        assertThat(daemon.run("service history --runs --format {{.Due}},{{.Duration}},{{.Result}} job")
+                        .out())
+                .isEqualTo("by ann,1m30s,timed out\n1970-01-01T00:01:00Z,5s,complete\n");
+    }
+}

@@ -1,0 +1,63 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.Actor;
+import dev.muster.api.JobRun;
+import dev.muster.api.JobRuns;
+import dev.muster.api.Service;
+import dev.muster.api.TaskStates;
+import dev.muster.api.UpdateStatus;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.schedule.ScheduledJobs;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.stack.label.ScheduleOptions;
+
+/** Runs of jobs that users ask for. Pure. */
+final class Jobs {
+    private Jobs() {}
+
+    /** Begins an iteration. The time of the next scheduled run stays. */
+    static Service run(ClusterState state, Service job, ChangeSetBuilder changes) {
+        var name = job.getSpec().getAnnotations().getName();
+        if (!job.hasJobStatus()) {
+            throw ControlFailure.precondition(
+                    "service " + name + " is not a job: `muster service update --force` restarts its tasks");
+        }
+        if (job.hasStopped()) {
+            throw ControlFailure.precondition("job " + name + " is stopped: first `muster service start " + name + "`");
+        }
+        if (!JobRuns.isScheduled(job)) {
+            if (state.tasksByService(job.getId()).stream().anyMatch(TaskStates::active)) {
+                throw ControlFailure.precondition(
+                        "job " + name + " is still running: wait, or begin again with `muster service update --force`");
+            }
+        } else if (!JobRuns.isIdle(job) && !ScheduleOptions.of(job.getSpec()).replaces()) {
+            throw ControlFailure.precondition(
+                    "job " + name + " is still running: wait, or end the run with `muster service stop` and `start`");
+        }
+        var next = job.toBuilder();
+        ScheduledJobs.begin(
+                next,
+                JobRun.newBuilder().setUser(changes.actor().map(Actor::getName).orElse("")),
+                changes.at());
+        var begun = next.build();
+        changes.update(begun);
+        return begun;
+    }
+
+    /** The job as clients see it. Docker's client would wait for the next run, but returns if an update is complete. */
+    static Service shown(Service service) {
+        return JobRuns.next(service)
+                .filter(_ -> !service.hasUpdateStatus())
+                .map(next -> service.toBuilder()
+                        .setUpdateStatus(UpdateStatus.newBuilder()
+                                .setState(UpdateStatus.State.COMPLETED)
+                                .setStartedAt(
+                                        service.getJobStatus().getSchedule().getPlannedAt())
+                                .setCompletedAt(
+                                        service.getJobStatus().getSchedule().getPlannedAt())
+                                .setMessage("next run at " + next))
+                        .build())
+                .orElse(service);
+    }
+}

@@ -1,0 +1,49 @@
+package dev.muster.api;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/** Reads the runs of a job that has a schedule. Pure. */
+public final class JobRuns {
+    private JobRuns() {}
+
+    public static boolean isScheduled(Service service) {
+        return service.getJobStatus().hasSchedule();
+    }
+
+    /** Whether the job has a schedule, and is between two runs. */
+    public static boolean isIdle(Service service) {
+        return isScheduled(service) && !service.getJobStatus().getSchedule().hasCurrent();
+    }
+
+    /** Empty if the job has no schedule, or is stopped. */
+    public static Optional<Instant> next(Service service) {
+        var status = service.getJobStatus().getSchedule();
+        return status.hasNextAt() ? Optional.of(Timestamps.instant(status.getNextAt())) : Optional.empty();
+    }
+
+    /** The last run that has completed or is a {@linkplain #isFailure failure}. */
+    public static Optional<JobRun> lastOutcome(Service service) {
+        return service.getJobStatus().getSchedule().getResultsList().reversed().stream()
+                .filter(run -> run.getResult() == JobRun.Result.COMPLETE || isFailure(run))
+                .findFirst();
+    }
+
+    public static boolean isFailure(JobRun run) {
+        return switch (run.getResult()) {
+            case FAILED, TIMED_OUT, MISSED -> true;
+            case RUNNING, COMPLETE, REPLACED, STOPPED, SKIPPED, UNRECOGNIZED -> false;
+        };
+    }
+
+    /** Such as {@code timed out}. */
+    public static String result(JobRun run) {
+        return LetterCase.lower(run.getResult().name()).replace('_', ' ');
+    }
+
+    /** Such as {@code run 7 timed out: not complete after 2h0m0s}. */
+    public static String describe(JobRun run) {
+        return "run " + (run.getIteration() == 0 ? "" : run.getIteration() + " ") + result(run)
+                + (run.getMessage().isEmpty() ? "" : ": " + run.getMessage());
+    }
+}
