@@ -10,6 +10,7 @@ import dev.muster.net.plan.HostLiveness;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.NetworkTables;
+import dev.muster.net.plan.ServicePlan;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -59,7 +60,7 @@ final class HostProbes implements AutoCloseable {
     synchronized void follow(Collection<NetworkTables> networks, Optional<OverlayBridge> ingressBridge) {
         var serving = networks.stream()
                 .flatMap(network -> network.endpoints().values().stream())
-                .filter(NetworkEndpoint::getServing)
+                .filter(ServicePlan::takesClients)
                 .map(NetworkEndpoint::getUnderlayAddress)
                 .collect(Collectors.toSet());
         var next = new HashMap<Ipv4, String>();

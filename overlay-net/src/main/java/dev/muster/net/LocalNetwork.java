@@ -164,7 +164,7 @@ final class LocalNetwork implements AutoCloseable {
     /** Forgets the connections to tasks that managers have given up, if their host does not answer either. */
     void abandon(Set<String> silentHosts) {
         var lostTasks = tables.endpoints().values().stream()
-                .filter(task -> !task.getServing() && silentHosts.contains(task.getUnderlayAddress()))
+                .filter(task -> !ServicePlan.takesClients(task) && silentHosts.contains(task.getUnderlayAddress()))
                 .map(task -> InterfaceAddress.parse(task.getAddress()).address())
                 .collect(Collectors.toSet());
         if (!vips.isEmpty() && !abandoned.containsAll(lostTasks)) {

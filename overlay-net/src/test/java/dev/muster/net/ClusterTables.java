@@ -1,6 +1,7 @@
 package dev.muster.net;
 
 import dev.muster.api.Annotations;
+import dev.muster.api.CanaryEndpoint;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkAttachment;
@@ -77,6 +78,16 @@ final class ClusterTables {
                 network + "/" + task,
                 (_, endpoint) ->
                         endpoint.toBuilder().setServing(false).setStopping(true).build());
+        return this;
+    }
+
+    /** Makes a task a serving canary with a share, in all its networks. */
+    ClusterTables canary(String task, int percent) {
+        var canary = CanaryEndpoint.newBuilder().setServing(true).setTrafficPercent(percent);
+        endpoints.replaceAll((_, one) -> one.getTaskId().equals(task)
+                ? one.toBuilder().setServing(false).setCanary(canary).build()
+                : one);
+        services.replaceAll((_, one) -> one.toBuilder().setCanaryNames(true).build());
         return this;
     }
 

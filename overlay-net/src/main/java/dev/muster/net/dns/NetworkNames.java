@@ -3,6 +3,7 @@ package dev.muster.net.dns;
 import dev.muster.api.LetterCase;
 import dev.muster.api.NetworkEndpoint;
 import dev.muster.api.NetworkService;
+import dev.muster.net.plan.Balance;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Ipv6Addresses;
@@ -17,11 +18,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The DNS names of one network. A service resolves to its virtual address or, if it has none, to its serving tasks, and
  * to its starting ones while none serves. {@code tasks.NAME} and hostnames resolve to all tasks that have started,
  * healthy or not. A known name can have no addresses at the moment, which is different from an unknown name.
+ *
+ * <p>{@code canary.NAME} resolves to the serving canaries. An answer cannot give them a share, so those that have one are
+ * left out of all names that stand for other tasks too.
  *
  * @param network the network's name in lower case: {@code NAME.NETWORK} is a name too
  * @param addresses by name in lower case
@@ -36,6 +41,10 @@ public record NetworkNames(
         Map<Ipv4, String> pointers,
         Map<String, Map<String, List<Ipv4>>> stacks) {
     private static final String TASKS = "tasks.";
+    private static final String CANARY = "canary.";
+
+    /** By service id. */
+    private record Serving(Map<String, Balance.Target> all, Map<String, Set<Ipv4>> canaries) {}
 
     /** No names resolve on the ingress network, because containers do not call each other there. */
     public static NetworkNames of(NetworkTables tables) {
@@ -54,13 +63,13 @@ public record NetworkNames(
                 pointers.put(Ipv4.parse(service.getVirtualIp()), service.getName() + "." + tables.name());
             }
         }
-        var serving = ServicePlan.serving(tables);
+        var serving = new Serving(ServicePlan.serving(tables), ServicePlan.canaries(tables));
         var addresses = addresses(tables.endpoints().values(), tables.services().values(), serving);
         return new NetworkNames(
                 key(tables.name()), tables.subnets(), tables.ipv6(), addresses, pointers, stacks(tables, serving));
     }
 
-    private static Map<String, Map<String, List<Ipv4>>> stacks(NetworkTables tables, Map<String, Set<Ipv4>> serving) {
+    private static Map<String, Map<String, List<Ipv4>>> stacks(NetworkTables tables, Serving serving) {
         var tasksByService =
                 tables.endpoints().values().stream().collect(Collectors.groupingBy(NetworkEndpoint::getServiceId));
         var servicesByStack = tables.services().values().stream()
@@ -78,12 +87,15 @@ public record NetworkNames(
     }
 
     private static Map<String, List<Ipv4>> addresses(
-            Collection<NetworkEndpoint> endpoints,
-            Collection<NetworkService> services,
-            Map<String, Set<Ipv4>> serving) {
+            Collection<NetworkEndpoint> endpoints, Collection<NetworkService> services, Serving serving) {
         var started = new HashMap<String, List<Ipv4>>();
         var addresses = new HashMap<String, List<Ipv4>>();
+        var ofCanaries = new HashMap<String, List<Ipv4>>();
         for (var endpoint : endpoints) {
+            if (endpoint.getCanary().hasTrafficPercent()) {
+                endpoint.getNamesList().forEach(name -> add(ofCanaries, key(name), List.of(address(endpoint))));
+                continue;
+            }
             var own = endpoint.getServing() || endpoint.getStarting() ? List.of(address(endpoint)) : List.<Ipv4>of();
             add(started, endpoint.getServiceId(), own);
             endpoint.getNamesList().forEach(name -> add(addresses, key(name), own));
@@ -93,9 +105,9 @@ public record NetworkNames(
         var names = new HashMap<String, List<Ipv4>>();
         for (var service : services) {
             var tasks = started.getOrDefault(service.getServiceId(), List.of());
-            var best = serving.get(service.getServiceId());
+            var best = serving.all.get(service.getServiceId());
             var self = service.getVirtualIp().isEmpty()
-                    ? (best == null ? tasks : List.copyOf(best))
+                    ? (best == null ? tasks : withoutShare(best))
                     : List.of(Ipv4.parse(service.getVirtualIp()));
             names.put(key(service.getName()), self);
             names.put(TASKS + key(service.getName()), tasks);
@@ -103,10 +115,24 @@ public record NetworkNames(
                 add(aliases, key(alias), self);
                 add(aliases, TASKS + key(alias), tasks);
             }
+            if (service.getCanaryNames()) {
+                var canaries = List.copyOf(serving.canaries.getOrDefault(service.getServiceId(), Set.of()));
+                Stream.concat(Stream.of(service.getName()), service.getAliasesList().stream())
+                        .map(name -> CANARY + key(name))
+                        .distinct()
+                        .forEach(name -> add(ofCanaries, name, canaries));
+            }
         }
+        ofCanaries.forEach(addresses::putIfAbsent);
         addresses.putAll(aliases);
         addresses.putAll(names);
         return addresses;
+    }
+
+    private static List<Ipv4> withoutShare(Balance.Target target) {
+        return target.backends().stream()
+                .filter(task -> !target.canaries().tasks().contains(task))
+                .toList();
     }
 
     private static void add(Map<String, List<Ipv4>> lists, String key, List<Ipv4> more) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the chain and the elements that spread connections over slots. {@code numgen inc} counts per rule, so the rule is
  * fair, and it is rewritten only when the number of slots changes. All chains of a table share the map {@code
- * slots}, because the kernel searches a table's maps one by one.
+ * slots}, because the kernel searches a table's maps one by one. Canaries with a share have a rule before the others.
  *
  * @param table with its family: {@code ip muster}
  * @param chain the chain to jump to
@@ -43,17 +43,27 @@ record SlotsText(IpVersion version, String table, String chain, String selector,
                         "add element " + table + " slots { " + key + " . " + slot + " : " + version.text(fresh) + " }");
             }
         }
-        boolean samePort = before != null && before.targetPort() == after.targetPort();
-        if (had != has || !samePort) {
+        var rules = rules(after);
+        if (before == null || !rules.equals(rules(before))) {
             if (had > 0) {
                 line(text, "flush chain " + table + " " + chain);
             }
-            var port = after.targetPort() == 0 ? "" : ":" + after.targetPort();
-            line(
-                    text,
-                    "add rule " + table + " " + chain + " " + match + "dnat to " + selector + " . numgen inc mod " + has
-                            + " map @slots" + port);
+            text.append(rules);
         }
+    }
+
+    private String rules(Slots slots) {
+        int canaries = slots.canaries().tasks().size();
+        int others = slots.backends().size() - canaries;
+        var rule = "add rule " + table + " " + chain + " " + match;
+        var turn = "dnat to " + selector + " . numgen inc mod ";
+        var map = " map @slots" + (slots.targetPort() == 0 ? "" : ":" + slots.targetPort()) + "\n";
+        var draw = "numgen random mod 100 < " + slots.canaries().percent() + " ";
+        return (canaries == 0 ? "" : rule + draw + turn + canaries + " offset " + others + map)
+                + rule
+                + turn
+                + others
+                + map;
     }
 
     /** Removes the chain and its slots; nothing may jump to the chain any more. */

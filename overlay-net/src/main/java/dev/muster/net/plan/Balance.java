@@ -14,8 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param <K> a virtual address, or a published port
  */
 public record Balance<K extends Comparable<K>>(SortedMap<K, Slots> entries) {
-    /** Backends of one key as the tables have them, in no order. */
-    public record Target(Set<Ipv4> backends, int targetPort) {}
+    /** Backends of one key as the tables have them, in no order. They include the canaries. */
+    public record Target(Set<Ipv4> backends, int targetPort, CanaryShare canaries) {
+        public Target(Set<Ipv4> backends, int targetPort) {
+            this(backends, targetPort, CanaryShare.NONE);
+        }
+    }
 
     /** The current and the desired slots of one key. Null means that the key is missing on that side. */
     public record Change<K>(
@@ -30,7 +34,7 @@ public record Balance<K extends Comparable<K>>(SortedMap<K, Slots> entries) {
         var next = new TreeMap<K, Slots>();
         targets.forEach((key, target) -> {
             var before = entries.getOrDefault(key, new Slots(List.of(), target.targetPort));
-            next.put(key, before.follow(target.backends, target.targetPort));
+            next.put(key, before.follow(target.backends, target.targetPort).with(target.canaries));
         });
         return new Balance<>(next);
     }

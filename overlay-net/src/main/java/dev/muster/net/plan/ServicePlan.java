@@ -7,6 +7,7 @@ import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which tasks take a service's new connections: the serving ones. */
+/** Which tasks take a service's new connections: the serving ones, and canaries by their share. */
 public final class ServicePlan {
+    private static final Balance.Target NOBODY = new Balance.Target(Set.of(), 0);
+
     private ServicePlan() {}
 
     /** The virtual addresses of a network. */
@@ -28,8 +31,8 @@ public final class ServicePlan {
         var vips = new TreeMap<Ipv4, Balance.Target>();
         for (var service : tables.services().values()) {
             if (!service.getVirtualIp().isEmpty()) {
-                var backends = serving.getOrDefault(service.getServiceId(), Set.of());
-                vips.putIfAbsent(Ipv4.parse(service.getVirtualIp()), new Balance.Target(backends, 0));
+                vips.putIfAbsent(
+                        Ipv4.parse(service.getVirtualIp()), serving.getOrDefault(service.getServiceId(), NOBODY));
             }
         }
         return vips;
@@ -40,19 +43,32 @@ public final class ServicePlan {
         var serving = serving(ingress);
         var self = ingress.self().map(NetworkPeer::getNodeId).orElse("");
         var local = addresses(
-                ingress, task -> !task.getLastResort() && task.getNodeId().equals(self));
+                ingress,
+                task -> task.getServing()
+                        && !task.getLastResort()
+                        && task.getNodeId().equals(self));
         var ports = new TreeMap<PublishedPort, Balance.Target>();
         for (var service : ingress.services().values()) {
-            var backends = serving.getOrDefault(service.getServiceId(), Set.of());
+            var all = serving.getOrDefault(service.getServiceId(), NOBODY);
             for (var port : ports(service)) {
                 ports.putIfAbsent(
                         new PublishedPort(port.getProtocol(), port.getPublishedPort()),
                         new Balance.Target(
-                                port.getPreferLocal() ? local.getOrDefault(service.getServiceId(), backends) : backends,
-                                port.getTargetPort()));
+                                port.getPreferLocal()
+                                        ? nearest(all, local.getOrDefault(service.getServiceId(), Set.of()))
+                                        : all.backends(),
+                                port.getTargetPort(),
+                                all.canaries()));
             }
         }
         return ports;
+    }
+
+    /** Canaries keep their share wherever they run. */
+    private static Set<Ipv4> nearest(Balance.Target all, Set<Ipv4> local) {
+        return Collections.disjoint(all.backends(), local)
+                ? all.backends()
+                : union(local, all.canaries().tasks());
     }
 
     /** Those ports of the routing mesh that are open on one address only. */
@@ -80,27 +96,74 @@ public final class ServicePlan {
         return port >= 1 && port <= 65535;
     }
 
-    /** The serving tasks, by service id. Last resorts count only if a service has no other task. */
-    public static Map<String, Set<Ipv4>> serving(NetworkTables tables) {
-        var serving = addresses(tables, NetworkEndpoint::getLastResort);
-        serving.putAll(addresses(tables, endpoint -> !endpoint.getLastResort()));
+    /** Where new connections go, by service id. Last resorts count only if a service has no other task. */
+    public static Map<String, Balance.Target> serving(NetworkTables tables) {
+        var serving = serving(tables, true);
+        serving.putAll(serving(tables, false));
         return serving;
+    }
+
+    private static Map<String, Balance.Target> serving(NetworkTables tables, boolean lastResort) {
+        var targets = new HashMap<String, Balance.Target>();
+        addresses(tables, task -> task.getServing() && task.getLastResort() == lastResort)
+                .forEach((service, tasks) -> targets.put(service, new Balance.Target(tasks, 0)));
+        tables.endpoints().values().stream()
+                .filter(task -> hasShare(task) && task.getLastResort() == lastResort)
+                .collect(Collectors.groupingBy(NetworkEndpoint::getServiceId))
+                .forEach((service, canaries) -> targets.put(
+                        service, shared(targets.getOrDefault(service, NOBODY).backends(), canaries)));
+        return targets;
+    }
+
+    private static Balance.Target shared(Set<Ipv4> stable, List<NetworkEndpoint> canaries) {
+        int percent = canaries.getFirst().getCanary().getTrafficPercent();
+        var tasks = canaries.stream().map(ServicePlan::address).collect(Collectors.toSet());
+        return stable.isEmpty() || percent >= 100
+                ? new Balance.Target(tasks, 0)
+                : new Balance.Target(union(stable, tasks), 0, new CanaryShare(tasks, percent));
+    }
+
+    /** Whether the task is a serving canary with a share above 0. */
+    public static boolean hasShare(NetworkEndpoint task) {
+        return task.getCanary().getServing() && task.getCanary().getTrafficPercent() > 0;
+    }
+
+    /** Whether the task takes clients, if only those that ask for a canary. */
+    public static boolean takesClients(NetworkEndpoint task) {
+        return task.getServing() || task.getCanary().getServing();
+    }
+
+    /** The serving canaries, whatever their share, by service id. Last resorts count only if there is no other. */
+    public static Map<String, Set<Ipv4>> canaries(NetworkTables tables) {
+        var canaries = addresses(tables, task -> task.getCanary().getServing());
+        canaries.putAll(addresses(tables, task -> task.getCanary().getServing() && !task.getLastResort()));
+        return canaries;
+    }
+
+    private static Set<Ipv4> union(Set<Ipv4> some, Set<Ipv4> others) {
+        var all = new TreeSet<>(some);
+        all.addAll(others);
+        return all;
+    }
+
+    private static Ipv4 address(NetworkEndpoint task) {
+        return InterfaceAddress.parse(task.getAddress()).address();
     }
 
     /** The tasks that are stopping in order, on hosts that answer. */
     public static Set<Ipv4> stopping(NetworkTables tables) {
         return tables.endpoints().values().stream()
                 .filter(task -> task.getStopping() && !task.getLastResort())
-                .map(task -> InterfaceAddress.parse(task.getAddress()).address())
+                .map(ServicePlan::address)
                 .collect(Collectors.toSet());
     }
 
     private static Map<String, Set<Ipv4>> addresses(NetworkTables tables, Predicate<NetworkEndpoint> which) {
         var found = new HashMap<String, Set<Ipv4>>();
         for (var endpoint : tables.endpoints().values()) {
-            if (endpoint.getServing() && which.test(endpoint)) {
+            if (which.test(endpoint)) {
                 found.computeIfAbsent(endpoint.getServiceId(), _ -> new TreeSet<>())
-                        .add(InterfaceAddress.parse(endpoint.getAddress()).address());
+                        .add(address(endpoint));
             }
         }
         return found;

@@ -2,6 +2,7 @@ package dev.muster.net.plan;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,10 +11,28 @@ import java.util.TreeSet;
  * The tasks that one address or port stands for, numbered from 0: connection n goes to slot n modulo their number.
  *
  * @param targetPort the tasks' port; 0: the one that the client asked for
+ * @param canaries they have the last slots, and take turns among themselves
  */
-public record Slots(List<Ipv4> backends, int targetPort) {
+public record Slots(List<Ipv4> backends, int targetPort, CanaryShare canaries) {
     public Slots {
         backends = List.copyOf(backends);
+    }
+
+    public Slots(List<Ipv4> backends, int targetPort) {
+        this(backends, targetPort, CanaryShare.NONE);
+    }
+
+    /** These slots with a share for some of their backends. */
+    Slots with(CanaryShare share) {
+        if (share.equals(canaries) && share.tasks().isEmpty()) {
+            return this;
+        }
+        return new Slots(
+                backends.stream()
+                        .sorted(Comparator.comparing(share.tasks()::contains))
+                        .toList(),
+                targetPort,
+                share);
     }
 
     /**

@@ -4,6 +4,15 @@ package dev.muster.api;
 public final class Canaries {
     private Canaries() {}
 
+    public static CanaryCounts sum(CanaryCounts one, CanaryCounts other) {
+        return CanaryCounts.newBuilder()
+                .setRequests(one.getRequests() + other.getRequests())
+                .setErrors(one.getErrors() + other.getErrors())
+                .setStableRequests(one.getStableRequests() + other.getStableRequests())
+                .setStableErrors(one.getStableErrors() + other.getStableErrors())
+                .build();
+    }
+
     /** Whether the current revision is on trial, so that replicas still have the previous one. */
     public static boolean isOpen(Service service) {
         return service.hasCanary() && !service.getCanary().hasPromotedAt();

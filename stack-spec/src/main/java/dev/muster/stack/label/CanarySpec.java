@@ -1,5 +1,6 @@
 package dev.muster.stack.label;
 
+import dev.muster.api.EndpointSpec;
 import dev.muster.api.Mount;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Replicas;
@@ -76,6 +77,11 @@ public record CanarySpec(
                 && service.getAnnotations().getLabelsMap().keySet().stream().noneMatch(RouteLabels::isKey)) {
             return Optional.of("preview needs a route: add the label " + RouteLabels.KEY);
         }
+        if (trafficPercent.orElse(0) % 100 != 0
+                && service.getEndpoint().getMode() == EndpointSpec.Mode.DNSRR
+                && RouteLabels.ports(service).isEmpty()) {
+            return Optional.of("dnsrr cannot give canaries a share: remove traffic, or use the endpoint mode vip");
+        }
         if (service.getEndpoint().getPortsList().stream()
                 .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_HOST && port.getPublishedPort() != 0)) {
             return Optional.of(
@@ -95,6 +101,15 @@ public record CanarySpec(
             throw Options.invalid(name, value, "write " + example + ", from 0% to 100%");
         }
         return Double.parseDouble(value.replace("%", ""));
+    }
+
+    /** The preview in a value of the label; empty also if that cannot be read. */
+    static Optional<String> previewIn(String text) {
+        try {
+            return new Options(text, OPTIONS).text("preview").map(CanarySpec::host);
+        } catch (SyntaxFailure e) {
+            return Optional.empty();
+        }
     }
 
     private static String host(String value) {

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /**
  * The routes in the labels of a service: {@code muster.route} and {@code muster.route.NAME}. Immutable.
  *
- * @param routes those of the valid labels, in the order of their keys
+ * @param routes those of the valid labels, in the order of their keys, and then those of the canaries' preview
  * @param problems what is wrong with each other label, by its key. Earlier versions stored any label.
  */
 public record RouteLabels(List<Route> routes, SortedMap<String, String> problems) {
@@ -34,7 +34,34 @@ public record RouteLabels(List<Route> routes, SortedMap<String, String> problems
                 problems.put(key, "label " + ShownText.line(key) + ": " + e.getMessage());
             }
         }
+        var canary = CanarySpec.LABEL.key();
+        if (!routes.isEmpty() && labels.containsKey(canary)) {
+            try {
+                CanarySpec.previewIn(labels.get(canary)).ifPresent(host -> routes.addAll(preview(host, routes)));
+            } catch (SyntaxFailure e) {
+                problems.put(canary, "label " + canary + ": " + e.getMessage());
+            }
+        }
         return new RouteLabels(List.copyOf(routes), problems);
+    }
+
+    /** Copies the routes of the first host that leads to tasks. A mix of several hosts could open a guarded path. */
+    private static List<Route> preview(String host, List<Route> routes) {
+        if (routes.stream().anyMatch(route -> route.getHost().equals(host))) {
+            throw new SyntaxFailure(host + " is a route of this service: give the preview another name");
+        }
+        var first = routes.stream()
+                .filter(route -> route.getRedirect().isEmpty())
+                .findFirst()
+                .orElseThrow(() -> new SyntaxFailure("preview needs a route that is not a redirect"));
+        return routes.stream()
+                .filter(route -> route.getHost().equals(first.getHost()))
+                .map(route -> route.toBuilder()
+                        .setHost(host)
+                        .setPreview(true)
+                        .clearWeight()
+                        .build())
+                .toList();
     }
 
     /** The tasks' ports that the service's routes lead to, in order. */

@@ -6,18 +6,19 @@ import dev.muster.api.Route;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * One of HAProxy's backends: a service with the options of a route, or a redirect. Its name is a digest of these. So
  * routes that differ only in host, path or weight share it, and a task is added once for all of them. Pure.
  *
+ * @param preview whether it has only the canaries
  * @param serverOptions the text after a task's address; empty for a redirect
  * @param rules its section without the servers
  * @param users the lines of its list of users
  */
-record Backend(String name, String serviceId, String serverOptions, String rules, String users) {
+record Backend(String name, String serviceId, boolean preview, String serverOptions, String rules, String users) {
     /** Stands for the backend's name in its rules. No checked text has this character. */
     private static final String SELF = "\0";
 
@@ -51,8 +52,10 @@ record Backend(String name, String serviceId, String serverOptions, String rules
                 .forEach((user, hash) -> users.append("  user " + user + " password " + hash + "\n"));
         var server = redirects ? "" : ":" + route.getPort() + POOL + (route.getH2C() ? " proto h2" : "");
         var text = String.join("\n", rules).indent(2);
-        var name = ProxyPlan.digest(route.getServiceId() + server + text + users);
-        return new Backend(name, route.getServiceId(), server, text.replace(SELF, name), users.toString());
+        var name =
+                ProxyPlan.digest(route.getServiceId() + server + text + users + (route.getPreview() ? "preview" : ""));
+        return new Backend(
+                name, route.getServiceId(), route.getPreview(), server, text.replace(SELF, name), users.toString());
     }
 
     static boolean hasUsers(Route route) {
@@ -122,15 +125,17 @@ record Backend(String name, String serviceId, String serverOptions, String rules
         return rules.contains("dynamic-cookie-key ");
     }
 
-    /** The addresses of its servers, which are also their names. */
-    Set<String> servers(ReadyTasks tasks) {
-        return serverOptions.isEmpty() ? Set.of() : tasks.of(serviceId);
+    /** The weights of its servers, by their addresses, which are also their names. */
+    Map<String, Integer> servers(ReadyTasks tasks) {
+        return serverOptions.isEmpty() ? Map.of() : preview ? tasks.canariesOf(serviceId) : tasks.of(serviceId);
     }
 
     String text(ReadyTasks tasks) {
         var text = new StringBuilder(users.isEmpty() ? "" : "userlist " + name + "\n" + users);
         text.append("backend " + name + "\n" + rules);
-        servers(tasks).forEach(address -> text.append("  server " + address + " " + address + serverOptions + "\n"));
+        servers(tasks)
+                .forEach((address, weight) -> text.append(
+                        "  server " + address + " " + address + serverOptions + " weight " + weight + "\n"));
         return text.toString();
     }
 

@@ -49,6 +49,10 @@ record BackendCounts(List<Long> byClass, double latencyMillis) {
         return byClass.getLast();
     }
 
+    long redirectsAndRefusals() {
+        return byClass.get(CLASSES.indexOf("3xx")) + byClass.get(CLASSES.indexOf("4xx"));
+    }
+
     BackendCounts since(BackendCounts before) {
         return of(i -> Math.max(0, byClass.get(i) - before.byClass.get(i)), latencyMillis);
     }

@@ -64,7 +64,9 @@ final class ProxyPlan {
         if (host.getRoutesCount() == 0) {
             shares.put(host.getName() + "/", List.of());
         }
-        for (var route : host.getRoutesList()) {
+        for (var assigned : host.getRoutesList()) {
+            var route =
+                    assigned.getPreview() ? assigned.toBuilder().clearWeight().build() : assigned;
             var made = Backend.of(route, routes);
             var backend = backends.computeIfAbsent(made.name(), _ -> made);
             shares.computeIfAbsent(host.getName() + route.getPath() + "/", _ -> new ArrayList<>())

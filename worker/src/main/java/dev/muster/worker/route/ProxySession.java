@@ -20,30 +20,32 @@ final class ProxySession implements AutoCloseable {
     private static final int MAX_PEM_LENGTH = 15_000;
 
     private final AdminSocket socket;
+    private final RequestCounter counter;
 
-    /** Addresses by backend. */
-    private final Map<String, Set<String>> enabled = new HashMap<>();
+    /** Weights by backend and address. */
+    private final Map<String, Map<String, Integer>> enabled = new HashMap<>();
 
     /** As BACKEND/ADDRESS. */
     private final Set<String> disabled = new HashSet<>();
 
     private Map<String, String> targets = new HashMap<>();
-    private Map<String, BackendCounts> counted = Map.of();
     private ProxyPlan plan;
     private @Nullable ReadyTasks tasks;
     private boolean needsReload;
     private boolean wastesConnections;
 
     /** @param adopted whether an earlier session has counted the requests up to now */
-    ProxySession(AdminSocket socket, ProxyPlan plan, boolean adopted) throws IOException {
+    ProxySession(AdminSocket socket, ProxyPlan plan, RouteMetrics metrics, boolean adopted) throws IOException {
         this.socket = socket;
         this.plan = plan;
+        this.counter = new RequestCounter(socket, metrics);
         try {
             needsReload = !socket.info("description").equals(plan.version());
-            // Backend's id and name, server's id, name, address, operational and administrative state.
-            for (var row : rows("show servers state", 8)) {
+            // Backend's id and name, server's id, name, address, operational and administrative state, weight.
+            for (var row : rows("show servers state", 9)) {
                 if (row.get(6).equals("0")) {
-                    enabled.computeIfAbsent(row.get(1), _ -> new HashSet<>()).add(row.get(3));
+                    enabled.computeIfAbsent(row.get(1), _ -> new HashMap<>())
+                            .put(row.get(3), Integer.parseInt(row.get(7)));
                 } else {
                     disabled.add(row.get(1) + "/" + row.get(3));
                 }
@@ -52,7 +54,7 @@ final class ProxySession implements AutoCloseable {
             // An earlier daemon may have ended while it added a host.
             needsReload |= !targets.keySet().equals(plan.prefixes());
             if (adopted) {
-                counted = BackendCounts.parse(socket.ask(BackendCounts.COMMAND));
+                counter.skip();
             }
         } catch (IOException e) {
             socket.close();
@@ -105,24 +107,41 @@ final class ProxySession implements AutoCloseable {
         return true;
     }
 
-    /** Adds tasks, moves shares, and only then removes tasks, so that no request finds its backend empty. */
+    /**
+     * Adds tasks, moves shares, and only then removes tasks, so that no request finds its backend empty. Weights rise
+     * first and fall last, so that a canary that comes or goes does not exceed its share.
+     */
     void follow(ReadyTasks next) throws IOException {
         if (next.equals(tasks)) {
             return;
         }
+        if (tasks != null && !tasks.hasSameCanaries(next)) {
+            count();
+        }
         var leaving = new ArrayList<String>();
+        var lighter = new ArrayList<SocketCommand>();
         for (var backend : plan.backends().values()) {
-            var before = enabled.getOrDefault(backend.name(), Set.of());
+            var before = enabled.getOrDefault(backend.name(), Map.of());
             var after = backend.servers(next);
-            for (var address : after) {
-                if (!before.contains(address)) {
-                    run(SocketCommand.enable(backend, address, disabled));
+            var heavier = new ArrayList<SocketCommand>();
+            after.forEach((address, weight) -> {
+                int old = before.getOrDefault(address, weight);
+                if (old != weight) {
+                    (weight > old ? heavier : lighter)
+                            .add(SocketCommand.weight(backend.name() + "/" + address, weight));
+                }
+            });
+            run(heavier);
+            for (var server : after.entrySet()) {
+                var address = server.getKey();
+                if (!before.containsKey(address)) {
+                    run(SocketCommand.enable(backend, address, server.getValue(), disabled));
                     disabled.remove(backend.name() + "/" + address);
                     wastesConnections |= backend.h2c() && socket.info("Version").startsWith("2.");
                 }
             }
-            leaving.addAll(before.stream()
-                    .filter(address -> !after.contains(address))
+            leaving.addAll(before.keySet().stream()
+                    .filter(address -> !after.containsKey(address))
                     .map(address -> backend.name() + "/" + address)
                     .toList());
             enabled.put(backend.name(), after);
@@ -138,6 +157,7 @@ final class ProxySession implements AutoCloseable {
             run(List.of(SocketCommand.disable(server)));
             disabled.add(server);
         }
+        run(lighter);
         targets = nextTargets;
         tasks = next;
     }
@@ -164,23 +184,14 @@ final class ProxySession implements AutoCloseable {
             var command = SocketCommand.delete(server);
             if (command.succeeded(socket.ask(command.text()))) {
                 disabled.remove(server);
+                counter.forget(server);
             }
         }
     }
 
     /** Adds the requests since the last call. */
-    void count(RouteMetrics metrics) throws IOException {
-        var now = BackendCounts.parse(socket.ask(BackendCounts.COMMAND));
-        var added = new HashMap<String, BackendCounts>();
-        for (var backend : plan.backends().values()) {
-            added.merge(
-                    backend.serviceId(),
-                    now.getOrDefault(backend.name(), BackendCounts.NONE)
-                            .since(counted.getOrDefault(backend.name(), BackendCounts.NONE)),
-                    BackendCounts::plus);
-        }
-        added.forEach(metrics::count);
-        counted = now;
+    void count() throws IOException {
+        counter.count(plan.backends().values(), tasks == null ? ReadyTasks.NONE : tasks);
     }
 
     boolean hasClients() throws IOException {

@@ -80,12 +80,12 @@ final class ProxySupervisor implements AutoCloseable {
                 disconnect();
             } else {
                 if (session == null) {
-                    session = new ProxySession(processes.connect(), served, true);
+                    session = new ProxySession(processes.connect(), served, metrics, true);
                     metrics.services(served.services());
                 }
                 session.follow(tasks);
                 if (counts) {
-                    session.count(metrics);
+                    session.count();
                     session.sweep();
                 }
             }
@@ -102,7 +102,7 @@ final class ProxySupervisor implements AutoCloseable {
     private boolean drain(ProxySession old) {
         try {
             boolean needed = old.hasClients();
-            old.count(metrics);
+            old.count();
             if (needed) {
                 return true;
             }
@@ -201,7 +201,8 @@ final class ProxySupervisor implements AutoCloseable {
             session = null;
         }
         served(plan);
-        session = new ProxySession(processes.connect(), plan, false);
+        session = new ProxySession(processes.connect(), plan, metrics, false);
+        session.follow(tasks);
     }
 
     private void served(ProxyPlan plan) throws IOException {

@@ -1,9 +1,9 @@
 package dev.muster.worker.route;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.Route;
 import dev.muster.api.RouteTraffic;
 import dev.muster.metrics.Families;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +11,7 @@ import java.util.Map;
 /** The requests of each routed service, for Prometheus and for the heartbeats. Keys are ids of services. Thread-safe. */
 final class RouteMetrics {
     private final Map<String, BackendCounts> totals = new HashMap<>();
-    private final Map<String, BackendCounts> unreported = new HashMap<>();
+    private final Map<String, RouteTraffic> unreported = new HashMap<>();
     private Map<String, Route> services = Map.of();
 
     /** Sets the services, and forgets all others. */
@@ -21,24 +21,44 @@ final class RouteMetrics {
         unreported.keySet().retainAll(services.keySet());
     }
 
+    /** Adds to the metrics. */
     synchronized void count(String serviceId, BackendCounts added) {
         if (added.requests() > 0 && services.containsKey(serviceId)) {
             totals.merge(
                     serviceId,
                     added,
                     (sum, last) -> new BackendCounts(sum.plus(last).byClass(), last.latencyMillis()));
-            unreported.merge(serviceId, added, BackendCounts::plus);
         }
     }
 
+    /** Adds to the next heartbeat. */
+    synchronized void report(RouteTraffic added) {
+        if ((added.getRequests() > 0 || added.hasCanary()) && services.containsKey(added.getServiceId())) {
+            unreported.merge(added.getServiceId(), added, RouteMetrics::sum);
+        }
+    }
+
+    /** Of two trials, only the later one is still of use. */
+    private static RouteTraffic sum(RouteTraffic one, RouteTraffic other) {
+        long requests = one.getRequests() + other.getRequests();
+        double millis = (double) (one.getLatencyMs() * one.getRequests() + other.getLatencyMs() * other.getRequests());
+        var sum = one.toBuilder()
+                .setRequests(requests)
+                .setErrors(one.getErrors() + other.getErrors())
+                .setLatencyMs((int) Math.round(millis / Math.max(1, requests)));
+        if (other.getCanary().getRun() > one.getCanary().getRun()) {
+            sum.setCanary(other.getCanary());
+        } else if (other.hasCanary()
+                && other.getCanary().getRun() == one.getCanary().getRun()) {
+            sum.getCanaryBuilder()
+                    .setCounts(Canaries.sum(
+                            one.getCanary().getCounts(), other.getCanary().getCounts()));
+        }
+        return sum.build();
+    }
+
     synchronized List<RouteTraffic> take() {
-        var traffic = new ArrayList<RouteTraffic>();
-        unreported.forEach((id, counts) -> traffic.add(RouteTraffic.newBuilder()
-                .setServiceId(id)
-                .setRequests(counts.requests())
-                .setErrors(counts.errors())
-                .setLatencyMs((int) Math.round(counts.latencyMillis()))
-                .build()));
+        var traffic = List.copyOf(unreported.values());
         unreported.clear();
         return traffic;
     }

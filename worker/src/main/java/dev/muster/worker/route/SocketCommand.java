@@ -15,12 +15,15 @@ record SocketCommand(String text, String success) {
      *
      * @param disabled servers that HAProxy still has, as BACKEND/ADDRESS
      */
-    static List<SocketCommand> enable(Backend backend, String address, Set<String> disabled) {
+    static List<SocketCommand> enable(Backend backend, String address, int weight, Set<String> disabled) {
         var commands = new ArrayList<SocketCommand>();
         var server = backend.name() + "/" + address;
         if (!disabled.contains(server)) {
             commands.add(new SocketCommand(
                     "add server " + server + " " + address + backend.serverOptions(), "New server registered"));
+        }
+        if (weight != 1 || disabled.contains(server)) {
+            commands.add(weight(server, weight));
         }
         if (backend.sticky()) {
             // HAProxy 2.6 gives a new server no cookie without this.
@@ -28,6 +31,10 @@ record SocketCommand(String text, String success) {
         }
         commands.add(new SocketCommand("enable server " + server, ""));
         return commands;
+    }
+
+    static SocketCommand weight(String server, int weight) {
+        return new SocketCommand("set server " + server + " weight " + weight, "");
     }
 
     /** Its open connections stay. */

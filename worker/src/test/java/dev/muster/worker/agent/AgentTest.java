@@ -124,6 +124,30 @@ class AgentTest {
     }
 
     @Test
+    void aChangeOfPurposeLeavesTheContainerAlone() throws Exception {
+        var manager = node.manager();
+        node.connect(manager.address());
+        awaitSession(manager);
+        int number = 0;
+        for (var purpose :
+                List.of(Task.Purpose.CANARY, Task.Purpose.REPLICA, Task.Purpose.STANDBY, Task.Purpose.REPLICA)) {
+            var change = task(web(1)).toBuilder();
+            change.getSetBuilder().getTaskBuilder().setPurpose(purpose);
+            var message =
+                    complete(1, ++number, change.build(), revision(web(1))).build();
+            manager.assign(message);
+            await("acknowledged", () -> manager.acknowledged.contains(message.getGeneration()));
+            awaitState(manager, 1, TASK_RUNNING);
+        }
+        node.lab.runtime.end(ContainerIds.of(id(1)), 0, false);
+
+        awaitState(manager, 1, TaskState.TASK_COMPLETE);
+        assertThat(node.lab.runtime.calls())
+                .filteredOn(call -> call.startsWith("start"))
+                .hasSize(1);
+    }
+
+    @Test
     void acknowledgesOnlyWhenTheNetworksAreInForce() throws Exception {
         var manager = node.manager();
         node.connect(manager.address());

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -61,6 +62,10 @@ public final class ProxyLab implements AutoCloseable {
     final Map<String, VirtualHost> hosts = new TreeMap<>();
     final Map<Integer, NetworkEndpoint> tasks = new TreeMap<>();
     final AtomicInteger dropped = new AtomicInteger();
+
+    /** What a task answers instead of 200; with 0 it closes the connection. */
+    final Map<Integer, Integer> statuses = new ConcurrentHashMap<>();
+
     volatile Set<String> silent = Set.of();
     volatile String path = ProxyHost.read().path();
     Duration acknowledgementTimeout = Duration.ofMinutes(1);
@@ -210,12 +215,13 @@ public final class ProxyLab implements AutoCloseable {
                         """.getBytes(UTF_8));
                     return socket.getInputStream().transferTo(out);
                 }
-                if (head.contains(" /drop ")) {
+                int status = statuses.getOrDefault(number, 200);
+                if (status == 0 || head.contains(" /drop ")) {
                     return dropped.incrementAndGet();
                 }
                 if (!head.contains(" /hang ")) {
-                    out.write("HTTP/1.1 200 OK\r\ntask: %s\r\npeer: %s\r\ncontent-length: %s\r\n\r\n%s"
-                            .formatted(number, socket.getPort(), head.length(), head)
+                    out.write("HTTP/1.1 %s OK\r\ntask: %s\r\npeer: %s\r\ncontent-length: %s\r\n\r\n%s"
+                            .formatted(status, number, socket.getPort(), head.length(), head)
                             .getBytes(UTF_8));
                 }
             }

@@ -98,6 +98,7 @@ public final class RouteCommands {
             return route.getServiceName() + " -> " + route.getRedirect();
         }
         return route.getServiceName() + ":" + route.getPort()
+                + (route.getPreview() ? " (preview)" : "")
                 + (route.hasWeight() ? " (weight " + route.getWeight() + ")" : "");
     }
 

@@ -27,7 +27,8 @@ public final class RouteNotes {
         for (var status : routes(invocation, services)) {
             invocation
                     .console()
-                    .warn("Route of " + status.getRoute().getServiceName() + ": " + status.getUrl()
+                    .warn((status.getRoute().getPreview() ? "Preview of " : "Route of ")
+                            + status.getRoute().getServiceName() + ": " + status.getUrl()
                             + (status.getWorks() ? "" : " (not ready yet; see `muster route ls`)"));
             status.getProblemsList().forEach(problem -> invocation.console().warn("  " + ShownText.line(problem)));
         }

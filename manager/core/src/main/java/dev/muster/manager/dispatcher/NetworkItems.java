@@ -1,6 +1,7 @@
 package dev.muster.manager.dispatcher;
 
 import dev.muster.api.Assignment;
+import dev.muster.api.CanaryStatus;
 import dev.muster.api.Listening;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NetworkEndpoint;
@@ -19,6 +20,7 @@ import dev.muster.api.TunnelKey;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NetworkUse;
 import dev.muster.manager.state.ObjectKey;
+import dev.muster.stack.label.CanarySpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -109,22 +111,18 @@ final class NetworkItems {
                 || (ingress && task.get().getStatus().getState() != TaskState.TASK_RUNNING)) {
             return Optional.empty();
         }
-        return Optional.of(Assignment.newBuilder()
-                .setEndpoint(NetworkEndpoint.newBuilder()
-                        .setNetworkId(networkId)
-                        .setTaskId(taskId)
-                        .setServiceId(task.get().getServiceId())
-                        .setNodeId(task.get().getNodeId())
-                        .setUnderlayAddress(node.get().getStatus().getAddress())
-                        .setAddress(attachment.get().getAddress())
-                        .setServing(serving(task.get(), node.get()))
-                        .setLastResort(serving(task.get(), node.get())
-                                && task.get().getStatus().getListening() != Listening.LISTENING_OPEN)
-                        .setStarting(starting(task.get(), node.get()))
-                        .setStopping(is(TaskState.TASK_RUNNING, task.get(), node.get())
-                                && TaskStates.stopRequested(task.get()))
-                        .addAllNames(ingress ? List.of() : names(state, task.get(), state.revision(task.get()))))
-                .build());
+        var endpoint = clients(state, task.get(), node.get())
+                .setNetworkId(networkId)
+                .setTaskId(taskId)
+                .setServiceId(task.get().getServiceId())
+                .setNodeId(task.get().getNodeId())
+                .setUnderlayAddress(node.get().getStatus().getAddress())
+                .setAddress(attachment.get().getAddress())
+                .addAllNames(
+                        ingress || task.get().getPurpose() == Task.Purpose.PRE_START
+                                ? List.of()
+                                : names(state, task.get(), state.revision(task.get())));
+        return Optional.of(Assignment.newBuilder().setEndpoint(endpoint).build());
     }
 
     /** The stand-alone containers of a node that have addresses in the network. */
@@ -162,6 +160,7 @@ final class NetworkItems {
                 .setNetworkId(networkId)
                 .setServiceId(serviceId)
                 .setName(spec.getAnnotations().getName())
+                .setCanaryNames(service.get().hasCanary() || CanarySpec.LABEL.isIn(spec))
                 .setStack(spec.getAnnotations().getLabelsOrDefault(STACK_LABEL, ""));
         for (var config : spec.getTask().getNetworksList()) {
             if (config.getTarget().equals(networkId)) {
@@ -218,16 +217,38 @@ final class NetworkItems {
     }
 
     /**
-     * Whether clients are to be sent to the task. The desired state of a job's task is COMPLETE from its creation, so
+     * Which clients are to be sent to the task. The desired state of a job's task is COMPLETE from its creation, so
      * only later states mean stop. A node that is merely unknown still serves: a new leader has not heard from it yet.
      */
-    private static boolean serving(Task task, Node node) {
-        return is(TaskState.TASK_RUNNING, task, node) && !TaskStates.stopRequested(task);
+    private static NetworkEndpoint.Builder clients(ClusterState state, Task task, Node node) {
+        var trial = trial(state, task);
+        boolean running = is(TaskState.TASK_RUNNING, task, node);
+        // A task stays in this state from just before the start of its container until it is healthy.
+        boolean starting = is(TaskState.TASK_STARTING, task, node);
+        var endpoint = NetworkEndpoint.newBuilder();
+        if (TaskStates.stopRequested(task) || (task.getPurpose() != Task.Purpose.REPLICA && trial.isEmpty())) {
+            return endpoint.setStopping(running);
+        }
+        endpoint.setLastResort(running && task.getStatus().getListening() != Listening.LISTENING_OPEN);
+        if (trial.isPresent() && (running || starting)) {
+            var canary =
+                    endpoint.getCanaryBuilder().setRun(trial.get().getRun()).setServing(running);
+            if (trial.get().hasTrafficPercent()) {
+                canary.setTrafficPercent(trial.get().getTrafficPercent());
+                return endpoint;
+            }
+        }
+        return endpoint.setServing(running).setStarting(starting);
     }
 
-    /** A task stays in this state from just before the start of its container until it is healthy. */
-    private static boolean starting(Task task, Node node) {
-        return is(TaskState.TASK_STARTING, task, node) && !TaskStates.stopRequested(task);
+    /** The trial of a canary. Empty as soon as it was rolled back or a newer one has begun. */
+    private static Optional<CanaryStatus> trial(ClusterState state, Task task) {
+        return task.getPurpose() != Task.Purpose.CANARY
+                ? Optional.empty()
+                : state.service(task.getServiceId())
+                        .filter(Service::hasCanary)
+                        .map(Service::getCanary)
+                        .filter(trial -> task.getRevision() >= trial.getRun());
     }
 
     private static boolean is(TaskState observed, Task task, Node node) {

@@ -147,6 +147,8 @@ record TableChanges(NodeChanges nodes, Map<TableId, Map<ItemKey, AssignmentChang
                         NetworkItems.service(before, network, id),
                         NetworkItems.service(after, network, id));
             }
+            // The rows of canaries have their service's share of the traffic.
+            after.taskQueries().extraTasks(id).forEach(task -> task(task.getId()));
         }
 
         /** A container's name is not published while a service on any network has the same name. */

@@ -5,6 +5,7 @@ import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.ShownText;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 final class ProxyProblems {
     private static final int MAX_SHOWN = 3;
     private static final String ALL_HOSTS = "";
+    private static final String PREVIEWS = "(previews)";
 
     /** The names of the nodes, by virtual host and problem. */
     private final Map<String, SortedMap<String, List<String>>> nodes = new HashMap<>();
@@ -40,6 +42,9 @@ final class ProxyProblems {
                 add(ALL_HOSTS, proxy.getProblem(), node);
             } else if (!proxy.getRunning()) {
                 add(ALL_HOSTS, "the proxy has not started yet", node);
+            }
+            if (RouteNodes.knowsRoutes(node) && node.getDescription().getFeatureLevel() < FeatureLevels.RELEASES) {
+                add(PREVIEWS, "its version of Muster serves no previews: upgrade it", node);
             }
             proxy.getHostProblemsMap().forEach((host, problem) -> add(host, problem, node));
         }
@@ -65,10 +70,15 @@ final class ProxyProblems {
     }
 
     List<String> of(String host) {
-        if (ofCluster.isPresent()) {
-            return List.of(ofCluster.get());
-        }
-        return Stream.of(ALL_HOSTS, host)
+        return ofCluster.map(List::of).orElseGet(() -> joined(ALL_HOSTS, host));
+    }
+
+    List<String> ofPreviews() {
+        return joined(PREVIEWS);
+    }
+
+    private List<String> joined(String... keys) {
+        return Stream.of(keys)
                 .flatMap(key -> Stream.ofNullable(nodes.get(key)))
                 .flatMap(problems -> problems.entrySet().stream().limit(MAX_SHOWN))
                 .map(problem -> ShownText.line(names(problem.getValue()) + ": " + problem.getKey()))

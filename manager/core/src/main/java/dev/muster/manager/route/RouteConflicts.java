@@ -29,6 +29,9 @@ public final class RouteConflicts {
         if (route.getServiceName().equals(other.getServiceName())) {
             return Optional.of(address(route) + " is in two labels of " + owner(other));
         }
+        if (route.getPreview() || other.getPreview()) {
+            return Optional.of(address(route) + " is taken by " + owner(other) + ": a preview cannot be shared");
+        }
         return route.hasWeight() && other.hasWeight()
                 ? Optional.empty()
                 : Optional.of(address(route) + " is taken by " + owner(other) + ": to share it, give both a weight");

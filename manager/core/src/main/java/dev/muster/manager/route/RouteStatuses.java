@@ -1,5 +1,6 @@
 package dev.muster.manager.route;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Listening;
 import dev.muster.api.NodeState;
@@ -65,8 +66,7 @@ public final class RouteStatuses {
     }
 
     /**
-     * Only requests show that ready tasks cannot answer, as when they speak another protocol. Half of them may be
-     * redirects to HTTPS, which never fail, so a third is enough.
+     * Only requests show that ready tasks cannot answer, as when they speak another protocol.
      *
      * @param byService the requests of the last minute
      */
@@ -74,9 +74,10 @@ public final class RouteStatuses {
         var traffic = byService.getOrDefault(status.getRoute().getServiceId(), ServiceTraffic.getDefaultInstance());
         return status.getWorks()
                         && status.getRoute().getRedirect().isEmpty()
-                        && 3 * traffic.getErrorsPerSecond() > traffic.getRequestsPerSecond()
+                        && !status.getRoute().getPreview()
+                        && 2 * traffic.getErrorsPerSecond() > traffic.getRequestsPerSecond()
                 ? status.toBuilder()
-                        .addProblems("many requests to its service failed in the last minute:"
+                        .addProblems("most requests to its service failed in the last minute:"
                                 + " check its logs, and the route's protocol")
                         .build()
                 : status;
@@ -93,6 +94,9 @@ public final class RouteStatuses {
         var shared = RouteStatus.newBuilder().setWorks(true);
         addCertificate(shared, claims.getFirst().route());
         proxies.of(host).forEach(problem -> fail(shared, problem));
+        if (claims.stream().allMatch(claim -> claim.route().getPreview())) {
+            proxies.ofPreviews().forEach(problem -> fail(shared, problem));
+        }
         return claims.stream()
                 .sorted(Comparator.comparing(claim -> claim.route().getPath()))
                 .map(claim -> status(shared.clone(), claim, claims));
@@ -136,7 +140,12 @@ public final class RouteStatuses {
 
     private void addTasks(RouteStatus.Builder status, Service service) {
         int port = status.getRoute().getPort();
+        boolean preview = status.getRoute().getPreview();
+        if (preview && !Canaries.isOpen(service)) {
+            return;
+        }
         var running = runningByService.computeIfAbsent(service.getId(), this::running).stream()
+                .filter(task -> task.getPurpose() == (preview ? Task.Purpose.CANARY : Task.Purpose.REPLICA))
                 .filter(task -> state.revision(task).getRoutePortsList().contains(port))
                 .toList();
         long ready = running.stream()
@@ -144,7 +153,10 @@ public final class RouteStatuses {
                         || task.getStatus().getOpenRoutePortsList().contains(port))
                 .count();
         status.setReadyTasks((int) ready)
-                .setDesiredTasks((int) Counts.of(state, service).getDesired());
+                .setDesiredTasks(
+                        preview
+                                ? service.getCanary().getTasks()
+                                : (int) Counts.of(state, service).getDesired());
         if (ready > 0 || isIdle(status.getRoute())) {
             return;
         }

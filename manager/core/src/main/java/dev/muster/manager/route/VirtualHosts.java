@@ -43,7 +43,10 @@ public final class VirtualHosts {
         if (!certificate.getChainPem().isEmpty()) {
             result.setChainPem(certificate.getChainPem()).setKeyPem(certificate.getKeyPem());
         }
-        routes.forEach(route -> result.addRoutes(route.toBuilder().putAllUsers(RouteSecrets.users(state, route))));
+        for (var route : routes) {
+            var assigned = route.toBuilder().putAllUsers(RouteSecrets.users(state, route));
+            result.addRoutes(route.getPreview() ? assigned.setWeight(0) : assigned);
+        }
         return Optional.of(result.build());
     }
 

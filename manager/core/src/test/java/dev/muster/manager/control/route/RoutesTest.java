@@ -69,15 +69,15 @@ class RoutesTest {
         routes.put("web", "a.example,tls=off");
         runTask(1, Listening.LISTENING_OPEN, "");
         var id = routes.status("web").getRoute().getServiceId();
-        var traffic = ServiceTraffic.newBuilder().setRequestsPerSecond(10).setErrorsPerSecond(3);
+        var traffic = ServiceTraffic.newBuilder().setRequestsPerSecond(10).setErrorsPerSecond(5);
         var measured = new Routes(
                 cluster.control.routes().transactions(), () -> Map.of(id, traffic.build()), () -> cluster.now);
         var all = ListRoutesRequest.getDefaultInstance();
         assertThat(measured.list(all).getRoutes(0).getProblemsList()).isEmpty();
 
-        traffic.setErrorsPerSecond(5);
+        traffic.setErrorsPerSecond(6);
 
-        assertThat(measured.list(all).getRoutes(0).getProblems(0)).startsWith("many requests to its service failed");
+        assertThat(measured.list(all).getRoutes(0).getProblems(0)).startsWith("most requests to its service failed");
     }
 
     @Test

@@ -60,7 +60,7 @@ public record RouteHealth(RouteStatus status, Mark mark, Instant since) {
 
     private static Mark mark(RouteStatus status, Optional<ServiceHealth> service) {
         if (status.getRoute().getRedirect().isEmpty() && status.getReadyTasks() == 0 && service.isPresent()) {
-            if (service.get().isStopped()) {
+            if (service.get().isStopped() || (status.getRoute().getPreview() && status.getProblemsCount() == 0)) {
                 return Mark.OFF;
             }
             if (service.get().mark() == Mark.RUN) {
@@ -115,7 +115,7 @@ public record RouteHealth(RouteStatus status, Mark mark, Instant since) {
             case WARN -> "needs attention";
             case BAD -> "does not work";
             case RUN -> "is starting";
-            case OFF, NEUTRAL -> "is stopped";
+            case OFF, NEUTRAL -> route().getPreview() ? "has no canary" : "is stopped";
         };
     }
 
@@ -132,7 +132,8 @@ public record RouteHealth(RouteStatus status, Mark mark, Instant since) {
     /** What the route does with a request: {@code port 80, weight 5}. */
     public String target() {
         return route().getRedirect().isEmpty()
-                ? "port " + route().getPort() + (route().hasWeight() ? ", weight " + route().getWeight() : "")
+                ? "port " + route().getPort() + (route().getPreview() ? ", preview" : "")
+                        + (route().hasWeight() ? ", weight " + route().getWeight() : "")
                 : "redirects to " + route().getRedirect();
     }
 }
