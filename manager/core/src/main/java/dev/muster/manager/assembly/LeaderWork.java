@@ -21,10 +21,12 @@ import dev.muster.manager.membership.MembershipUpdater;
 import dev.muster.manager.metrics.TaskWatch;
 import dev.muster.manager.metrics.TimedLoop;
 import dev.muster.manager.orchestrator.Orchestrators;
+import dev.muster.manager.orchestrator.update.CanaryReconciler;
 import dev.muster.manager.registry.LoginCheck;
 import dev.muster.manager.registry.LoginRenewer;
 import dev.muster.manager.scheduler.Schedulers;
 import dev.muster.manager.storage.StorageLoops;
+import dev.muster.manager.usage.UsageStore;
 import dev.muster.pki.TlsContexts;
 import java.util.List;
 import java.util.stream.Stream;
@@ -39,6 +41,7 @@ record LeaderWork(
         DispatcherEndpoint dispatcher,
         LogBroker logs,
         TaskWatch tasks,
+        UsageStore usages,
         FirstTerm firstTerm) {
     void begin(LeaderTerm term) {
         Stream.of(
@@ -46,7 +49,10 @@ record LeaderWork(
                         Allocators.loops(),
                         Schedulers.loops(),
                         StorageLoops.loops(),
-                        List.of(new CsiReconciler(), new RootRotationLoop()))
+                        List.of(
+                                new CsiReconciler(),
+                                new RootRotationLoop(),
+                                new CanaryReconciler(usages.countCanaries()::of)))
                 .flatMap(List::stream)
                 .forEach(loop -> term.register(new TimedLoop(loop, context.meters())));
         tasks.begin(term);

@@ -121,7 +121,7 @@ public final class ManagerNode implements AutoCloseable {
         var logs = new LogBroker(states, sources.nanoTime(), sources.secureRandom());
         var dataKeys = new RingKeys(keys, raft, sources.secureRandom());
         var tasks = new TaskWatch(context.meters());
-        var work = new LeaderWork(config, tls, context, members, dataKeys, dispatcher, logs, tasks, firstTerm);
+        var work = new LeaderWork(config, tls, context, members, dataKeys, dispatcher, logs, tasks, usages, firstTerm);
         this.terms = new LeaderTerms(states, clock, sources.random().split(), work::begin);
         this.metrics =
                 new ManagerMetrics(raft, states, terms, tasks, new ServiceMetrics(), dispatcher::sessions, clock);

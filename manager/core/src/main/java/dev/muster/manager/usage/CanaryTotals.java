@@ -19,11 +19,6 @@ public final class CanaryTotals {
 
     private final SequencedMap<String, CanaryTraffic.Builder> byService = new LinkedHashMap<>();
 
-    /** For a new term: in between, the nodes have reported to another leader. */
-    public synchronized void clear() {
-        byService.clear();
-    }
-
     /** The first call for a trial begins its count. */
     public synchronized CanaryCounts of(Service service) {
         long run = service.getCanary().getRun();
@@ -38,7 +33,7 @@ public final class CanaryTotals {
         return total.getCounts();
     }
 
-    public synchronized void report(List<RouteTraffic> reports) {
+    synchronized void report(List<RouteTraffic> reports) {
         for (var report : reports) {
             var total = byService.get(report.getServiceId());
             var added = report.getCanary().getCounts();

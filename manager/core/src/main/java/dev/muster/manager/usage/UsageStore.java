@@ -27,6 +27,7 @@ public final class UsageStore {
     private final LongSupplier nanoTime;
     private final long beginNanos;
     private final AtomicInteger cleared = new AtomicInteger();
+    private volatile CanaryTotals canaries = new CanaryTotals();
 
     public UsageStore(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -43,6 +44,13 @@ public final class UsageStore {
         int freshUntil = now + 1 + (int) period.multipliedBy(MISSED_HEARTBEATS).toSeconds();
         record(nodeId, now).report(now, freshUntil, heartbeat.getUsage(), heartbeat.getWholeUsage());
         traffic.report(now, freshUntil, heartbeat.getTrafficList());
+        canaries.report(heartbeat.getTrafficList());
+    }
+
+    /** Begins the counts of a new term: before it, the nodes have reported to another leader. */
+    public CanaryTotals countCanaries() {
+        canaries = new CanaryTotals();
+        return canaries;
     }
 
     /** Adds the leader's latest report of a node to its history. */

@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.CanaryCounts;
 import dev.muster.api.CanaryStatus;
+import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.RouteTraffic;
 import dev.muster.api.Service;
-import java.util.List;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class CanaryTotalsTest {
-    private final CanaryTotals totals = new CanaryTotals();
+    private final UsageStore store = new UsageStore(() -> 0);
+    private final CanaryTotals totals = store.countCanaries();
 
     private static CanaryCounts counts(long times) {
         return CanaryCounts.newBuilder()
@@ -24,7 +26,7 @@ class CanaryTotalsTest {
     private void report(int run, long times) {
         var traffic = RouteTraffic.newBuilder().setServiceId("web");
         traffic.getCanaryBuilder().setRun(run).setCounts(counts(times));
-        totals.report(List.of(traffic.build()));
+        store.report("node", HeartbeatRequest.newBuilder().addTraffic(traffic).build(), Duration.ofSeconds(5));
     }
 
     private CanaryCounts of(String id, int run) {
