@@ -186,6 +186,8 @@ public final class Completions {
             case "registry login", "registry logout" ->
                 names.of("registry").stream().filter(name -> !given.contains(name));
             case "route ls" -> names.of("service").stream().filter(name -> !given.contains(name));
+            case "service run", "service rebalance", "service history" ->
+                given.isEmpty() ? names.of("service").stream() : Stream.empty();
             case "service scale" -> names.of("service").stream().map(name -> name + "=");
             case "rmi rmi", "save save", "image save" ->
                 names.of("image").stream().filter(name -> !given.contains(name));

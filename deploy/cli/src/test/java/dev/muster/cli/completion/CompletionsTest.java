@@ -76,7 +76,7 @@ class CompletionsTest {
     @CsvSource(delimiter = '|', ignoreLeadingAndTrailingWhitespace = false, textBlock = """
         s|secret,service,stack,swarm,system,save,start,stats,stop
         network |connect,create,disconnect,inspect,ls,prune,rm
-        service r|rm,replace,rollback
+        service r|rm,replace,rollback,rebalance,run
         service rm |s_web,s_api
         service rm s_w|s_web
         service rm s_web |s_api

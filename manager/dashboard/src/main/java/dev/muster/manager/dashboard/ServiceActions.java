@@ -65,6 +65,10 @@ record ServiceActions(Calls calls) {
         if (service.hasStopped()) {
             throw ControlFailure.precondition(name(service) + " is stopped, and has no tasks to restart");
         }
+        if (JobRuns.isScheduled(service)) {
+            throw ControlFailure.precondition(
+                    name(service) + " runs on a schedule. To run it now: muster service run " + name(service));
+        }
         ServiceSpec.Builder spec = service.getSpec().toBuilder();
         spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
         return spec.build();

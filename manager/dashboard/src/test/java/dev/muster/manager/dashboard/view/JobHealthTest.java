@@ -1,0 +1,25 @@
+package dev.muster.manager.dashboard.view;
+
+import dev.muster.manager.simulation.ToyAgents;
+
+class JobHealthTest {
+    private final Simulation cluster = new Simulation(1);
+
+    private ServiceHealth after(int minutes) {
+        cluster.run(Duration.ofMinutes(minutes));
+        return ServiceHealth.of(cluster.state(), cluster.service("job"), cluster.now());
+    }
+
+    @Test
+    void betweenRunsOnlyTheLastResultCounts() {
+        cluster.nodes(1);
+        cluster.create(Specs.scheduled("job", "@hourly", "timeout=1m"));
+        assertThat(after(30).mark()).isEqualTo(Mark.OK);
+        assertThat(after(60))
+                .matches(ServiceHealth::isFailedJob)
+                .extracting(ServiceHealth::reason)
+                .isEqualTo("Run 1 timed out: not complete after 1m0s.");
+        cluster.agents().image("v1", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
+        assertThat(after(60).mark()).isEqualTo(Mark.OK);
+    }
+}
