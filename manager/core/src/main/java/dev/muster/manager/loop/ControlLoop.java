@@ -22,8 +22,8 @@ public interface ControlLoop {
      * @param now the time to stamp on changes and to compare delays with
      * @param random for choices that may fall either way
      * @param touched the objects that may differ from the state of the last pass: a hint for skipping the rest. It
-     *     marks everything as touched on the first pass of a leadership, when a wakeup is due, and after an error; it
-     *     is repeated until the changes decided from it are accepted
+     *     marks everything as touched on the first pass of a leadership, when {@link Decision#nextWakeup} is due, and
+     *     after an error; it is repeated until the changes decided from it are accepted
      */
     Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched);
 }

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard;
 import dev.muster.api.AuditSubject;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
+import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.PauseUpdateRequest;
 import dev.muster.api.RemoveServiceRequest;

@@ -1,6 +1,13 @@
 package dev.muster.manager.dashboard.view;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.TaskState;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
 
 class JobHealthTest {
     private final Simulation cluster = new Simulation(1);
