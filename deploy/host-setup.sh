@@ -17,7 +17,7 @@ deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 # Each entry is PACKAGE:PROOF, where PROOF is a command or folder that shows that the package is installed.
 wanted=(
     containerd:containerd containerd:ctr runc:runc crun:crun nftables:nft iproute2:ip iproute2:bridge kmod:modprobe
-    tini:tini util-linux:nsenter procps:ps openssl:openssl curl:curl jq:jq maven:mvn
+    tini:tini util-linux:nsenter procps:ps openssl:openssl curl:curl jq:jq maven:mvn git:git
     docker-registry:docker-registry apache2-utils:htpasswd skopeo:skopeo nginx:nginx dnsmasq-base:dnsmasq
     wireguard-tools:wg wireguard-go:wireguard-go debian-archive-keyring:/usr/share/doc/debian-archive-keyring
 )

@@ -13,6 +13,8 @@ import dev.muster.api.CreateNetworkResponse;
 import dev.muster.api.CreateSecretResponse;
 import dev.muster.api.CreateServiceResponse;
 import dev.muster.api.CreateUserResponse;
+import dev.muster.api.FollowCalls;
+import dev.muster.api.FollowStackResponse;
 import dev.muster.api.GetBackupTargetResponse;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.GetConfigResponse;
@@ -280,6 +282,7 @@ final class SampleCluster {
                         message("logins { id: 'r.com' }", ListRegistryLoginsResponse.class))
                 .on(ControlCalls.listUsers(), message("users { name: \"ann\" }", ListUsersResponse.class))
                 .on(ControlCalls.serviceHistory(), message("versions { revision: 2 }", ServiceHistoryResponse.class));
+        daemon.on(FollowCalls.follow(), FollowStackResponse.getDefaultInstance());
         daemon.on(RouteCalls.listRoutes(), message("routes { route { host: 'a.test' } }", ListRoutesResponse.class));
         daemon.on(ControlCalls.listClients(), message("clients { name: \"ann\" }", ListClientsResponse.class));
         daemon.on(ControlCalls.createSecret(), CreateSecretResponse.getDefaultInstance())

@@ -49,6 +49,12 @@ public final class DigestResolver {
         return new ResolvedImage(ref.withDigest(digest), document.mediaType(), document.bytes().length, platforms);
     }
 
+    /** Pins a tag by a HEAD request, if the registry answers one. */
+    public ImageReference head(ImageReference ref, String registryAuth) throws InterruptedException {
+        return ref.withDigest(
+                registries.open(ref, registryAuth, RegistryPurpose.RESOLVE).digest(ref.reference()));
+    }
+
     /** The node platforms that can run the image. amd64 nodes also run images for 386, and arm64 nodes those for arm. */
     private static List<Platform> platforms(RegistryRepository registry, Document document)
             throws InterruptedException {

@@ -38,6 +38,15 @@ class DigestResolverTest {
     }
 
     @Test
+    void aHeadRequestIsEnoughForTheDigest() throws Exception {
+        own.on("/v2/team/app/manifests/1", text(200, "", "Docker-Content-Digest", DIGEST));
+        var ref = ImageReference.parse(own.host() + "/team/app:1");
+
+        assertThat(new DigestResolver(client).head(ref, "")).isEqualTo(ref.withDigest(DIGEST));
+        assertThat(own.requests()).containsExactly("HEAD /v2/team/app/manifests/1 null");
+    }
+
+    @Test
     void pinsTheIndexAndNamesTheNodesThatRunIts32BitImages() throws Exception {
         String entry = """
             {"mediaType": "application/vnd.oci.image.manifest.v1+json", "size": 1, "digest": "%s",

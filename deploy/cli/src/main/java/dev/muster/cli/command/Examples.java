@@ -39,6 +39,7 @@ public final class Examples {
         muster stack deploy -c docker-stack.yml shop
         muster stack deploy -c docker-stack.yml --prune shop
         muster stack diff -c docker-stack.yml shop
+        muster stack follow --git https://git.example.com/shop -c stack.yml shop
         muster swarm backup /var/backups/muster
         muster swarm init --advertise-addr 192.168.1.10
         muster swarm join --token TOKEN 192.168.1.10:2377

@@ -84,8 +84,14 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
         String outdated = UpdateMessages.completedWithFailures(service.getUpdateStatus())
                 ? count(own, slot -> isOutdated(service, slot), "not updated")
                 : "";
+        String follow = service.getFollow().getError().isEmpty() ? "" : " (following fails)";
         boolean moving = service.hasRebalance() && !service.getRebalance().hasEndedAt();
-        return ServiceRuns.marks(service) + (moving ? " (rebalancing)" : "") + failed + outdated + update(service, own);
+        return ServiceRuns.marks(service)
+                + (moving ? " (rebalancing)" : "")
+                + failed
+                + outdated
+                + follow
+                + update(service, own);
     }
 
     private static String update(Service service, List<Task> tasks) {

@@ -53,6 +53,8 @@ final class ServicePretty {
         }
         mode(spec);
         updateStatus();
+        out.lineIf("Follow Error", service.getFollow().getError());
+        out.lineIf("Rolled Back Digests", String.join(", ", service.getFollow().getRolledBackList()));
         placement(spec.getTask().getPlacement());
         if (!spec.hasReplicatedJob() && !spec.hasGlobalJob()) {
             UpdateConfig absent = SpecParts.defaultUpdate();

@@ -13,8 +13,6 @@ import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.node.NodeNames;
 import dev.muster.cli.output.Listing;
-import dev.muster.cli.output.NaturalOrder;
-import dev.muster.cli.output.Row;
 import dev.muster.cli.route.RouteNotes;
 import dev.muster.cli.service.ServiceList;
 import dev.muster.cli.task.TaskTable;
@@ -24,19 +22,15 @@ import dev.muster.stack.document.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 
 /** The commands of {@code muster stack}. */
 public final class StackCommands {
 
     /** The label on every object of a stack. */
-    private static final String NAMESPACE = "com.docker.stack.namespace";
+    static final String NAMESPACE = "com.docker.stack.namespace";
 
     private static final Duration POLL = Duration.ofMillis(200);
-
-    private static final Listing LISTING = Listing.columns("Name", "NAME", "Services", "SERVICES");
 
     private StackCommands() {}
 
@@ -63,7 +57,13 @@ public final class StackCommands {
                                 StackDiff::flags,
                                 StackDiff::run)
                         .exits(StackDiff.EXIT_CODES),
-                Command.of("ls", "[OPTIONS]", "List stacks", () -> new Flags().format(), StackCommands::list)
+                Command.of(
+                        "follow",
+                        "[OPTIONS] STACK",
+                        "Deploy a stack from a git repository, now and after each commit",
+                        StackFollow::flags,
+                        StackFollow::follow),
+                Command.of("ls", "[OPTIONS]", "List stacks", () -> new Flags().format(), StackList::run)
                         .alias("list"),
                 Command.of(
                         "ps", "[OPTIONS] STACK", "List the tasks of a stack", TaskTable::flags, StackCommands::tasks),
@@ -79,7 +79,13 @@ public final class StackCommands {
                         "[OPTIONS] STACK",
                         "List the services of a stack",
                         ServiceList::flags,
-                        StackCommands::services));
+                        StackCommands::services),
+                Command.of(
+                        "unfollow",
+                        "STACK",
+                        "Stop following a repository, and leave the stack running",
+                        Flags::none,
+                        StackFollow::unfollow));
     }
 
     private static Flags configFlags() {
@@ -99,19 +105,6 @@ public final class StackCommands {
             case StackResult.Invalid(List<Problem> problems) -> throw StackSources.failure(problems);
             case StackResult.Parsed _ -> throw new IllegalStateException("a text was asked for");
         };
-    }
-
-    private static int list(Invocation invocation) {
-        Map<String, Integer> stacks = new TreeMap<>(NaturalOrder.INSTANCE);
-        var found = ServiceList.fetch(invocation, List.of(Filters.filter("label", NAMESPACE)));
-        for (Service service : found.getServicesList()) {
-            stacks.merge(service.getSpec().getAnnotations().getLabelsOrDefault(NAMESPACE, ""), 1, Integer::sum);
-        }
-        List<Row> rows = stacks.entrySet().stream()
-                .map(stack -> Row.of("Name", stack.getKey(), "Services", Integer.toString(stack.getValue())))
-                .toList();
-        LISTING.print(invocation.console(), invocation.text("format"), rows);
-        return 0;
     }
 
     static ListServicesResponse servicesOf(Invocation invocation, String stack, List<String> filters) {

@@ -85,7 +85,7 @@ final class StackSources {
     }
 
     /** The file names. One value may hold several, separated by commas. */
-    private static List<String> names(Arguments arguments) {
+    static List<String> names(Arguments arguments) {
         return values(arguments, "compose-file").toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.muster.node.host;
 
+import dev.muster.api.ImageReference;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.registry.Credentials;
 import dev.muster.manager.registry.LoginFailure;
@@ -12,6 +13,7 @@ import dev.muster.worker.image.ResolvedImage;
 import dev.muster.worker.image.UserImages;
 import dev.muster.worker.runtime.RuntimeFailure;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -20,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /** Queries registries through the worker's client, with a timeout. The manager uses it to pin tags. Thread-safe. */
 public final class RegistryDigests implements ImageResolver, RegistryAccess, AutoCloseable {
@@ -44,9 +47,23 @@ public final class RegistryDigests implements ImageResolver, RegistryAccess, Aut
 
     @Override
     public Resolution resolve(String image, String registryAuth) {
-        try {
+        return resolution(() -> {
             ResolvedImage found = find(image, registryAuth);
             return new Resolved(found.ref().familiar(), found.platforms());
+        });
+    }
+
+    @Override
+    public Resolution head(String image, String registryAuth) {
+        return resolution(() -> {
+            var found = ask("the registry of " + image, () -> digests.head(remote(image), registryAuth));
+            return new Resolved(found.familiar(), List.of());
+        });
+    }
+
+    private static Resolution resolution(Supplier<Resolved> lookup) {
+        try {
+            return lookup.get();
         } catch (ImageFailure failure) {
             var reason = String.valueOf(failure.getMessage());
             if (failure.kind() == ImageFailure.Kind.UNAUTHORIZED) {
@@ -72,13 +89,18 @@ public final class RegistryDigests implements ImageResolver, RegistryAccess, Aut
      * @throws ImageFailure if the registry refuses or does not answer in time
      */
     public ResolvedImage find(String image, String registryAuth) {
+        var reference = remote(image);
+        return ask("the registry of " + image, () -> digests.resolve(reference, registryAuth));
+    }
+
+    private ImageReference remote(String image) {
         if (ImageService.reference(image).isId() || localId(image).isPresent()) {
             throw new ImageFailure(
                     ImageFailure.Kind.NOT_FOUND,
                     "image " + image
                             + " is an id, or has its name from tag, load or import: no registry is asked for it");
         }
-        return ask("the registry of " + image, () -> digests.resolve(ImageService.reference(image), registryAuth));
+        return ImageService.reference(image);
     }
 
     /**

@@ -14,10 +14,8 @@ import dev.muster.manager.channel.CallRouter;
 import dev.muster.manager.channel.ChannelEndpoint;
 import dev.muster.manager.channel.LegacyExecEndpoint;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.LogsEndpoint;
-import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dispatcher.DispatcherEndpoint;
 import dev.muster.manager.logs.LogBroker;
 import dev.muster.manager.logs.LogBrokerEndpoint;
@@ -79,8 +77,7 @@ public final class ManagerNode implements AutoCloseable {
 
     private final TlsContexts tls;
     private final TimeAndRandomness sources;
-    private final ImageResolver images;
-    private final Repositories repositories;
+    private final ManagerContext context;
     private final ClusterStates states = new ClusterStates();
     private final KnownManagers known = new KnownManagers(states);
     private final FirstTerm firstTerm = new FirstTerm();
@@ -105,8 +102,7 @@ public final class ManagerNode implements AutoCloseable {
         this.tls = tls;
         this.keys = keys;
         this.sources = context.sources();
-        this.images = context.images();
-        this.repositories = context.repositories();
+        this.context = context;
         var nodeId = tls.identity().nodeId();
         var raftConfig = raftConfig(config, tls, stored, context);
         var raft = new RaftNode(raftConfig, keys, states, cause -> failed(context, cause), sources.secureRandom());
@@ -218,11 +214,12 @@ public final class ManagerNode implements AutoCloseable {
         return Control.of(
                 proposer,
                 states,
-                images,
+                context.images(),
                 logs,
                 nodes,
                 externalCa(),
-                repositories,
+                context.repositories(),
+                context.outbound().environment(),
                 () -> usage.latest().traffic(),
                 sources.clock(),
                 random,

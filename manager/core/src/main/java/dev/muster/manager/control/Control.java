@@ -11,6 +11,7 @@ import dev.muster.manager.control.container.NodeDisks;
 import dev.muster.manager.control.container.PortProbes;
 import dev.muster.manager.control.container.TaskDetails;
 import dev.muster.manager.control.container.Volumes;
+import dev.muster.manager.control.follow.Following;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.Logs;
 import dev.muster.manager.control.network.Networks;
@@ -35,6 +36,7 @@ import dev.muster.manager.control.user.Clients;
 import dev.muster.manager.control.user.Invitations;
 import dev.muster.manager.control.user.SharedDashboard;
 import dev.muster.manager.control.user.Users;
+import dev.muster.manager.git.Git;
 import dev.muster.manager.login.Passwords;
 import dev.muster.manager.registry.LoginCheck;
 import dev.muster.manager.state.ClusterStates;
@@ -71,6 +73,7 @@ public record Control(
         NodeDisks disks,
         PortProbes ports,
         Stacks stacks,
+        Following following,
         Logs logs,
         Execs execs,
         ContainerCalls containers,
@@ -99,6 +102,7 @@ public record Control(
                 nodes,
                 outside,
                 Repositories.NONE,
+                Map.of(),
                 Map::of,
                 clock,
                 random,
@@ -109,6 +113,7 @@ public record Control(
      * Creates the API for the cluster that the proposer writes to.
      *
      * @param outside the external authorities that hold the key of a root
+     * @param environment the daemon's, for git
      * @param traffic the requests on routes, by service
      * @param random for ids
      * @param secureRandom for join tokens, keys and roots
@@ -121,6 +126,7 @@ public record Control(
             NodeChannel nodes,
             ExternalAuthority outside,
             Repositories repositories,
+            Map<String, String> environment,
             Supplier<Map<String, ServiceTraffic>> traffic,
             InstantSource clock,
             RandomGenerator random,
@@ -128,6 +134,7 @@ public record Control(
         var transactions = new Transactions(proposer, states, clock);
         var pins = new ImagePins(new LoginResolver(images, states, proposer, clock));
         var users = new Users(transactions, new Passwords(secureRandom), clock, random, secureRandom);
+        var stacks = new Stacks(transactions, pins, clock, random);
         return new Control(
                 new Clusters(transactions, new RootUpdate(outside, secureRandom, clock), clock, secureRandom),
                 new BackupTargets(transactions, repositories, clock, secureRandom),
@@ -145,7 +152,8 @@ public record Control(
                 new ClusterVolumeRequests(transactions),
                 new NodeDisks(transactions, nodes),
                 new PortProbes(transactions, nodes),
-                new Stacks(transactions, pins, clock, random),
+                stacks,
+                new Following(transactions, stacks, new Git(environment, clock), secureRandom),
                 new Logs(transactions, logs),
                 new Execs(transactions, nodes),
                 new ContainerCalls(transactions, nodes),

@@ -9,6 +9,7 @@ import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
+import dev.muster.api.FollowCalls;
 import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RouteCalls;
 import dev.muster.api.ServiceLogsRequest;
@@ -115,6 +116,9 @@ public record Calls(Control control, HttpCaller caller) {
         on(ClusterVolumeCalls.detach(), (control, q) -> control.clusterVolumes().detach(q));
         on(ControlCalls.applyStack(), (control, q) -> control.stacks().apply(q));
         on(ControlCalls.removeStack(), (control, q) -> control.stacks().remove(q));
+        onBehalf(FollowCalls.follow(), (calls, q) -> calls.control.following().follow(q, calls.caller));
+        on(FollowCalls.unfollow(), (control, q) -> control.following().unfollow(q));
+        on(FollowCalls.list(), (control, _) -> control.following().list());
         on(ControlCalls.createClient(), (control, q) -> control.clients().create(q));
         on(ControlCalls.listClients(), (control, q) -> control.clients().list(q));
         on(ControlCalls.removeClient(), (control, q) -> control.clients().remove(q));

@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.DeployedCommit;
 import dev.muster.api.Driver;
+import dev.muster.api.FollowFailure;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.Node;
 import dev.muster.api.NodeVolume;
@@ -78,6 +80,8 @@ final class Visible {
                 volume.toBuilder()
                         .putAllOptions(withoutPasswords(volume.getOptionsMap()))
                         .build();
+            case FollowFailure failure -> failure.toBuilder().clearDetail().build();
+            case DeployedCommit commit -> commit.toBuilder().clearWarnings().build();
             // Lists of these are long, and they have no values.
             case Task _, Node _ -> message;
             default -> withoutInnerValues(message);

@@ -121,7 +121,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
         if (!stored.hasPreviousSpec()) {
             return Optional.empty();
         }
-        var next = stored.toBuilder()
+        var next = RolledBackDigests.noted(stored, stored.getPreviousSpec())
                 .setSpec(stored.getPreviousSpec())
                 .setRevision(stored.getPreviousRevision())
                 .setPreviousSpec(stored.getSpec())
@@ -143,7 +143,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
      * @param spec the spec with that revision's content
      */
     public static SpecChange rolledBackTo(Service stored, ServiceSpec spec, Instant now) {
-        var change = withSpec(withoutTrial(stored), spec, now);
+        var change = withSpec(withoutTrial(RolledBackDigests.noted(stored, spec).build()), spec, now);
         return isJob(spec)
                 ? change
                 : new SpecChange(
@@ -176,7 +176,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
         if (!stored.hasPreviousSpec()) {
             return Optional.empty();
         }
-        var next = stored.toBuilder()
+        var next = RolledBackDigests.noted(stored, stored.getPreviousSpec())
                 .setSpec(stored.getPreviousSpec())
                 .setRevision(stored.getPreviousRevision())
                 .clearPreviousSpec()

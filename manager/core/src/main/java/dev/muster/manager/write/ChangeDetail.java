@@ -6,6 +6,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
 import dev.muster.api.FieldChange;
+import dev.muster.api.FollowedStack;
 import dev.muster.api.Node;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
@@ -32,6 +33,9 @@ final class ChangeDetail {
         if (after instanceof ClusterLogin login) {
             return List.of(
                     login.getHelper().isEmpty() ? "user: " + login.getUsername() : "helper: " + login.getHelper());
+        }
+        if (after instanceof FollowedStack stack) {
+            return List.of("follows " + stack.getSource().getUrl());
         }
         if (before.isEmpty()) {
             return switch (after) {

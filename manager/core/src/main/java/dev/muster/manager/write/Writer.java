@@ -133,7 +133,7 @@ public final class Writer {
 
     private static ChangeSet audited(ChangeSetBuilder changes, Optional<Actor> actor, ClusterState state) {
         var changeSet = changes.build();
-        return actor.isEmpty()
+        return actor.isEmpty() || changeSet.hasAudit()
                 ? changeSet
                 : changeSet.toBuilder()
                         .setAudit(Audit.of(actor.get(), changeSet, state))

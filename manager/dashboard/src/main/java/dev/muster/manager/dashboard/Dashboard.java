@@ -7,6 +7,7 @@ import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Route;
 import dev.muster.http.Router;
+import dev.muster.manager.control.follow.Following;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.user.Audit;
 import dev.muster.manager.dashboard.openid.OpenId;
@@ -70,6 +71,7 @@ public final class Dashboard implements Handler {
                 .add("GET", "/shell/{task...}", PUBLIC, html(Pages.shell(assets), SHELL_POLICY))
                 .add("GET", "/assets/{file...}", PUBLIC, assets::send)
                 .add("POST", "/login", PUBLIC, logins::login)
+                .add("POST", Following.WEBHOOK_PATH + "{token}", PUBLIC, exchange -> webhook(context, exchange))
                 .add("POST", "/invited", PUBLIC, logins::acceptInvitation)
                 .add("POST", "/provider", PUBLIC, logins::leaveForProvider);
         var cache = new PageCache(context);
@@ -87,6 +89,18 @@ public final class Dashboard implements Handler {
                         exec.recording(Recorded.CONTAINER_ACTION),
                         exchange -> Shell.serve(context, exchange))
                 .add("POST", "/logout", Rule.view(ObjectType.OBJECT), logins::logout);
+    }
+
+    /** The request's content is ignored, so it suits every git server. */
+    private static void webhook(DashboardContext context, Exchange exchange) throws IOException {
+        try {
+            if (!context.control().get().following().requestCheck(exchange.pathParameter("token"))) {
+                throw new HttpFailure(404, "no stack has this webhook");
+            }
+        } catch (ControlFailure _) {
+            throw new HttpFailure(503, "the managers cannot store this now");
+        }
+        exchange.respond(202);
     }
 
     private static Handler html(String document, String policy) {

@@ -7,8 +7,10 @@ import dev.muster.api.Service;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.route.RouteSecrets;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.state.ObjectKey;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -89,6 +91,12 @@ public final class PayloadUse {
                 .map(PayloadUse::name)
                 .forEach(users::add);
         if (key.kind() == Kind.KIND_SECRET) {
+            for (var stack : FollowedStacks.all(state)) {
+                if (state.idNamed(key.kind(), stack.getSource().getCredentials())
+                        .equals(Optional.of(key.id()))) {
+                    users.add("--credentials of stack " + stack.getId());
+                }
+            }
             state.secret(key.id()).ifPresent(secret -> users.addAll(RouteSecrets.userNames(state, secret, leaving)));
         }
     }

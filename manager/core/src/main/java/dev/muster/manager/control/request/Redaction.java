@@ -2,6 +2,7 @@ package dev.muster.manager.control.request;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
+import dev.muster.api.FollowedStack;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
@@ -21,6 +22,13 @@ public final class Redaction {
 
     public static ClusterLogin shown(ClusterLogin login) {
         return login.toBuilder().clearAuth().build();
+    }
+
+    public static FollowedStack shown(FollowedStack stack) {
+        var shown = stack.toBuilder().clearWebhookToken().clearOwnerFingerprint();
+        shown.getSourceBuilder().clearVariables();
+        shown.getDeployedBuilder().clearSpecHashes();
+        return shown.build();
     }
 
     public static Service shown(Service service) {

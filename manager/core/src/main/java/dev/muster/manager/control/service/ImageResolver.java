@@ -19,6 +19,11 @@ public interface ImageResolver {
      */
     Resolution resolve(String image, String registryAuth);
 
+    /** The same without platforms, by a HEAD request, which registries do not count as a pull. */
+    default Resolution head(String image, String registryAuth) {
+        return resolve(image, registryAuth);
+    }
+
     /** The id of the image that has this name on this host from tag, load or import. */
     default Optional<String> localId(String image) {
         return Optional.empty();

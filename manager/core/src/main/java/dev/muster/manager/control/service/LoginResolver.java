@@ -33,6 +33,11 @@ public record LoginResolver(ImageResolver registries, ClusterStates states, Prop
         return first;
     }
 
+    @Override
+    public Resolution head(String image, String registryAuth) {
+        return new LoginResolver(registries::head, states, proposer, clock).resolve(image, registryAuth);
+    }
+
     /** Asks the leader to check and renew the login. There is at most one such write between two checks. */
     private void noteRefusal(ClusterLogin login) {
         if (!login.getStatus().getRefused()) {

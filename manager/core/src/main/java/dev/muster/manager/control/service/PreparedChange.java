@@ -61,6 +61,15 @@ public final class PreparedChange {
         return transactions.write(origin, Service.class, decision);
     }
 
+    /** Makes the change as an act of the managers themselves. */
+    public Service writeAutomatic(String action, String reason) {
+        return transactions.write(origin, Service.class, (state, changes) -> {
+            var service = decision.decide(state, changes);
+            changes.automatic(action, service, reason);
+            return service;
+        });
+    }
+
     /** Changes nothing, and fails as the call would. */
     public Plan plan() {
         var state = transactions.read();

@@ -19,11 +19,13 @@ import dev.muster.manager.control.service.StoppedServices;
 import dev.muster.manager.control.service.UnknownLabels;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.storage.VolumePolicies;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /** Stacks: all of a stack's objects are deployed, or removed, in one change. */
@@ -41,6 +43,11 @@ public final class Stacks {
     }
 
     public ApplyStackResponse apply(ApplyStackRequest request) {
+        return apply(request, (_, _) -> {});
+    }
+
+    /** The same with an addition to the deploy's change set, which may also refuse the deploy by throwing. */
+    public ApplyStackResponse apply(ApplyStackRequest request, BiConsumer<ClusterState, ChangeSetBuilder> addition) {
         var labelled =
                 request.toBuilder().setStack(labelled(request.getStack())).build();
         StackCheck.check(labelled.getStack());
@@ -54,6 +61,7 @@ public final class Stacks {
                     StackRecords.keep(state, changes, labelled);
                     var done = plan(state, changes, labelled).decide(decided.services(), labelled.getPrune());
                     PlanIds.require(state, labelled, done.actions(), decided.services());
+                    addition.accept(state, changes);
                     return done;
                 });
         var response = ApplyStackResponse.newBuilder()
@@ -111,6 +119,10 @@ public final class Stacks {
             var removed = new ArrayList<StackAction>();
             StackRecords.forget(state, changes, request.getNamespace());
             StackCheck.within("nothing removed", () -> removed.addAll(remove(state, changes, request.getNamespace())));
+            FollowedStacks.named(state, request.getNamespace()).ifPresent(followed -> {
+                changes.delete(followed);
+                removed.add(removed(Kind.KIND_FOLLOWED_STACK, followed.getId(), followed.getId()));
+            });
             return removed;
         });
         return RemoveStackResponse.newBuilder().addAllActions(actions).build();

@@ -1,0 +1,81 @@
+package dev.muster.cli.stack;
+
+import dev.muster.api.FollowCalls;
+import dev.muster.api.FollowStackRequest;
+import dev.muster.api.GitSource;
+import dev.muster.api.UnfollowStackRequest;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.value.EnvFile;
+import dev.muster.cli.value.Pairs;
+import java.util.List;
+
+/** {@code stack follow} and {@code stack unfollow}. */
+final class StackFollow {
+    private StackFollow() {}
+
+    static Flags flags() {
+        return new Flags()
+                .text("git", "url", "", "Address of the repository: https://HOST/PATH")
+                .text("branch", "Branch to follow, instead of the repository's default")
+                .list("compose-file", 'c', "strings", "Stack file, as a path in the repository", _ -> {})
+                .text("credentials", "secret", "", "Secret with USER:TOKEN for the repository")
+                .list("env", 'e', "Variable for the stack files: NAME=VALUE, or NAME for its value here")
+                .bool("no-resolve-image", "Do not ask registries for digests")
+                .bool("prune", "Remove the stack's objects that the files no longer name, except volumes");
+    }
+
+    static int follow(Invocation invocation) {
+        String stack = StackDeploy.checkedName(invocation.arguments().first());
+        var request = FollowStackRequest.newBuilder().setName(stack).setSource(source(invocation));
+        var response = invocation.call(FollowCalls.follow(), request.build());
+        response.getWarningsList().forEach(invocation.console()::warn);
+        invocation.print("Stack " + stack + " follows " + invocation.text("git") + ": deploying commit "
+                + FollowCalls.shortCommit(response.getCommit()));
+        boolean served = !response.getDashboard().isEmpty();
+        invocation.print(
+                "Webhook: https://" + (served ? response.getDashboard() : "DASHBOARD") + response.getWebhookPath());
+        if (!served) {
+            invocation
+                    .console()
+                    .warn("The webhook needs the dashboard: `muster dashboard` opens it, and prints its address.");
+        }
+        return 0;
+    }
+
+    private static GitSource.Builder source(Invocation invocation) {
+        List<String> files = StackSources.names(invocation.arguments());
+        if (invocation.text("git").isEmpty() || files.isEmpty()) {
+            throw new CommandFailure("specify a repository (with --git), and a stack file in it (with --compose-file)");
+        }
+        return GitSource.newBuilder()
+                .setUrl(invocation.text("git"))
+                .setBranch(invocation.text("branch"))
+                .addAllFiles(files)
+                .setCredentials(invocation.text("credentials"))
+                .putAllVariables(Pairs.map(invocation.list("env").stream()
+                        .map(given -> variable(invocation, given))
+                        .toList()))
+                .setNoResolveImage(invocation.is("no-resolve-image"))
+                .setPrune(invocation.is("prune"));
+    }
+
+    private static String variable(Invocation invocation, String given) {
+        String variable = EnvFile.expand(given, invocation.console());
+        if (variable.indexOf('=') < 1) {
+            throw new CommandFailure(
+                    "--env " + Pairs.key(given) + ": write NAME=VALUE, or the name of a variable that is set");
+        }
+        return variable;
+    }
+
+    static int unfollow(Invocation invocation) {
+        String stack = StackDeploy.checkedName(invocation.arguments().first());
+        invocation.call(
+                FollowCalls.unfollow(),
+                UnfollowStackRequest.newBuilder().setName(stack).build());
+        invocation.print(stack);
+        return 0;
+    }
+}

@@ -1,0 +1,163 @@
+package dev.muster.manager.control.follow;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.api.FollowStackRequest;
+import dev.muster.api.FollowStackResponse;
+import dev.muster.api.FollowedStack;
+import dev.muster.api.ListFollowedStacksResponse;
+import dev.muster.api.NodeRole;
+import dev.muster.api.NodeState;
+import dev.muster.api.UnfollowStackRequest;
+import dev.muster.api.UnfollowStackResponse;
+import dev.muster.http.HttpCaller;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Redaction;
+import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.stack.Stacks;
+import dev.muster.manager.git.Git;
+import dev.muster.manager.git.GitFailure;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
+import dev.muster.manager.state.FollowedStacks;
+import dev.muster.stack.StackTexts;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** The calls with which stacks follow repositories. Any thread. */
+public final class Following {
+    /** On the dashboard's port. The stack's token comes after it. */
+    public static final String WEBHOOK_PATH = "/webhook/";
+
+    /** The leader runs git for each of them every minute. */
+    private static final int MAX_STACKS = 200;
+
+    private static final int TOKEN_BYTES = 32;
+
+    private final Transactions transactions;
+    private final CommitDeploys deploys;
+    private final SecureRandom random;
+
+    public Following(Transactions transactions, Stacks stacks, Git git, SecureRandom random) {
+        this.transactions = transactions;
+        this.deploys = new CommitDeploys(transactions, stacks, git, git.clock());
+        this.random = random;
+    }
+
+    /** Deploys the newest commit now, so that nothing is stored that does not work. Replaces earlier settings. */
+    public FollowStackResponse follow(FollowStackRequest request, HttpCaller caller) {
+        var before = transactions.read();
+        check(before, request);
+        var wanted = FollowedStack.newBuilder()
+                .setId(request.getName())
+                .setSource(request.getSource())
+                .setOwner(caller.name())
+                .setOwnerFingerprint(Owners.fingerprint(before, caller))
+                .setWebhookToken(FollowedStacks.named(before, request.getName())
+                        .map(FollowedStack::getWebhookToken)
+                        .orElseGet(this::newToken))
+                .build();
+        var read = fetch(wanted);
+        var warnings = deploys.deploy(
+                read,
+                (state, _) -> FollowedStacks.named(state, wanted.getId())
+                        .map(stored ->
+                                wanted.toBuilder().setMeta(stored.getMeta()).build())
+                        .orElse(wanted));
+        var response = FollowStackResponse.newBuilder()
+                .setCommit(read.commit())
+                .addAllWarnings(warnings)
+                .setWebhookPath(WEBHOOK_PATH + wanted.getWebhookToken());
+        if (!request.getSource().getUrl().startsWith("https:")) {
+            response.addWarnings(
+                    "the repository is read without TLS: whoever is on the way can read secrets, and deploy anything");
+        }
+        before.nodes().values().stream()
+                .filter(node -> node.getRole() == NodeRole.ROLE_MANAGER
+                        && node.getStatus().getState() == NodeState.NODE_READY)
+                .map(node -> node.getDescription().getDashboard())
+                .filter(address -> !address.isEmpty())
+                .findFirst()
+                .ifPresent(response::setDashboard);
+        return response.build();
+    }
+
+    private static void check(ClusterState state, FollowStackRequest request) {
+        StackCheck.namespace(request.getName());
+        if (state.featureLevel() < FeatureLevels.RELEASES) {
+            throw ControlFailure.precondition(
+                    "following needs feature level " + FeatureLevels.RELEASES + ": upgrade all managers first");
+        }
+        var files = request.getSource().getFilesList();
+        if (files.isEmpty() || !files.stream().allMatch(file -> file.matches("(?!/)\\P{Cc}+"))) {
+            throw ControlFailure.invalid(
+                    "name the stack file by its path in the repository, as in -c deploy/stack.yml");
+        }
+        if (request.getSerializedSize() > StackTexts.MAX_BYTES) {
+            throw ControlFailure.invalid(
+                    "the variables and names have more than " + StackTexts.MAX_BYTES / 1024 + " KB");
+        }
+        if (FollowedStacks.all(state).size() >= MAX_STACKS
+                && FollowedStacks.named(state, request.getName()).isEmpty()) {
+            throw ControlFailure.precondition("at most " + MAX_STACKS + " stacks can follow a repository");
+        }
+    }
+
+    private CommitFiles.Read fetch(FollowedStack stack) {
+        try {
+            // Fails sooner than a fetch, and in better words, if the server or the branch is wrong.
+            var _ = deploys.git().head(deploys.remote(stack));
+            return deploys.fetch(stack);
+        } catch (GitFailure e) {
+            throw ControlFailure.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private String newToken() {
+        var bytes = new byte[TOKEN_BYTES];
+        random.nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    public UnfollowStackResponse unfollow(UnfollowStackRequest request) {
+        transactions.commit(
+                "UnfollowStack",
+                (state, changes) -> changes.delete(FollowedStacks.named(state, request.getName())
+                        .orElseThrow(() ->
+                                ControlFailure.precondition("stack " + request.getName() + " follows no repository"))));
+        return UnfollowStackResponse.getDefaultInstance();
+    }
+
+    public ListFollowedStacksResponse list() {
+        var state = transactions.read();
+        var response = ListFollowedStacksResponse.newBuilder();
+        for (var stack : FollowedStacks.all(state)) {
+            response.addEntriesBuilder().setStack(Redaction.shown(stack)).addAllDrift(StackDrift.of(state, stack));
+        }
+        return response.build();
+    }
+
+    /**
+     * The webhook: asks the leader for an early check. False if no stack has the token. A wrong token costs no call to
+     * other managers, and a right one at most one write for each check.
+     */
+    public boolean requestCheck(String token) {
+        return withToken(transactions.afterwards(), token).isPresent()
+                && transactions.commit("Webhook", (state, changes) -> {
+                    var found = withToken(state, token);
+                    found.filter(stack -> !stack.getCheckRequested())
+                            .ifPresent(stack -> changes.update(
+                                    stack.toBuilder().setCheckRequested(true).build()));
+                    return found.isPresent();
+                });
+    }
+
+    private static Optional<FollowedStack> withToken(ClusterState state, String token) {
+        return FollowedStacks.all(state).stream()
+                .filter(stack -> MessageDigest.isEqual(stack.getWebhookToken().getBytes(UTF_8), token.getBytes(UTF_8)))
+                .findFirst();
+    }
+}

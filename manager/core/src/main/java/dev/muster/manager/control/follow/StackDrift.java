@@ -1,0 +1,99 @@
+package dev.muster.manager.control.follow;
+
+import com.google.protobuf.CodedOutputStream;
+import dev.muster.api.FollowedStack;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.StackSpec;
+import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.stack.label.FollowSpec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** Finds how the services of a followed stack differ from what its commit has deployed. Pure. */
+public final class StackDrift {
+    private StackDrift() {}
+
+    /** Such as {@code shop_web changed}, in the order of the names. */
+    public static List<String> of(ClusterState state, FollowedStack stack) {
+        var hashes = stack.getDeployed().getSpecHashesMap();
+        var drift = new TreeMap<String, String>();
+        hashes.keySet().forEach(name -> drift.put(name, "removed"));
+        for (var service : state.services().values()) {
+            var annotations = service.getSpec().getAnnotations();
+            if (!service.getPendingDelete() && StackCheck.in(stack.getId(), annotations)) {
+                var name = annotations.getName();
+                drift.put(name, hashes.containsKey(name) ? of(service, hashes.get(name)) : "not in the commit");
+            }
+        }
+        return drift.entrySet().stream()
+                .filter(entry -> !entry.getValue().isEmpty())
+                .map(entry -> entry.getKey() + " " + entry.getValue())
+                .toList();
+    }
+
+    private static String of(Service service, String deployed) {
+        if (service.hasStopped()) {
+            return "stopped";
+        }
+        boolean same = hash(service.getSpec()).equals(deployed);
+        return switch (service.getUpdateStatus().getState()) {
+            case PAUSED -> "update paused";
+            case ROLLBACK_PAUSED -> "rollback paused";
+            case ROLLBACK_STARTED, ROLLBACK_COMPLETED -> same ? "" : "rolled back";
+            case UNKNOWN, UPDATING, COMPLETED, UNRECOGNIZED -> same ? "" : "changed";
+        };
+    }
+
+    /** The hashes of a stack's services after its deploy, by name. */
+    static Map<String, String> hashes(ClusterState state, ChangeSetBuilder deploy, StackSpec stack) {
+        var written = new HashMap<String, Service>();
+        for (var change : deploy.build().getChangesList()) {
+            var service = change.getObject().getService();
+            written.put(service.getSpec().getAnnotations().getName(), service);
+        }
+        var hashes = new TreeMap<String, String>();
+        for (var spec : stack.getServicesList()) {
+            var name = spec.getAnnotations().getName();
+            Optional.ofNullable(written.get(name))
+                    .or(() -> state.serviceNamed(name))
+                    .ifPresent(service -> hashes.put(name, hash(service.getSpec())));
+        }
+        return hashes;
+    }
+
+    /** Leaves out what a deploy keeps, and what the service's labels let the managers change. */
+    private static String hash(ServiceSpec spec) {
+        var own = spec.toBuilder();
+        var task = own.getTaskBuilder().clearForceUpdate();
+        task.getContainerBuilder().clearPull();
+        FollowSpec.LABEL.of(spec).ifPresent(follow -> {
+            task.getContainerBuilder().setImage(follow.tag().toString());
+            task.getPlacementBuilder().clearPlatforms();
+        });
+        if (spec.getAnnotations().containsLabels("muster.autoscale")) {
+            own.clearReplicated();
+        }
+        return UUID.nameUUIDFromBytes(withSortedMaps(own.build())).toString();
+    }
+
+    private static byte[] withSortedMaps(ServiceSpec spec) {
+        var bytes = new byte[spec.getSerializedSize()];
+        var output = CodedOutputStream.newInstance(bytes);
+        output.useDeterministicSerialization();
+        try {
+            spec.writeTo(output);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes;
+    }
+}

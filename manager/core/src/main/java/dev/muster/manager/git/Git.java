@@ -1,0 +1,61 @@
+package dev.muster.manager.git;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.api.Durations;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Asks git servers. Blocks; any thread. Methods throw {@link GitFailure}.
+ *
+ * @param environment the daemon's, for its PATH, proxies and authorities
+ * @param timeout for all that is done with one commit
+ * @param maxBytes of one commit, as the server packs it
+ */
+public record Git(Map<String, String> environment, InstantSource clock, Duration timeout, long maxBytes) {
+    /** Short, so that a server that hangs does not keep other repositories waiting. */
+    private static final Duration HEAD_TIMEOUT = Duration.ofSeconds(30);
+
+    private static final int MAX_REFS_BYTES = 1 << 20;
+
+    public Git(Map<String, String> environment, InstantSource clock) {
+        this(environment, clock, Duration.ofMinutes(2), 64 << 20);
+    }
+
+    /** The branch's newest commit. Fetches nothing. */
+    public String head(Remote remote) {
+        try (var sandbox = new Sandbox(this, remote, Durations.min(timeout, HEAD_TIMEOUT))) {
+            return new String(sandbox.run("", MAX_REFS_BYTES, "ls-remote", "--", remote.url(), remote.ref()), UTF_8)
+                    .lines()
+                    .filter(line -> line.matches("\\p{XDigit}{40,64}\t" + Pattern.quote(remote.ref())))
+                    .map(line -> line.substring(0, line.indexOf('\t')))
+                    .findFirst()
+                    .orElseThrow(() -> new GitFailure(
+                            remote.url() + " has no " + remote.branchInWords() + ": name another with --branch"));
+        }
+    }
+
+    /** Fetches the branch's newest commit, without history or submodules. It is removed when the reader returns. */
+    public <T> T read(Remote remote, Function<Checkout, T> reader) {
+        try (var sandbox = new Sandbox(this, remote, timeout)) {
+            sandbox.run("", 0, "init", "--quiet", "--bare", "--template=");
+            sandbox.run(
+                    "",
+                    0,
+                    "fetch",
+                    "--quiet",
+                    "--depth=1",
+                    "--no-tags",
+                    "--no-auto-gc",
+                    "--",
+                    remote.url(),
+                    remote.ref());
+            var commit = sandbox.run("", MAX_REFS_BYTES, "rev-parse", "--verify", "FETCH_HEAD^{commit}");
+            return reader.apply(new Checkout(sandbox, new String(commit, UTF_8).strip()));
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package dev.muster.manager.git;
+
+import java.net.URL;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** A branch on a server, with the credentials for it. Immutable. */
+public final class Remote {
+    private static final int MAX_LENGTH = 4096;
+    private static final Pattern URL =
+            Pattern.compile("((https?|git)://(?:\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])(?::\\d{1,5})?)/[\\w.~%+@/-]*");
+    private static final Pattern WITH_USER = Pattern.compile("https?://[^/]*@");
+
+    /** The rules of git-check-ref-format(1). */
+    private static final Pattern NOT_IN_BRANCH =
+            Pattern.compile("[\\p{Cntrl} ~^:?*\\[\\\\]|\\.\\.|@\\{|/[/.]|^[-/.]|[/.]$");
+
+    private final String url;
+    private final String server;
+    private final String scheme;
+    private final String branch;
+    private final String user;
+    private final String password;
+
+    /**
+     * @param branch empty for the repository's default
+     * @param credentials {@code USER:TOKEN}, or only a token
+     * @throws GitFailure if a value is wrong. An address is not quoted: it may have a password
+     */
+    public Remote(String url, String branch, Optional<String> credentials) {
+        var parts = URL.matcher(url);
+        if (url.length() > MAX_LENGTH || !parts.matches()) {
+            throw new GitFailure(
+                    WITH_USER.matcher(url).lookingAt()
+                            ? "the repository's address must have no user or password: put USER:TOKEN into a secret,"
+                                    + " and name that with --credentials"
+                            : "write the repository's address as https://HOST/PATH. http:// and git:// work too,"
+                                    + " but SSH and local paths do not");
+        }
+        if (branch.length() > MAX_LENGTH || NOT_IN_BRANCH.matcher(branch).find()) {
+            throw new GitFailure("invalid branch: write its name, such as main or release/2");
+        }
+        this.url = url;
+        this.server = parts.group(1);
+        this.scheme = parts.group(2);
+        this.branch = branch;
+        var line = credentials.orElse("").replace("\uFEFF", "").strip();
+        int colon = line.indexOf(':');
+        this.user = colon > 0 ? line.substring(0, colon) : "git";
+        this.password = line.substring(colon + 1);
+        if (credentials.isPresent()
+                && (password.isEmpty() || line.length() > MAX_LENGTH || !line.matches("\\p{Print}+"))) {
+            throw new GitFailure(
+                    "the secret of --credentials must have one line in ASCII: USER:TOKEN, or only a token");
+        }
+        if (credentials.isPresent() && scheme.equals("git")) {
+            throw new GitFailure("git:// takes no credentials: use an address with https://");
+        }
+    }
+
+    String url() {
+        return url;
+    }
+
+    String ref() {
+        return branch.isEmpty() ? "HEAD" : "refs/heads/" + branch;
+    }
+
+    String branchInWords() {
+        return branch.isEmpty() ? "default branch" : "branch " + branch;
+    }
+
+    /** After a redirect, git uses no weaker protocol, and gives the credentials to no other server. */
+    Map<String, String> environment() {
+        var variables = new HashMap<>(Map.of("GIT_ALLOW_PROTOCOL", scheme + ":https"));
+        if (!password.isEmpty()) {
+            variables.put("GIT_CONFIG_COUNT", "1");
+            variables.put("GIT_CONFIG_KEY_0", "credential." + server + ".helper");
+            // printf is built into the shell, so the values are the arguments of no process.
+            variables.put("GIT_CONFIG_VALUE_0", "!printf 'username=%s\\npassword=%s\\n' \"$LOGIN\" \"$TOKEN\"; :");
+            variables.put("LOGIN", user);
+            variables.put("TOKEN", password);
+        }
+        return variables;
+    }
+
+    /** Also hides the password in a proxy's address. */
+    String withoutCredentials(String text) {
+        return (password.isEmpty() ? text : text.replace(password, "(hidden)")).replaceAll("//[^/\\s]*@", "//");
+    }
+}

@@ -1,0 +1,309 @@
+package dev.muster.manager.control.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.muster.api.ApiClient;
+import dev.muster.api.AuditEntry;
+import dev.muster.api.ContainerSpec;
+import dev.muster.api.FollowCalls;
+import dev.muster.api.FollowStackRequest;
+import dev.muster.api.FollowStackResponse;
+import dev.muster.api.FollowedStack;
+import dev.muster.api.GitSource;
+import dev.muster.api.ListFollowedStacksRequest;
+import dev.muster.api.ListFollowedStacksResponse;
+import dev.muster.api.RemoveSecretRequest;
+import dev.muster.api.RemoveStackRequest;
+import dev.muster.api.Service;
+import dev.muster.api.Timestamps;
+import dev.muster.api.UnfollowStackRequest;
+import dev.muster.api.UpdateServiceRequest;
+import dev.muster.http.HttpCaller;
+import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.gate.Calls;
+import dev.muster.manager.git.Git;
+import dev.muster.manager.git.GitServer;
+import dev.muster.manager.loop.LeaderTerm;
+import dev.muster.manager.state.FollowedStacks;
+import dev.muster.rpc.UserRole;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FollowingTest {
+    private static final String FILE = "deploy/stack.yml";
+
+    private final ControlFixture cluster = new ControlFixture();
+    private final Following following = cluster.control.following();
+    private Follower leader = newLeader();
+
+    @TempDir
+    private Path directory;
+
+    @AutoClose
+    private GitServer server;
+
+    @BeforeEach
+    void serve() throws IOException {
+        server = new GitServer(directory);
+        commit("image: 'web:1'");
+    }
+
+    private String commit(String service) throws IOException {
+        return server.commit(FILE, "services: {web: {" + service + "}}");
+    }
+
+    private Follower newLeader() {
+        var git = new Git(Map.of("LEVEL", "of the daemon"), () -> cluster.now);
+        return new Follower(
+                cluster.log,
+                cluster.log.states(),
+                (_, _) -> new ImageResolver.Unresolved(""),
+                git,
+                new SecureRandom(),
+                _ -> Runnable::run);
+    }
+
+    private void after(int seconds) {
+        cluster.now = cluster.now.plusSeconds(seconds);
+        leader.pass(cluster.state());
+    }
+
+    private GitSource.Builder source() {
+        return GitSource.newBuilder().setUrl(server.url()).addFiles(FILE);
+    }
+
+    private FollowStackResponse follow(GitSource.Builder source) {
+        return follow(source, HttpCaller.ROOT);
+    }
+
+    private FollowStackResponse follow(GitSource.Builder source, HttpCaller caller) {
+        return new Calls(cluster.control, caller)
+                .call(
+                        FollowCalls.follow(),
+                        FollowStackRequest.newBuilder()
+                                .setName("shop")
+                                .setSource(source)
+                                .build());
+    }
+
+    private ListFollowedStacksResponse.Entry listed(UserRole role) {
+        return new Calls(cluster.control, new HttpCaller("ann", role, ""))
+                .call(FollowCalls.list(), ListFollowedStacksRequest.getDefaultInstance())
+                .getEntries(0);
+    }
+
+    private FollowedStack status() {
+        return listed(UserRole.OPERATOR).getStack();
+    }
+
+    private Service web() {
+        return cluster.state().serviceNamed("shop_web").orElseThrow();
+    }
+
+    private ContainerSpec container() {
+        return web().getSpec().getTask().getContainer();
+    }
+
+    @Test
+    void deploysEachCommitOnceAndKeepsARollbackUntilTheNext() throws IOException {
+        follow(source());
+        assertThat(container().getImage()).isEqualTo("web:1");
+        var second = commit("image: 'web:2'");
+        after(60);
+        assertThat(container().getImage()).isEqualTo("web:2");
+        assertThat(status().getDeployed().getCommit()).isEqualTo(second);
+        assertThat(status().getDeployed().getWarningsList()).anyMatch(warning -> warning.contains("web:2"));
+        assertThat(listed(UserRole.VIEWER).getDriftList()).isEmpty();
+        assertThat(cluster.state().audit().values()).singleElement().satisfies(entry -> {
+            assertThat(entry.getCategory()).isEqualTo(AuditEntry.Category.AUTOMATIC);
+            assertThat(entry.getDetail())
+                    .endsWith(FollowCalls.shortCommit(second) + " of " + server.url() + ", as root");
+        });
+
+        cluster.control
+                .services()
+                .update(UpdateServiceRequest.newBuilder()
+                        .setId("shop_web")
+                        .setVersion(web().getMeta().getVersion())
+                        .setRollback(true)
+                        .build());
+        int proposals = cluster.proposals();
+        leader = newLeader();
+        after(60);
+        assertThat(cluster.proposals()).isEqualTo(proposals);
+        assertThat(listed(UserRole.VIEWER).getDriftList()).containsExactly("shop_web rolled back");
+
+        server.commit();
+        after(59);
+        assertThat(container().getImage()).isEqualTo("web:1");
+        after(1);
+        assertThat(container().getImage()).isEqualTo("web:2");
+    }
+
+    @Test
+    void usesTheGivenVariablesAndCredentialsAndShowsNeither() throws IOException {
+        cluster.secret("token");
+        server.login = "git:s3cret";
+        var webhook = follow(source().setCredentials("token").setPrune(true).putVariables("KEY", "k3y"))
+                .getWebhookPath();
+        server.commit("password", "pa55", FILE, """
+            services: {api: {image: api, environment: ["A=$KEY", "B=${LEVEL:-none}"], secrets: [db]}}
+            secrets: {db: {file: ../password}}
+            """);
+        after(60);
+
+        assertThat(cluster.state().serviceNamed("shop_web")).isEmpty();
+        assertThat(cluster.state()
+                        .serviceNamed("shop_api")
+                        .orElseThrow()
+                        .getSpec()
+                        .getTask()
+                        .getContainer()
+                        .getEnvList())
+                .containsExactly("A=k3y", "B=none");
+        assertThat(cluster.state()
+                        .secretNamed("shop_db")
+                        .orElseThrow()
+                        .getSpec()
+                        .getData()
+                        .toStringUtf8())
+                .isEqualTo("pa55");
+        assertThat(listed(UserRole.ADMIN).toString()).doesNotContain("k3y", "s3cret", "pa55", token(webhook));
+        assertThatThrownBy(() -> cluster.control
+                        .secrets()
+                        .remove(RemoveSecretRequest.newBuilder().setId("token").build()))
+                .hasMessageContaining("--credentials of stack shop");
+    }
+
+    private static String token(String webhook) {
+        return webhook.substring(Following.WEBHOOK_PATH.length());
+    }
+
+    @Test
+    void storesNothingThatDoesNotWork() throws IOException {
+        int proposals = cluster.proposals();
+        assertThatThrownBy(() -> follow(source().setUrl(server.url() + "x"))).hasMessageContaining("not found");
+        assertThatThrownBy(() -> follow(source().setBranch("next"))).hasMessageContaining("has no branch next");
+        assertThatThrownBy(() -> follow(source().setCredentials("none"))).hasMessage("secret none not found");
+        assertThatThrownBy(() -> follow(source().addFiles("b.yml")))
+                .hasMessage("open b.yml: no such file or directory");
+        assertThatThrownBy(() -> follow(source(), new HttpCaller("client ci", UserRole.DEPLOYER, "")))
+                .hasMessageContaining("needs the role operator");
+        commit("image: web, volumes: ['./html:/html']");
+        assertThatThrownBy(() -> follow(source())).hasMessageContaining("nodes have no checkout");
+        commit("build: .");
+        assertThatThrownBy(() -> follow(source())).hasMessageContaining("image");
+        assertThat(cluster.proposals()).isEqualTo(proposals);
+    }
+
+    @Test
+    void showsFailuresUntilTheyEnd() throws IOException {
+        follow(source());
+        server.login = "a:b";
+        after(60);
+        assertThat(status().getFailure().getError()).contains("needs credentials");
+        server.login = "";
+        after(60);
+        assertThat(status().hasFailure()).isFalse();
+
+        var commit = server.commit(
+                FILE, "services: {web: {image: 'web:2', secrets: [db]}}\nsecrets: {db: {external: true}}");
+        after(60);
+        assertThat(status().getFailure().getError())
+                .isEqualTo("commit " + FollowCalls.shortCommit(commit) + " was not deployed");
+        assertThat(status().getFailure().getDetail()).contains("db");
+        assertThat(listed(UserRole.VIEWER).getStack().getFailure().getDetail()).isEmpty();
+
+        cluster.secret("db");
+        leader = newLeader();
+        after(1);
+        assertThat(container().getImage()).isEqualTo("web:1");
+        after(60);
+        assertThat(container().getImage()).isEqualTo("web:2");
+        assertThat(status().hasFailure()).isFalse();
+    }
+
+    @Test
+    void theWebhookOnlyMakesTheCheckEarlierAndSurvivesNewSettings() throws IOException {
+        var token = token(follow(source()).getWebhookPath());
+        follow(source().setBranch("main"));
+        after(0);
+        commit("image: 'web:2'");
+
+        int proposals = cluster.proposals();
+        assertThat(following.requestCheck("wrong")).isFalse();
+        assertThat(following.requestCheck(token)).isTrue();
+        assertThat(following.requestCheck(token)).isTrue();
+        after(4);
+        assertThat(cluster.proposals()).isEqualTo(proposals + 1);
+        after(1);
+        assertThat(container().getImage()).isEqualTo("web:2");
+        assertThat(status().getCheckRequested()).isFalse();
+
+        following.unfollow(UnfollowStackRequest.newBuilder().setName("shop").build());
+        assertThat(following.requestCheck(token)).isFalse();
+        assertThat(web().getPendingDelete()).isFalse();
+    }
+
+    @Test
+    void deploysNothingAfterTheOwnerHasLostItsRights() throws IOException {
+        var client = ApiClient.newBuilder()
+                .setName("ci")
+                .setRole("operator")
+                .setFingerprint(ByteString.copyFromUtf8("f"))
+                .setExpiresAt(Timestamps.of(cluster.now.plusSeconds(1000)));
+        cluster.change(changes -> changes.update(Lookup.cluster(cluster.state()).toBuilder()
+                .addApiClients(client)
+                .build()));
+        follow(source(), new HttpCaller("client ci", UserRole.OPERATOR, ""));
+        var stored = FollowedStacks.named(cluster.state(), "shop").orElseThrow();
+        assertThatThrownBy(() -> Owners.require(cluster.state(), stored, cluster.now.plusSeconds(1000)))
+                .hasMessageContaining("expired");
+
+        commit("image: 'web:2'");
+        server.beforeAnswer = () -> cluster.change(changes -> changes.update(
+                Lookup.cluster(cluster.state()).toBuilder().clearApiClients().build()));
+        after(60);
+        after(60);
+        assertThat(container().getImage()).isEqualTo("web:1");
+        assertThat(status().getFailure().getError()).startsWith("client ci has set this up, and may no longer deploy");
+    }
+
+    @Test
+    void aStackThatIsRemovedDuringACheckStaysRemoved() throws IOException {
+        follow(source());
+        commit("image: 'web:2'");
+        server.beforeAnswer = () -> cluster.control
+                .stacks()
+                .remove(RemoveStackRequest.newBuilder().setNamespace("shop").build());
+        after(60);
+
+        assertThat(cluster.state().serviceNamed("shop_web")).isEmpty();
+        assertThat(following.list().getEntriesList()).isEmpty();
+    }
+
+    @Test
+    void aTermChecksByItself() throws Exception {
+        follow(source());
+        commit("image: 'web:2'");
+        var git = new Git(Map.of(), () -> cluster.now);
+        try (var term =
+                new LeaderTerm(cluster.log.elect(), cluster.log.states(), git.clock(), new SplittableRandom(1))) {
+            Follower.begin(term, (_, _) -> new ImageResolver.Unresolved(""), git, new SecureRandom());
+            assertThat(term.states().await(_ -> container().getImage().equals("web:2"), Duration.ofMinutes(2)))
+                    .isPresent();
+        }
+    }
+}
