@@ -6,6 +6,7 @@ import java.util.List;
 public final class ReleaseLabels {
     public static final List<Label<?>> ALL = List.of(
             CanarySpec.LABEL,
+            AutoscaleSpec.LABEL,
             ScheduleOptions.TIMES,
             ScheduleOptions.LABEL,
             PlacementLabels.REBALANCE,

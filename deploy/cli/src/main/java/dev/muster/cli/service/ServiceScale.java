@@ -11,6 +11,7 @@ import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.progress.Progress;
 import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.stack.label.AutoscaleSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,8 +41,12 @@ final class ServiceScale {
             String name = argument.substring(0, argument.indexOf('='));
             String value = argument.substring(argument.indexOf('=') + 1);
             try {
-                scaled.put(ReadModifyWrite.make(() -> scale(invocation, name, value)), name);
-                invocation.print(name + " scaled to " + value);
+                Service service = ReadModifyWrite.make(() -> scale(invocation, name, value));
+                scaled.put(service.getId(), name);
+                invocation.print(
+                        AutoscaleSpec.LABEL.of(service.getSpec()).isPresent()
+                                ? name + " stays at " + Replicas.of(service.getSpec())
+                                : name + " scaled to " + value);
             } catch (CommandFailure failure) {
                 problems.add(name + ": " + failure.getMessage());
             } catch (DaemonFailure failure) {
@@ -68,7 +73,7 @@ final class ServiceScale {
         }
     }
 
-    private static String scale(Invocation invocation, String name, String value) {
+    private static Service scale(Invocation invocation, String name, String value) {
         if (!value.matches("[0-9]{1,18}")) {
             throw new CommandFailure("invalid replicas value " + value + ": expected a whole number from 0 on");
         }
@@ -88,6 +93,6 @@ final class ServiceScale {
                 .build();
         var response = invocation.call(ControlCalls.updateService(), request);
         response.getWarningsList().forEach(invocation.console()::warn);
-        return service.getId();
+        return service;
     }
 }

@@ -23,6 +23,7 @@ import dev.muster.manager.membership.MembershipUpdater;
 import dev.muster.manager.metrics.TaskWatch;
 import dev.muster.manager.metrics.TimedLoop;
 import dev.muster.manager.orchestrator.Orchestrators;
+import dev.muster.manager.orchestrator.autoscale.Autoscaler;
 import dev.muster.manager.orchestrator.update.CanaryReconciler;
 import dev.muster.manager.registry.LoginCheck;
 import dev.muster.manager.registry.LoginRenewer;
@@ -75,6 +76,7 @@ record LeaderWork(
         new EpochWatch(term, members, tls, loops, () -> context.failed().accept(new ManagerSuperseded())).begin();
         new FullDiskHandover(term, members, members, tls, loops).begin();
         new FeatureLevelRaiser(term, nodeId, config.featureLevel(), tls, loops, clock).begin();
+        new Autoscaler(usages).begin(term, clock);
         LoginRenewer.begin(term, new LoginCheck(context.images().access(), clock));
         CertificateRenewer.begin(term, context.outbound(), context.sources());
         var git = new Git(context.outbound().environment(), clock);

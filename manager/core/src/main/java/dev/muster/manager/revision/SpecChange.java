@@ -13,6 +13,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.schedule.ScheduledJobs;
+import dev.muster.stack.label.AutoscaleSpec;
 import dev.muster.stack.label.RouteLabels;
 import java.time.Instant;
 import java.util.Collection;
@@ -81,9 +82,8 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
     public static SpecChange requested(
             Service stored, Supplier<Collection<Task>> tasks, ServiceSpec spec, Instant now) {
         var change = withSpec(stored, spec, now);
-        boolean skipped = stored.hasPreviousSpec()
-                && !Replicas.sameSpec(spec, stored.getPreviousSpec())
-                && hasFailed(stored, tasks);
+        boolean skipped =
+                stored.hasPreviousSpec() && !Replicas.sameSpec(spec, previous(stored)) && hasFailed(stored, tasks);
         if (!skipped && !Replicas.sameSpec(spec, stored.getSpec())) {
             return change.withTrial(stored, now);
         }
@@ -122,7 +122,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
             return Optional.empty();
         }
         var next = RolledBackDigests.noted(stored, stored.getPreviousSpec())
-                .setSpec(stored.getPreviousSpec())
+                .setSpec(previous(stored))
                 .setRevision(stored.getPreviousRevision())
                 .setPreviousSpec(stored.getSpec())
                 .setPreviousRevision(stored.getRevision())
@@ -158,6 +158,11 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
         return Canaries.stable(stored).toBuilder().clearCanary().build();
     }
 
+    /** The spec that a rollback restores. */
+    private static ServiceSpec previous(Service stored) {
+        return AutoscaleSpec.keepingCount(stored.getPreviousSpec(), stored.getSpec());
+    }
+
     private static UpdateStatus manualRollback(Instant now) {
         return UpdateStatus.newBuilder()
                 .setState(UpdateStatus.State.ROLLBACK_STARTED)
@@ -177,7 +182,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
             return Optional.empty();
         }
         var next = RolledBackDigests.noted(stored, stored.getPreviousSpec())
-                .setSpec(stored.getPreviousSpec())
+                .setSpec(previous(stored))
                 .setRevision(stored.getPreviousRevision())
                 .clearPreviousSpec()
                 .clearPreviousRevision()

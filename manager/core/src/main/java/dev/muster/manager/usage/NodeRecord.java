@@ -3,8 +3,10 @@ package dev.muster.manager.usage;
 import static java.util.Objects.requireNonNull;
 
 import dev.muster.api.NodeUsage;
+import dev.muster.api.RouteTraffic;
 import dev.muster.api.TaskUsageHistoryResponse;
 import dev.muster.api.UsageHistoryResponse.Point;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +29,7 @@ final class NodeRecord {
 
     private final NodeHistory history = new NodeHistory();
     private final Map<Long, TaskRecord> tasks = new HashMap<>();
+    private final RequestRates requests = new RequestRates();
     private int taskStep = -1;
     private NodeUsage latest = NodeUsage.getDefaultInstance();
     private NodeUsage copied = NodeUsage.getDefaultInstance();
@@ -48,6 +51,17 @@ final class NodeRecord {
             latest = with(latest, change);
         }
         note(second, latest);
+    }
+
+    /** Call it before {@link #report} for the same heartbeat. */
+    synchronized void reportRequests(int second, long nanos, Duration period, List<RouteTraffic> reports) {
+        requests.report(nanos, period, second <= freshUntil, reports);
+    }
+
+    synchronized void addRequestRates(int second, Map<Long, Double> sums) {
+        if (second <= freshUntil) {
+            requests.addTo(sums);
+        }
     }
 
     /** Takes the leader's report. It is not the latest report, which is one that this manager has heard itself. */

@@ -1,13 +1,18 @@
 package dev.muster.manager.usage;
 
 import dev.muster.api.HeartbeatRequest;
+import dev.muster.api.Ids;
 import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
 import dev.muster.api.NodeUsage;
+import dev.muster.api.Service;
 import dev.muster.api.TaskUsageHistoryRequest;
 import dev.muster.api.TaskUsageHistoryResponse;
 import dev.muster.api.UsageHistoryResponse;
+import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -15,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /** The usage that nodes have reported to this manager as the leader, or that it has copied from the leader. Thread-safe. */
 public final class UsageStore {
@@ -42,7 +48,9 @@ public final class UsageStore {
     public void report(String nodeId, HeartbeatRequest heartbeat, Duration period) {
         int now = second();
         int freshUntil = now + 1 + (int) period.multipliedBy(MISSED_HEARTBEATS).toSeconds();
-        record(nodeId, now).report(now, freshUntil, heartbeat.getUsage(), heartbeat.getWholeUsage());
+        var node = record(nodeId, now);
+        node.reportRequests(now, nanoTime.getAsLong(), period, heartbeat.getTrafficList());
+        node.report(now, freshUntil, heartbeat.getUsage(), heartbeat.getWholeUsage());
         traffic.report(now, freshUntil, heartbeat.getTrafficList());
         canaries.report(heartbeat.getTrafficList());
     }
@@ -87,6 +95,24 @@ public final class UsageStore {
                     .forEach(node -> node.forgetOldTasks(now));
         }
         return nodes.computeIfAbsent(nodeId, _ -> new NodeRecord());
+    }
+
+    /** The current load of the services, by id. */
+    public Map<String, ServiceLoad> loads(ClusterState state, List<Service> services, Instant now) {
+        int second = second();
+        var requests = new HashMap<Long, Double>();
+        services.forEach(service -> requests.put(Ids.number(service.getId()), 0.0));
+        var reports = new HashMap<String, NodeUsage>();
+        nodes.forEach((id, node) -> {
+            node.addRequestRates(second, requests);
+            node.latest(second).ifPresent(usage -> reports.put(id, usage));
+        });
+        var view = new UsageView(reports, reports, Map.of());
+        return services.stream()
+                .collect(Collectors.toMap(
+                        Service::getId,
+                        service -> ServiceLoad.of(
+                                state, service, view, requests.getOrDefault(Ids.number(service.getId()), 0.0), now)));
     }
 
     /** The latest usage of every node that is reporting. */

@@ -5,7 +5,7 @@
  * the requests through routes, for which the others ask it.
  *
  * <p>Code that shows usage, on any manager, asks {@link dev.muster.manager.usage.ClusterUsage}: start reading there.
- * May depend on {@code dev.muster.api} and gRPC.
+ * May depend on {@code dev.muster.api}, the state, the labels of {@code stack-spec} and gRPC.
  */
 @NullMarked
 package dev.muster.manager.usage;

@@ -24,6 +24,7 @@ import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
+import dev.muster.stack.label.AutoscaleSpec;
 import java.util.Map;
 
 /** Actions on a service. One request. */
@@ -89,6 +90,9 @@ record ServiceActions(Calls calls) {
         if (!Replicas.isReplicated(before.getSpec())) {
             throw new HttpFailure(
                     400, name(before) + " has no number of replicas: its mode says how many tasks it has");
+        }
+        if (AutoscaleSpec.LABEL.of(before.getSpec()).isPresent()) {
+            throw new HttpFailure(400, name(before) + " is autoscaled: set min and max in its label muster.autoscale");
         }
         long former = Replicas.of(before.getSpec());
         if (replicas == former) {

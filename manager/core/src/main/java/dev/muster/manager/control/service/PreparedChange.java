@@ -16,7 +16,6 @@ import dev.muster.manager.write.Writer;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -41,19 +40,19 @@ public final class PreparedChange {
     private final Transactions transactions;
     private final InstantSource clock;
     private final String origin;
-    private final Optional<String> imageWarning;
+    private final List<String> requestWarnings;
     private final Writer.Decision<Service> decision;
 
     PreparedChange(
             Transactions transactions,
             InstantSource clock,
             String origin,
-            Optional<String> imageWarning,
+            List<String> requestWarnings,
             Writer.Decision<Service> decision) {
         this.transactions = transactions;
         this.clock = clock;
         this.origin = origin;
-        this.imageWarning = imageWarning;
+        this.requestWarnings = requestWarnings;
         this.decision = decision;
     }
 
@@ -124,8 +123,7 @@ public final class PreparedChange {
     }
 
     List<String> warnings(ClusterState state, ServiceSpec spec) {
-        var warnings = new ArrayList<String>();
-        imageWarning.ifPresent(warnings::add);
+        var warnings = new ArrayList<>(requestWarnings);
         spec.getTask()
                 .getContainer()
                 .getMountsList()

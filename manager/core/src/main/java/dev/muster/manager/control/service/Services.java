@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Creates, inspects, updates, rolls back and removes services. */
 public final class Services {
@@ -79,13 +80,20 @@ public final class Services {
         check(before, named, "");
         var pinned = pins.decide(authorized, Optional.empty(), request.getResolveImage(), request.getRegistryAuth());
         var id = Ids.create(random);
-        return new PreparedChange(transactions, clock, "CreateService", pinned.warning(), (state, changes) -> {
-            // The final name is chosen here: another service may have taken the first name while the registry was
-            // asked.
-            var spec = check(state, named(state, pinned.spec()), "");
-            var change = SpecChange.created(id, spec, clock.instant());
-            return put(state, changes, change);
-        });
+        return new PreparedChange(
+                transactions, clock, "CreateService", warnings(before, named, pinned.warning()), (state, changes) -> {
+                    // The final name is chosen here: another service may have taken the first name while the registry
+                    // was
+                    // asked.
+                    var spec = check(state, named(state, pinned.spec()), "");
+                    var change = SpecChange.created(id, spec, clock.instant());
+                    return put(state, changes, change);
+                });
+    }
+
+    private static List<String> warnings(ClusterState state, ServiceSpec requested, Optional<String> ofImage) {
+        return Stream.concat(ofImage.stream(), AutoscaledCount.warning(state, requested).stream())
+                .toList();
     }
 
     /** The spec with a name that is free, if it came without one. */
@@ -109,7 +117,7 @@ public final class Services {
             throw ControlFailure.exists("name conflicts with an existing object: service " + name + " already exists");
         }
         var admission = ServiceAdmission.beside(state);
-        var resolved = admission.references().resolve(spec);
+        var resolved = admission.references().resolve(AutoscaledCount.kept(state, spec));
         var stored = state.service(id);
         new RouteAdmission(state, List.of(), Set.of(id), clock.instant()).require(List.of(resolved));
         admission.require(resolved, stored);
@@ -190,13 +198,15 @@ public final class Services {
         if (request.getRollback()) {
             throw new IllegalArgumentException("a rollback cannot be prepared");
         }
-        var before = Lookup.service(transactions.read(), request.getId());
+        var read = transactions.read();
+        var before = Lookup.service(read, request.getId());
         checkUpdate(before, request);
         ControlFailure.check(() -> ServiceSpecCheck.checkChange(request.getSpec(), Optional.of(before.getSpec())));
         var authorized = withKeptAuth(before, request);
         var pinned =
                 pins.decide(authorized, Optional.of(before.getSpec()), request.getResolveImage(), auth(authorized));
-        return new PreparedChange(transactions, clock, "UpdateService", pinned.warning(), (state, changes) -> {
+        var warnings = warnings(read, authorized, pinned.warning());
+        return new PreparedChange(transactions, clock, "UpdateService", warnings, (state, changes) -> {
             var service = Lookup.service(state, before.getId());
             checkUpdate(service, request);
             var resolved = check(state, pinned.spec(), service.getId());

@@ -7,6 +7,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.StateBounds;
+import dev.muster.stack.label.AutoscaleSpec;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
@@ -35,11 +36,9 @@ final class TaskLimit {
      */
     static void require(
             ClusterState state, Collection<Service> services, long slots, ServiceSpec spec, Optional<Service> stored) {
-        long wanted = Replicas.slots(spec);
+        long wanted = maxSlots(spec);
         if (wanted <= 1
-                || wanted
-                        <= stored.map(service -> Replicas.slots(service.getSpec()))
-                                .orElse(0L)) {
+                || wanted <= stored.map(service -> maxSlots(service.getSpec())).orElse(0L)) {
             return;
         }
         var smallest = state.managers().values().stream().min(Comparator.comparingLong(TaskLimit::heapBytes));
@@ -60,6 +59,10 @@ final class TaskLimit {
                     + smallest.map(node -> node.getDescription().getHostname()).orElse("") + " may use "
                     + heap / MEGABYTE + " MB of memory: a larger MUSTER_HEAP for managers gives room for more");
         }
+    }
+
+    private static long maxSlots(ServiceSpec spec) {
+        return AutoscaleSpec.LABEL.of(spec).map(range -> (long) range.max()).orElse(Replicas.slots(spec));
     }
 
     private static long heapBytes(Node manager) {

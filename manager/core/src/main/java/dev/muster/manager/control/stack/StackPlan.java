@@ -24,6 +24,7 @@ import dev.muster.manager.control.payload.PayloadVersions;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.route.RouteAdmission;
+import dev.muster.manager.control.service.AutoscaledCount;
 import dev.muster.manager.control.service.DependencyCheck;
 import dev.muster.manager.control.service.Dependents;
 import dev.muster.manager.control.service.References;
@@ -269,7 +270,8 @@ final class StackPlan {
         var name = spec.getAnnotations().getName();
         StackCheck.within("service " + name, () -> {
             var references = References.to(state).before(newNetworks, versions.secrets(), versions.configs());
-            var resolved = references.resolve(spec);
+            var resolved = references.resolve(AutoscaledCount.kept(state, spec));
+            AutoscaledCount.warning(state, spec).ifPresent(notes::add);
             var stored = state.serviceNamed(name);
             new ServiceAdmission(state, staying.values(), references, hasIngress()).require(resolved, stored);
             if (stored.isEmpty()) {

@@ -1,0 +1,42 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
+import dev.muster.stack.label.AutoscaleSpec;
+import java.util.Optional;
+
+/** Requests do not set the number of replicas of an autoscaled service, except the first. Pure. */
+public final class AutoscaledCount {
+    private AutoscaledCount() {}
+
+    /** The requested spec with the number that is to be stored. */
+    public static ServiceSpec kept(ClusterState state, ServiceSpec requested) {
+        return state.featureLevel() < FeatureLevels.RELEASES
+                ? requested
+                : AutoscaleSpec.keepingCount(requested, stored(state, requested).orElse(requested));
+    }
+
+    /** Empty if the request names no number, or gets it. For a new service, clients send 1 by default. */
+    public static Optional<String> warning(ClusterState state, ServiceSpec requested) {
+        long asked = Replicas.of(requested);
+        long kept = Replicas.of(kept(state, requested));
+        if (asked == kept
+                || !requested.getReplicated().hasReplicas()
+                || (asked == 1 && stored(state, requested).isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "service " + requested.getAnnotations().getName() + " is autoscaled, so its number of replicas is "
+                        + kept + ", not " + asked + ": "
+                        + (asked == 0
+                                ? "'muster service stop' stops it"
+                                : "set min and max in the label " + AutoscaleSpec.LABEL.key()));
+    }
+
+    private static Optional<ServiceSpec> stored(ClusterState state, ServiceSpec requested) {
+        return state.serviceNamed(requested.getAnnotations().getName()).map(Service::getSpec);
+    }
+}
