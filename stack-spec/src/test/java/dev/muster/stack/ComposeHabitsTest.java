@@ -77,7 +77,7 @@ class ComposeHabitsTest {
         gpus: all                => a stack file says this in deploy.resources.reservations.generic_resources
         models: [a]              => run the model as a service with an image of its own
         provider: {type: a}      => a stack runs images: name one with image:
-        pre_start: [a]           => there are no hooks: let the image's entrypoint do it
+        pre_start: [a]           => must be a mapping
         ports: [{target: 80, host_ip: localhost}] => name one IPv4 address
         volumes: [data: /var/data] => write it without a space: data:/var/data
         volumes: ["C:\\\\data:/data"] => nodes run Linux: write a path such as /srv/data

@@ -23,6 +23,7 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.PublishRequest;
 import dev.muster.api.PullOptions;
 import dev.muster.api.SubscriptionMessage;
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.worker.agent.AgentConfig;
@@ -149,6 +150,50 @@ class WorkerNodeRealTest {
 
         stopOne(first);
         eraseBoth();
+    }
+
+    @Test
+    @Tag("long")
+    void runsHooksWithTheTasksSecretsAndVolumes() throws Exception {
+        var spec = demo.web();
+        var hooks = spec.getHooksBuilder();
+        hooks.addPreStartBuilder()
+                .addCommand("-c")
+                .addCommand("test -s /run/secrets/db_password && echo once >>/data/log");
+        hooks.addPreStartBuilder()
+                .setPerReplica(true)
+                .addCommand("-c")
+                .addCommand("echo each >>/data/log; until test -e /data/go; do sleep 0.1; done");
+        hooks.addPostStartBuilder()
+                .setDir("/data")
+                .addEnv("A={{.Task.Slot}}")
+                .addAllCommand(List.of("sh", "-c", "echo post $WHO $A >>log"));
+        hooks.addPreStopBuilder().addAllCommand(List.of("sh", "-c", "echo stop >>/data/log; kill 1; sleep 100"));
+        var replica = DemoStack.on(TaskLab.task(1, TASK_RUNNING, spec.build()), "10.77.0.11/24");
+        var once = demo.web(2, TaskState.TASK_COMPLETE).task().toBuilder().setPurpose(Task.Purpose.PRE_START);
+        var changes = demo.stack(TaskLab.desired(replica, TaskState.TASK_READY));
+        changes.add(DemoStack.set(Assignment.newBuilder().setTask(once)));
+        connect();
+        assign(AssignmentsMessage.Type.COMPLETE, changes);
+        awaitState(2, TaskState.TASK_COMPLETE);
+        assign(AssignmentsMessage.Type.INCREMENTAL, task(replica));
+        var log = worker.volumes().inspect("stuff").orElseThrow().mountpoint().resolve("log");
+        await("the second step", () -> log.toFile().length() > "once\n".length());
+
+        int port = manager.port();
+        manager.close();
+        worker.close();
+        worker = host.startWorker();
+        Files.createFile(log.resolveSibling("go"));
+        startManager(port);
+        connect();
+        assign(AssignmentsMessage.Type.COMPLETE, demo.stack(replica));
+        awaitState(1, TASK_RUNNING);
+        assertThat(exec(1, "busybox wget -q -O - http://web:8080/hello")).isEqualTo("from the image");
+        assign(AssignmentsMessage.Type.INCREMENTAL, task(TaskLab.desired(replica, TASK_SHUTDOWN)));
+        awaitState(1, TASK_SHUTDOWN);
+        assertThat(status(1).getErr()).isEmpty();
+        assertThat(log).hasContent("once\neach\npost web 1\nstop\n");
     }
 
     private void inspectFromInside() {

@@ -7,6 +7,8 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.GetNetworkResponse;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetServiceResponse;
+import dev.muster.api.HookSpec;
+import dev.muster.api.Hooks;
 import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListTasksResponse;
@@ -59,6 +61,15 @@ class ServiceUpdateTest {
         assertThat(run.err()).isEqualTo("service update paused: why\n");
         assertThat(daemon.sent(ControlCalls.updateService()))
                 .isEqualTo(message("id: \"sid\" rollback: true", UpdateServiceRequest.class));
+    }
+
+    @Test
+    void eachHookFlagIsOneStep() {
+        assertThat(Hooks.of(updated("--pre-start a --pre-start b --pre-start-timeout 1m --post-start= --pre-stop c")))
+                .isEqualTo(message(
+                        "pre_start { command: 'a' timeout { seconds: 60 } }"
+                                + " pre_start { command: 'b' timeout { seconds: 60 } } pre_stop { command: 'c' }",
+                        HookSpec.class));
     }
 
     private ServiceSpec updated(String flags) {

@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StackDiffTest {
 
@@ -143,6 +145,24 @@ class StackDiffTest {
         assertThat(run.status()).isOne();
         assertThat(run.err())
                 .isEqualTo("s_web: service update paused: m\nIts error: exit 3\nIts last output:\n  no config\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "FAILED, UNKNOWN, No new task starts. To try again: muster service update --force s_web",
+        "ROLLED_BACK, ROLLBACK_COMPLETED, The update was rolled back."
+    })
+    void aFailedPreStartFailsTheDeployWithItsLastOutput(String hook, String update, String advice) {
+        daemon.stream(
+                ControlCalls.serviceLogs(), "{}", message("messages { line: 'no table' }", ServiceLogsResponse.class));
+        daemon.on(ControlCalls.getTask(), message("task { purpose: PRE_START }", GetTaskResponse.class));
+        Run run = deploys(
+                "--detach=false",
+                "spec { annotations { name: 's_web' } } update_status { state: " + update + " } pre_start { state: "
+                        + hook + " task_id: 't' err: 'why' }",
+                "");
+        assertThat(run.status()).isOne();
+        assertThat(run.err()).isEqualTo("s_web: why\n" + advice + "\nIts last output:\n  no table\n");
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.muster.stack.convert;
 import com.google.protobuf.ByteString;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Device;
+import dev.muster.api.Hook;
+import dev.muster.api.Hooks;
 import dev.muster.api.Mount;
 import dev.muster.api.Privileges;
 import dev.muster.api.TmpfsOptions;
@@ -11,11 +13,12 @@ import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.SyntaxFailure;
 import dev.muster.stack.load.LoadContext;
 import java.io.IOException;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Settings of a service that Docker's {@code stack deploy} ignores, but Muster's nodes support: devices, privileges,
+ * Settings of a service that Docker's {@code stack deploy} ignores, but Muster's nodes support: devices, privileges, hooks,
  * an empty entrypoint, and the size of {@code /dev/shm}.
  */
 final class ComposeContainer {
@@ -44,6 +47,33 @@ final class ComposeContainer {
             security(name, (Value.Scalar) option, container);
         }
         service.scalar("shm_size").ifPresent(size -> sharedMemory(name, size, container));
+        Hooks.set(container, hook -> steps(name, service, hook));
+    }
+
+    private List<Hook> steps(String name, Value.Mapping service, String hook) {
+        List<Value> extension = service.items("x-" + hook);
+        if (!extension.isEmpty() && !service.items(hook).isEmpty()) {
+            context.problems()
+                    .add(
+                            service.keyAt(hook),
+                            "service " + name + " has both " + hook + " and x-" + hook,
+                            "they mean the same: use one of them");
+        }
+        return (extension.isEmpty() ? service.items(hook) : extension)
+                .stream().map(step -> step((Value.Mapping) step)).toList();
+    }
+
+    private static Hook step(Value.Mapping written) {
+        Hook.Builder step = Hook.newBuilder()
+                .addAllCommand(ServiceConverter.texts(written, "command"))
+                .setImage(written.text("image"))
+                .setUser(written.text("user"))
+                .setDir(written.text("working_dir"))
+                .addAllEnv(ServiceConverter.environment(written))
+                .setPrivileged(written.flag("privileged"))
+                .setPerReplica(written.flag("per_replica"));
+        DeployConverter.duration(written, "x-timeout").ifPresent(step::setTimeout);
+        return step.build();
     }
 
     private void device(Value.Scalar written, ContainerSpec.Builder container) {

@@ -34,7 +34,10 @@ final class Ignored {
             "restart",
             "security_opt",
             "shm_size",
-            "userns_mode");
+            "userns_mode",
+            "x-post_start",
+            "x-pre_start",
+            "x-pre_stop");
 
     private static final Map<String, String> DEPRECATED = new TreeMap<>(Map.of(
             "container_name",

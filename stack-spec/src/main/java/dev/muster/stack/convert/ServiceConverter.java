@@ -187,13 +187,13 @@ final class ServiceConverter {
         return upper ? LetterCase.lower(image.substring(0, end)) + image.substring(end) : image;
     }
 
-    private static List<String> texts(Value.Mapping mapping, String key) {
+    static List<String> texts(Value.Mapping mapping, String key) {
         return mapping.items(key).stream()
                 .map(item -> ((Value.Scalar) item).text())
                 .toList();
     }
 
-    private static List<String> environment(Value.Mapping service) {
+    static List<String> environment(Value.Mapping service) {
         return service.mapping("environment")
                 .map(variables -> variables.fields().entrySet().stream()
                         .map(entry -> entry.getValue().value().isNull()

@@ -1,5 +1,6 @@
 package dev.muster.stack.load;
 
+import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.EnvLines;
 import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Value;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A service's environment: its env files in order, then its {@code environment}. A variable with an empty or missing
@@ -28,6 +30,17 @@ final class EnvironmentLoader {
     }
 
     Value.Mapping resolve(Value.Mapping service) {
+        Value.Mapping result = resolveOwn(service);
+        if (context.dialect() == Dialect.COMPOSE) {
+            for (String key : ServiceLoader.HOOKS) {
+                result = result.change(
+                        key, steps -> Forms.each(steps, step -> Stream.of(resolveOwn((Value.Mapping) step))));
+            }
+        }
+        return result;
+    }
+
+    private Value.Mapping resolveOwn(Value.Mapping service) {
         Map<String, Value.Field> variables = new LinkedHashMap<>();
         List<Value> names = new ArrayList<>();
         for (Value file : service.items("env_file")) {

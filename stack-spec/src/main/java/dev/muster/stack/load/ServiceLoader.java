@@ -1,5 +1,6 @@
 package dev.muster.stack.load;
 
+import dev.muster.api.Hooks;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.ByteSize;
@@ -17,6 +18,10 @@ import java.util.stream.Stream;
 
 /** Converts one service, which has passed the schema check, to its long form. */
 final class ServiceLoader {
+
+    /** Both spellings stay as they are written, so that Docker can read what {@code stack config} prints. */
+    static final List<String> HOOKS =
+            Hooks.NAMES.stream().flatMap(name -> Stream.of(name, "x-" + name)).toList();
 
     private static final List<String> LISTS = List.of("dns", "dns_search", "expose", "group_add", "tmpfs");
     private static final List<String> UPDATE_DURATIONS = List.of("delay", "monitor");
@@ -64,7 +69,17 @@ final class ServiceLoader {
         for (String key : List.of("volumes", "secrets", "configs")) {
             service = service.change(key, items -> Forms.distinct(items, Value::bare));
         }
+        for (String key : HOOKS) {
+            service = service.change(key, steps -> Forms.each(steps, step -> Stream.of(hook(step, path + "." + key))));
+        }
         return service.change("ports", ports -> Forms.distinct(ports, Ports::identity));
+    }
+
+    private Value hook(Value step, String path) {
+        return ((Value.Mapping) step)
+                .change("command", value -> command(value, path + ".command"))
+                .change("environment", Forms::variables)
+                .change("x-timeout", ServiceLoader::duration);
     }
 
     private static Value.Mapping withoutNulls(Value.Mapping mapping) {

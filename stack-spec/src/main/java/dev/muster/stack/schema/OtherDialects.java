@@ -12,7 +12,6 @@ final class OtherDialects {
     private static final Pattern SERVICE = Pattern.compile("services\\.[^.]+");
 
     private static final String LIMITS = "use deploy.resources for limits and reservations";
-    private static final String HOOK = "there are no hooks: let the image's entrypoint do it";
 
     /** Keys of a service. Some of them are also written at the top level by mistake. */
     private static final Map<String, String> OF_SERVICE = Map.ofEntries(
@@ -37,9 +36,6 @@ final class OtherDialects {
             Map.entry("oom_kill_disable", "use oom_score_adj, and a higher deploy.resources.limits.memory"),
             Map.entry("pids_limit", "a stack file says this in deploy.resources.limits.pids"),
             Map.entry("platform", "a stack file says this in deploy.placement.constraints: node.platform.arch == …"),
-            Map.entry("post_start", HOOK),
-            Map.entry("pre_start", HOOK),
-            Map.entry("pre_stop", HOOK),
             Map.entry("profiles", "stack files have no profiles"),
             Map.entry("provider", "a stack runs images: name one with image:"),
             Map.entry("pull_policy", "nodes pull missing images by themselves"),

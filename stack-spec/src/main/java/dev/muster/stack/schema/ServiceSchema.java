@@ -12,6 +12,7 @@ import static dev.muster.stack.schema.Shape.Plain.NUMBER;
 import static dev.muster.stack.schema.Shape.Plain.STRING;
 import static dev.muster.stack.schema.Shape.Plain.STRING_OR_NUMBER;
 
+import dev.muster.api.Hooks;
 import dev.muster.stack.grammar.Vocabulary;
 import dev.muster.stack.schema.Shape.Either;
 import dev.muster.stack.schema.Shape.Keyed;
@@ -69,7 +70,25 @@ final class ServiceSchema {
                 .key("mac_address", STRING)
                 .key("network_mode", STRING)
                 .key("networks", Either.of(UNIQUE_STRINGS, networks()));
-        return compose(process(service)).extensions(7);
+        return hooks(compose(process(service))).extensions(7);
+    }
+
+    /** Docker refuses these keys, and skips them with the prefix x-. */
+    private static Keyed hooks(Keyed service) {
+        Keyed step = Keyed.closed()
+                .key("command", COMMAND)
+                .key("user", STRING)
+                .key("privileged", BOOLEAN)
+                .key("working_dir", STRING)
+                .key("environment", LIST_OR_MAP)
+                .key("x-timeout", DURATION);
+        Keyed ownContainer = step.key("image", STRING).key("per_replica", BOOLEAN);
+        Keyed result = service;
+        for (String name : Hooks.NAMES) {
+            Shape steps = new ListOf(name.equals(Hooks.PRE_START) ? ownContainer : step, false);
+            result = result.key(name, COMPOSE, steps).key("x-" + name, COMPOSE, steps);
+        }
+        return result;
     }
 
     private static Keyed process(Keyed service) {

@@ -8,6 +8,7 @@ import dev.muster.api.Config;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.CsiWork;
 import dev.muster.api.Driver;
+import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkDriver;
@@ -82,7 +83,7 @@ record AssignmentSet(
         if (task == null) {
             return Optional.empty();
         }
-        var revision = Optional.ofNullable(revisions.get(Ids.revision(task)));
+        var revision = Optional.ofNullable(revisions.get(Ids.revision(task))).map(found -> Hooks.runBy(task, found));
         var taskSecrets = new TreeMap<String, Secret>();
         var taskConfigs = new TreeMap<String, Config>();
         revision.ifPresent(found -> {

@@ -11,11 +11,17 @@ import java.util.Optional;
  * @param args not empty; no shell is added
  * @param environment added to the container's, "KEY=value"
  * @param user as in a spec; empty: the container's
+ * @param directory empty: the container's
  * @param timeout the command is killed after this time
  * @param outputLimitBytes the limit for both streams together; further output is read and dropped
  */
 public record ExecPlan(
-        List<String> args, List<String> environment, Optional<String> user, Duration timeout, int outputLimitBytes) {
+        List<String> args,
+        List<String> environment,
+        Optional<String> user,
+        Optional<String> directory,
+        Duration timeout,
+        int outputLimitBytes) {
 
     /** As much as Docker keeps of a health check's output. */
     public static final int DEFAULT_OUTPUT_LIMIT_BYTES = 4096;
@@ -31,9 +37,19 @@ public record ExecPlan(
         environment = List.copyOf(environment);
     }
 
+    /** A plan with the container's own working directory. */
+    public ExecPlan(
+            List<String> args,
+            List<String> environment,
+            Optional<String> user,
+            Duration timeout,
+            int outputLimitBytes) {
+        this(args, environment, user, Optional.empty(), timeout, outputLimitBytes);
+    }
+
     /** The command without its limits. */
     public ExecCommand command() {
-        return new ExecCommand(args, environment, user, List.of(), Optional.empty(), Optional.empty());
+        return new ExecCommand(args, environment, user, List.of(), directory, Optional.empty());
     }
 
     /** A plan with the container's own environment and user. */

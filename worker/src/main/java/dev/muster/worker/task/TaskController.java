@@ -2,6 +2,7 @@ package dev.muster.worker.task;
 
 import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.Hooks;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -42,6 +43,7 @@ final class TaskController {
     private final String taskId;
     private final String containerId;
     private final Teardown teardown;
+    private final TaskHooks hooks;
     private final ExitWatch exitWatch;
     private final PortWatch portWatch;
     private final LastFailure lastFailure;
@@ -64,6 +66,7 @@ final class TaskController {
         this.taskId = assigned.id();
         this.containerId = ContainerIds.of(taskId);
         this.teardown = new Teardown(node, taskId);
+        this.hooks = new TaskHooks(node, progress, this::report);
         this.lastFailure = LastFailure.ofTask(taskId);
         this.spec = assigned.container();
         this.exitWatch = new ExitWatch(node.runtime(), containerId, progress::ended);
@@ -186,15 +189,18 @@ final class TaskController {
         switch (step) {
             case TaskStep.Advance(var state, var message) ->
                 report(TaskEnding.advanced(
-                        statusWithExit(), state, message, node.clock().instant()));
+                        progress.statusWithExit(), state, message, node.clock().instant()));
             case TaskStep.Prepare prepare -> prepare();
             case TaskStep.Start start -> startContainer();
+            case TaskStep.AwaitPreStart _ -> hooks.awaitPreStart();
+            case TaskStep.ConcludePreStart _ -> hooks.concludePreStart();
+            case TaskStep.PostStart _ -> hooks.postStart(spec);
             case TaskStep.Stop(var forHealth) -> stopContainer(forHealth);
             case TaskStep.Conclude conclude -> conclude(progress.exit().orElseGet(ContainerExit::lost));
             case TaskStep.Lose lose -> conclude(ContainerExit.lost());
             case TaskStep.Release release -> {
                 healthWatch.end();
-                delayCleanup();
+                teardown.delayCleanup(progress);
                 teardown.release();
                 progress.released();
                 listener.detached(progress.assigned());
@@ -202,7 +208,7 @@ final class TaskController {
             case TaskStep.Erase erase -> {
                 healthWatch.end();
                 if (progress.container() == Container.ENDED) {
-                    delayCleanup();
+                    teardown.delayCleanup(progress);
                 }
                 teardown.erase(spec);
                 if (!progress.status().getContainer().getContainerId().isEmpty()) {
@@ -215,32 +221,20 @@ final class TaskController {
         }
     }
 
-    /** An ended task only takes up space, so its cleanup waits until no container is being started. */
-    private void delayCleanup() throws InterruptedException {
-        long since = node.nanoClock().getAsLong();
-        var left = node.gate().cleanupDelay(since);
-        while (!left.isZero()) {
-            progress.pause(left);
-            if (progress.closed()) {
-                throw new InterruptedException("closed");
-            }
-            left = node.gate().cleanupDelay(since);
-        }
-    }
-
     private void prepare() throws InterruptedException {
         long begun = node.nanoClock().getAsLong();
         if (progress.container() == Container.TRIAL) {
             new Teardown(node, taskId).release();
             progress.ended(Optional.empty());
         }
-        var preparation = new Preparation(node, progress.assigned());
-        if (!progress.whilePreparing(preparation::gather)) {
+        var preparation = new Preparation(node, hooks.next());
+        if (!hooks.beforePreparation() || !progress.whilePlanned(new TaskStep.Prepare(), preparation::gather)) {
             return;
         }
         var prepared = preparation.create();
         spec = prepared.spec();
         progress.created(containerId, spec.getHostname(), prepared.hostPorts(), preparation.isTrial());
+        hooks.prepared();
         events().publish("create");
         node.startTimes().prepared(preparation.pullNanos(), node.nanoClock().getAsLong() - begun);
     }
@@ -257,6 +251,9 @@ final class TaskController {
     }
 
     private void watch() {
+        if (hooks.inPreStart()) {
+            return;
+        }
         exitWatch.start();
         watchHealth();
         node.logs().watch(containerId, problem -> progress.remark(remarks -> remarks.withLog(problem)));
@@ -295,23 +292,16 @@ final class TaskController {
         }
     }
 
-    /** A stopped container's status says how it ended. */
-    private TaskStatus statusWithExit() {
-        var status = progress.status();
-        return progress.exit()
-                .map(exit -> status.toBuilder()
-                        .setContainer(TaskEnding.container(status, exit))
-                        .build())
-                .orElse(status);
-    }
-
     private void report(TaskStatus status) {
-        var next = TaskTimes.stamped(progress.remarks().addTo(status));
+        var next = TaskTimes.stamped(progress.remarks().addTo(teardown.withPreStopFailure(status)));
         if (next.getState() == TaskState.TASK_RUNNING && health().isPresent() && startedNanos != 0) {
             node.startTimes().healthy(node.nanoClock().getAsLong() - startedNanos);
             startedNanos = 0;
         }
-        node.journal().saveStatus(taskId, next, TaskStates.terminal(next.getState()));
+        // A migration must not start again after a loss of power.
+        boolean durable = TaskStates.terminal(next.getState())
+                || Hooks.isPreStart(assigned().task());
+        node.journal().saveStatus(taskId, next, durable);
         if (TaskStates.terminal(next.getState())) {
             progress.exit().ifPresent(events()::died);
         }

@@ -11,6 +11,8 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.worker.health.HealthState;
 import dev.muster.worker.task.TaskSituation.Container;
+import dev.muster.worker.task.TaskSituation.HookPhase;
+import java.util.Optional;
 
 /**
  * The task's state machine: derives the next step from the desired and the observed state. Pure. Uses only the current
@@ -37,7 +39,7 @@ public final class TaskPlan {
             case TASK_ACCEPTED -> new TaskStep.Advance(TASK_PREPARING, "preparing");
             case TASK_PREPARING -> prepare(now);
             case TASK_READY -> ready(now);
-            case TASK_STARTING -> starting(now);
+            case TASK_STARTING -> hook(now).orElseGet(() -> starting(now));
             case TASK_RUNNING -> running(now);
             case TASK_COMPLETE, TASK_SHUTDOWN, TASK_FAILED, TASK_REJECTED, TASK_REMOVE, TASK_ORPHANED, UNRECOGNIZED ->
                 throw new IllegalStateException("not a state with a next step: " + now.observed());
@@ -50,6 +52,8 @@ public final class TaskPlan {
         }
         boolean endedByItself = now.container() == Container.ENDED
                 && !now.stopping()
+                && now.hook() != HookPhase.PRE_START
+                && now.hook() != HookPhase.BETWEEN
                 && !TaskStates.before(now.observed(), TASK_STARTING);
         return endedByItself ? new TaskStep.Conclude() : new TaskStep.Advance(TASK_SHUTDOWN, "shutdown");
     }
@@ -75,6 +79,21 @@ public final class TaskPlan {
                         : new TaskStep.Advance(TASK_STARTING, "starting");
             case RUNNING, ENDED -> new TaskStep.Advance(TASK_STARTING, "starting");
         };
+    }
+
+    /** The step that the hooks of a starting task need; empty if it goes on like any other. */
+    private static Optional<TaskStep> hook(TaskSituation now) {
+        boolean well = now.health() != HealthState.Phase.UNHEALTHY;
+        boolean runs = now.container() == Container.RUNNING;
+        if (now.hook() == HookPhase.BETWEEN && !runs) {
+            return Optional.of(now.complete() ? new TaskStep.Prepare() : new TaskStep.Await());
+        }
+        if (now.hook() == HookPhase.PRE_START && well && (runs || now.container() == Container.ENDED)) {
+            return Optional.of(runs ? new TaskStep.AwaitPreStart() : new TaskStep.ConcludePreStart());
+        }
+        return now.hook() == HookPhase.POST_START && well && runs
+                ? Optional.of(new TaskStep.PostStart())
+                : Optional.empty();
     }
 
     private static TaskStep starting(TaskSituation now) {

@@ -47,6 +47,9 @@ final class TaskProgress {
     @Nullable
     private Thread closeBound;
 
+    /** The step that {@link #planBound} performs. */
+    private TaskStep planned = new TaskStep.Await();
+
     TaskProgress(AssignedTask assigned, TaskStatus status) {
         this.assigned = assigned;
         this.status = status;
@@ -142,6 +145,7 @@ final class TaskProgress {
     void created(String containerId, String hostname, List<PortConfig> hostPorts, boolean trial) {
         update(() -> {
             container = trial ? Container.TRIAL : Container.CREATED;
+            exit = Optional.empty();
             status = status.toBuilder()
                     .clearHostPorts()
                     .addAllHostPorts(hostPorts)
@@ -193,14 +197,14 @@ final class TaskProgress {
 
     private void woken() {
         changes++;
-        if (planBound != null && (closed || !stillPreparing())) {
+        if (planBound != null && (closed || !stillPlanned())) {
             planBound.interrupt();
         }
         lock.signalAll();
     }
 
-    private boolean stillPreparing() {
-        return TaskPlan.decide(situation()) instanceof TaskStep.Prepare;
+    private boolean stillPlanned() {
+        return TaskPlan.decide(situation()).equals(planned);
     }
 
     /** Blocks until there is something to do; empty when closed. */
@@ -222,13 +226,14 @@ final class TaskProgress {
     }
 
     /**
-     * Runs a part of the preparation that a change of plan interrupts.
+     * Runs a part of a step, which a change of plan interrupts.
      *
      * @return false if the plan has changed, so the result no longer matters
      */
-    boolean whilePreparing(Section section) throws InterruptedException {
+    boolean whilePlanned(TaskStep step, Section section) throws InterruptedException {
         try (var _ = lock.hold()) {
-            if (closed || !stillPreparing()) {
+            planned = step;
+            if (closed || !stillPlanned()) {
                 return false;
             }
             planBound = Thread.currentThread();
@@ -245,7 +250,7 @@ final class TaskProgress {
         try (var _ = lock.hold()) {
             planBound = null;
             interrupted |= Thread.interrupted();
-            if (interrupted || closed || !stillPreparing()) {
+            if (interrupted || closed || !stillPlanned()) {
                 return false;
             }
         }
@@ -291,7 +296,8 @@ final class TaskProgress {
                 container,
                 reason.isPresent() ? HealthState.Phase.UNHEALTHY : health,
                 stopping,
-                released);
+                released,
+                TaskHooks.phase(assigned, status));
     }
 
     AssignedTask assigned() {
@@ -300,6 +306,14 @@ final class TaskProgress {
 
     TaskStatus status() {
         return lock.read(() -> status);
+    }
+
+    /** A stopped container's status says how it ended. */
+    TaskStatus statusWithExit() {
+        return lock.read(() -> exit.map(how -> status.toBuilder()
+                        .setContainer(TaskEnding.container(status, how))
+                        .build())
+                .orElse(status));
     }
 
     Container container() {

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param health STARTING, HEALTHY or UNHEALTHY; HEALTHY if there is no check
  * @param stopping a stop has been ordered
  * @param released only the log and the status are left
+ * @param hook what its hooks need before it counts as running
  */
 public record TaskSituation(
         TaskState observed,
@@ -25,7 +26,20 @@ public record TaskSituation(
         Container container,
         HealthState.Phase health,
         boolean stopping,
-        boolean released) {
+        boolean released,
+        HookPhase hook) {
+
+    /** How far the task's hooks have come. */
+    public enum HookPhase {
+        /** The container is that of a pre_start step. */
+        PRE_START,
+        /** A pre_start step has succeeded, and the next container is still to be created. */
+        BETWEEN,
+        /** The container is the task's own, and a post_start step is left. */
+        POST_START,
+        /** No step is left before the task runs. */
+        DONE
+    }
 
     /** The state of the task's container. */
     public enum Container {

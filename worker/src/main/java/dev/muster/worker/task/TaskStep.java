@@ -14,7 +14,16 @@ public sealed interface TaskStep {
     /** Run the command. */
     record Start() implements TaskStep {}
 
-    /** Stop signal, grace period, kill. */
+    /** Wait for the container of a pre_start step to end. */
+    record AwaitPreStart() implements TaskStep {}
+
+    /** The container of a pre_start step has ended: go on, or fail. */
+    record ConcludePreStart() implements TaskStep {}
+
+    /** Run the next post_start step in the container. */
+    record PostStart() implements TaskStep {}
+
+    /** The pre_stop steps, stop signal, grace period, kill. */
     record Stop(boolean unhealthy) implements TaskStep {}
 
     /** The container has ended by itself: report how. */

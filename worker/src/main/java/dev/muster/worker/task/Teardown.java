@@ -3,6 +3,7 @@ package dev.muster.worker.task;
 import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Durations;
+import dev.muster.api.TaskStatus;
 import dev.muster.api.container.Signals;
 import dev.muster.worker.runtime.ContainerExit;
 import dev.muster.worker.runtime.ContainerSummary;
@@ -24,6 +25,9 @@ final class Teardown {
     /** Whether this object has deleted the container. A task that has ended never gets another one. */
     private boolean deleted;
 
+    private boolean preStopRan;
+    private Optional<String> preStopFailure = Optional.empty();
+
     Teardown(NodeServices node, String taskId) {
         this.node = node;
         this.taskId = taskId;
@@ -31,13 +35,19 @@ final class Teardown {
     }
 
     /**
-     * Stops the container: signal, grace period, kill.
+     * Stops the container: pre_stop, signal, grace period, kill.
      *
      * @param spec the spec with which it was created
      * @return how it ended; empty if it is gone
      */
     Optional<ContainerExit> stop(ContainerSpec spec) throws InterruptedException {
         var grace = Durations.duration(spec.hasStopGracePeriod(), spec.getStopGracePeriod(), DEFAULT_GRACE);
+        if (!preStopRan && spec.getHooks().getPreStopCount() > 0 && grace.isPositive()) {
+            long begun = node.nanoClock().getAsLong();
+            preStopRan = true;
+            preStopFailure = new HookCommands(node, containerId, spec.getHooks()).preStop(grace);
+            grace = grace.minusNanos(node.nanoClock().getAsLong() - begun);
+        }
         var runtime = node.runtime();
         try {
             runtime.kill(containerId, Signals.number(spec.getStopSignal()), false);
@@ -59,6 +69,14 @@ final class Teardown {
         }
     }
 
+    /** Shows a failure of pre_stop in a status that has no other error. */
+    TaskStatus withPreStopFailure(TaskStatus status) {
+        return preStopFailure
+                .filter(_ -> status.getErr().isEmpty())
+                .map(failure -> status.toBuilder().setErr(failure).build())
+                .orElse(status);
+    }
+
     private Optional<ContainerExit> kill() throws InterruptedException {
         node.runtime().kill(containerId, Signals.SIGKILL, true);
         var exit = node.runtime().await(containerId, KILL_TIMEOUT);
@@ -67,6 +85,19 @@ final class Teardown {
                     + " s: a process of container " + ContainerIds.shortId(containerId) + " may hang in the kernel");
         }
         return exit;
+    }
+
+    /** An ended task only takes up space, so its cleanup waits until no container is being started. */
+    void delayCleanup(TaskProgress progress) throws InterruptedException {
+        long since = node.nanoClock().getAsLong();
+        var left = node.gate().cleanupDelay(since);
+        while (!left.isZero()) {
+            progress.pause(left);
+            if (progress.closed()) {
+                throw new InterruptedException("closed");
+            }
+            left = node.gate().cleanupDelay(since);
+        }
     }
 
     private void deleteContainer() throws InterruptedException {

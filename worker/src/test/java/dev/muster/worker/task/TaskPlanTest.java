@@ -6,11 +6,13 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.worker.health.HealthState.Phase;
 import dev.muster.worker.task.TaskSituation.Container;
+import dev.muster.worker.task.TaskSituation.HookPhase;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,7 +63,8 @@ class TaskPlanTest {
         REJECTED  | RUNNING  | RUNNING | HEALTHY   | Stop
         """)
     void decides(TaskStateName observed, TaskStateName desired, Container container, Phase health, String step) {
-        var now = new TaskSituation(observed.state(), desired.state(), false, true, container, health, false, false);
+        var now = new TaskSituation(
+                observed.state(), desired.state(), false, true, container, health, false, false, HookPhase.DONE);
 
         assertThat(text(TaskPlan.decide(now))).isEqualTo(step);
     }
@@ -95,6 +98,12 @@ class TaskPlanTest {
     }
 
     private static List<TaskSituation> allSituations() {
+        return Stream.of(HookPhase.values())
+                .flatMap(hook -> situations(hook).stream())
+                .toList();
+    }
+
+    private static List<TaskSituation> situations(HookPhase hook) {
         var all = new ArrayList<TaskSituation>();
         for (var observed : OBSERVED) {
             for (var desired : DESIRED) {
@@ -109,7 +118,8 @@ class TaskPlanTest {
                                     container,
                                     health,
                                     (flags & 4) != 0,
-                                    (flags & 8) != 0));
+                                    (flags & 8) != 0,
+                                    hook));
                         }
                     }
                 }
@@ -139,7 +149,7 @@ class TaskPlanTest {
                 assertThat(TaskStates.before(now.desired(), TaskState.TASK_SHUTDOWN))
                         .isTrue();
             }
-            if (step instanceof TaskStep.Prepare) {
+            if (step instanceof TaskStep.Prepare && now.hook() != HookPhase.BETWEEN) {
                 assertThat(now.container()).isIn(Container.ABSENT, Container.EMPTY, Container.TRIAL);
                 assertThat(now.complete()).isTrue();
             }
@@ -194,7 +204,16 @@ class TaskPlanTest {
     private static TaskSituation after(TaskSituation now, TaskStep step) {
         return switch (step) {
             case TaskStep.Advance(var state, var message) -> with(now, state, now.container(), now.released());
-            case TaskStep.Prepare prepare -> with(now, now.observed(), Container.CREATED, false);
+            case TaskStep.Prepare _ ->
+                with(
+                        now,
+                        now.observed(),
+                        Container.CREATED,
+                        false,
+                        now.hook() == HookPhase.BETWEEN ? HookPhase.POST_START : now.hook());
+            case TaskStep.AwaitPreStart _ -> with(now, now.observed(), Container.ENDED, false);
+            case TaskStep.ConcludePreStart _ -> with(now, now.observed(), now.container(), false, HookPhase.BETWEEN);
+            case TaskStep.PostStart _ -> with(now, now.observed(), now.container(), false, HookPhase.DONE);
             case TaskStep.Start start -> with(now, now.observed(), Container.RUNNING, false);
             case TaskStep.Stop stop -> with(now, now.observed(), Container.ENDED, now.released());
             case TaskStep.Conclude conclude -> with(now, TaskState.TASK_FAILED, now.container(), false);
@@ -206,6 +225,11 @@ class TaskPlanTest {
     }
 
     private static TaskSituation with(TaskSituation now, TaskState observed, Container container, boolean released) {
+        return with(now, observed, container, released, now.hook());
+    }
+
+    private static TaskSituation with(
+            TaskSituation now, TaskState observed, Container container, boolean released, HookPhase hook) {
         return new TaskSituation(
                 observed,
                 now.desired(),
@@ -214,6 +238,7 @@ class TaskPlanTest {
                 container,
                 now.health(),
                 now.stopping(),
-                released);
+                released,
+                hook);
     }
 }

@@ -71,6 +71,10 @@ final class Convergence {
             return new View(List.of(), true, Optional.of(new View.End.Done("next run at " + next.get())));
         }
         changed |= now.service().getUpdateStatus().getState() == UpdateStatus.State.UPDATING;
+        Optional<View> hook = PreStartProgress.of(now.service(), changed);
+        if (hook.isPresent()) {
+            return hook.get();
+        }
         View view = progress(now, nanos);
         Optional<View.End> end = view.end().or(() -> repeatedFailure.check(now, nanos, toComplete));
         List<View.Line> lines = new ArrayList<>(view.lines());

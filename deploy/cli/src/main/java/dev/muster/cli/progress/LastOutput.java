@@ -2,9 +2,11 @@ package dev.muster.cli.progress;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetTaskRequest;
+import dev.muster.api.Hooks;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
 import dev.muster.api.ServiceLogsRequest;
+import dev.muster.api.Task;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
@@ -12,6 +14,9 @@ import dev.muster.cli.transport.UnreachableFailure;
 /** Adds the last lines of output of a failed task to the error message: they often name the reason. */
 record LastOutput(Invocation invocation) {
     private static final int LINES = 3;
+
+    /** A migration often ends with a stack trace. */
+    private static final int HOOK_LINES = 20;
 
     View add(View view) {
         return new View(view.lines(), view.converged(), view.end().map(this::add));
@@ -23,33 +28,32 @@ record LastOutput(Invocation invocation) {
 
     /** The message of the failure, followed by the task's error unless it has that already, and by its last output. */
     String message(View.End.Failed failed) {
-        String words = failed.task().map(this::ask).orElse("");
-        String error = failed.task().map(this::error).orElse("");
+        Task task = failed.task().map(this::read).orElse(Task.getDefaultInstance());
+        String words = failed.task()
+                .map(id -> ask(id, Hooks.isPreStart(task) ? HOOK_LINES : LINES))
+                .orElse("");
+        // The first line only, as other messages quote it.
+        String error = task.getStatus().getErr().lines().findFirst().orElse("");
         return failed.message()
                 + (failed.message().contains(error) ? "" : "\nIts error: " + error)
                 + (words.isEmpty() ? "" : "\nIts last output:" + words);
     }
 
-    /** The first line only, as other messages quote it. Empty if the task cannot be read. */
-    private String error(String task) {
+    /** The default instance if the task cannot be read. */
+    private Task read(String task) {
         try {
             var request = GetTaskRequest.newBuilder().setId(task).build();
-            String error = invocation
-                    .call(ControlCalls.getTask(), request)
-                    .getTask()
-                    .getStatus()
-                    .getErr();
-            return error.lines().findFirst().orElse("");
+            return invocation.call(ControlCalls.getTask(), request).getTask();
         } catch (DaemonFailure | UnreachableFailure _) {
-            return "";
+            return Task.getDefaultInstance();
         }
     }
 
-    private String ask(String task) {
+    private String ask(String task, int lines) {
         var request = ServiceLogsRequest.newBuilder()
                 .setSelector(LogSelector.newBuilder().addTaskIds(task))
                 .setOptions(
-                        LogOptions.newBuilder().setStdout(true).setStderr(true).setTail(LINES))
+                        LogOptions.newBuilder().setStdout(true).setStderr(true).setTail(lines))
                 .build();
         StringBuilder words = new StringBuilder();
         try {

@@ -76,7 +76,7 @@ final class ServiceFlags {
                         "vip",
                         "How the service's name is resolved: vip (one virtual address) or dnsrr (all tasks)",
                         _ -> {});
-        return common(ServiceRequirements.create(flags), true);
+        return common(ServiceRequirements.create(ServiceHooks.flags(flags)), true);
     }
 
     static Flags update() {
@@ -115,7 +115,7 @@ final class ServiceFlags {
                         "",
                         "How the service's name is resolved: vip (one virtual address) or dnsrr (all tasks)",
                         _ -> {});
-        return common(ServiceRequirements.update(flags), false);
+        return common(ServiceRequirements.update(ServiceHooks.flags(flags)), false);
     }
 
     private static void addAndRemove(Flags flags, String name, String word, String what, Flag.Check check) {

@@ -65,6 +65,7 @@ final class ServicePretty {
         task(spec.getTask());
         out.line("Endpoint Mode", LetterCase.lower(spec.getEndpoint().getMode().name()));
         ports();
+        ServiceHooks.print(service, out);
         ServiceRequirements.print(spec, out);
         health(spec.getTask().getContainer());
         return out.toString();

@@ -65,6 +65,7 @@ final class SpecFromFlags {
         EndpointSpec.Builder endpoint = EndpointSpec.newBuilder().setMode(SpecParts.endpointMode(flags));
         endpoint.addAllPorts(PublishOption.parseAll(flags.list("publish")));
         spec.setEndpoint(endpoint).setTask(task());
+        ServiceHooks.apply(flags, spec);
         ServiceRequirements.put(flags, spec);
         return spec.build();
     }

@@ -71,6 +71,7 @@ final class SpecUpdate {
             spec.getEndpointBuilder().clearPorts().addAllPorts(ports);
         }
         spec.setTask(task(current.getTask()));
+        ServiceHooks.apply(flags, spec);
         ServiceRequirements.change(flags, spec);
         return spec.build();
     }

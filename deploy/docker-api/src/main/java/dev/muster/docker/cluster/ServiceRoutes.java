@@ -6,6 +6,7 @@ import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.Filter;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetTaskRequest;
+import dev.muster.api.Hooks;
 import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListTasksRequest;
@@ -105,7 +106,7 @@ final class ServiceRoutes {
                 .setRegistryAuthFrom(authFrom(request.query("registryAuthFrom")));
         switch (request.query("rollback")) {
             case "", "none" ->
-                message.setSpec(withAddresses(calls, request.id(), spec(request)))
+                message.setSpec(withKept(calls, request.id(), spec(request)))
                         .setResolveImage(request.isOlderThan(CLIENTS_RESOLVE));
             case "previous" -> message.setRollback(true);
             case String unknown -> throw new HttpFailure(500, "unrecognized rollback option " + unknown);
@@ -115,11 +116,12 @@ final class ServiceRoutes {
                 calls.call(ControlCalls.updateService(), message.build()).getWarningsList());
     }
 
-    private static ServiceSpec withAddresses(Calls calls, String service, ServiceSpec sent) {
+    private static ServiceSpec withKept(Calls calls, String service, ServiceSpec sent) {
         var stored = calls.call(
                 ControlCalls.getService(),
                 GetServiceRequest.newBuilder().setId(service).build());
-        return PortAddresses.keeping(stored.getService().getSpec(), sent);
+        var before = stored.getService().getSpec();
+        return Hooks.keeping(before, PortAddresses.keeping(before, sent));
     }
 
     /** Clients for API versions before 1.44 may put the networks next to the task template instead of inside it. */

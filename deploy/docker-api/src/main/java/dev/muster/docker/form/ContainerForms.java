@@ -12,6 +12,8 @@ import dev.muster.api.Device;
 import dev.muster.api.DnsConfig;
 import dev.muster.api.FileTarget;
 import dev.muster.api.HealthConfig;
+import dev.muster.api.Hook;
+import dev.muster.api.HookSpec;
 import dev.muster.api.Mount;
 import dev.muster.api.Privileges;
 import dev.muster.api.SecretReference;
@@ -148,6 +150,21 @@ public final class ContainerForms {
             .always("PathInContainer", "target")
             .always("CgroupPermissions", "permissions");
 
+    private static final Form<Hook> HOOK = Form.of(Hook.getDefaultInstance())
+            .some("Command")
+            .some("Image")
+            .some("User")
+            .some("Dir")
+            .some("Env")
+            .some("Privileged")
+            .some("PerReplica")
+            .some("Timeout");
+
+    private static final Form<HookSpec> HOOKS = Form.of(HookSpec.getDefaultInstance())
+            .some("PreStart", "pre_start", HOOK)
+            .some("PostStart", "post_start", HOOK)
+            .some("PreStop", "pre_stop", HOOK);
+
     private static final Codec<String> ISOLATION =
             Codec.of(isolation -> TextNode.valueOf(isolation.isEmpty() ? "default" : isolation), (json, where) -> {
                 String isolation = PlainCodecs.text(json, where);
@@ -184,7 +201,8 @@ public final class ContainerForms {
             .some("Ulimits", "ulimits", ULIMIT)
             .some("OomScoreAdj")
             .some("Privileged")
-            .some("Devices", "devices", DEVICE);
+            .some("Devices", "devices", DEVICE)
+            .some("Hooks", "hooks", HOOKS);
 
     private ContainerForms() {}
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.Hooks;
 import dev.muster.api.Mount;
 import dev.muster.api.Platform;
 import dev.muster.api.Service;
@@ -17,6 +18,7 @@ import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.difference.Differences;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.gate.Calls;
 import dev.muster.manager.gate.Gate;
@@ -196,5 +198,38 @@ class DeployerTest {
                 .build();
         assertThat(FeatureLevels.refusal(new ControlFixture(6).state(), change)).isPresent();
         assertThat(FeatureLevels.refusal(fixture.state(), change)).isEmpty();
+    }
+
+    private void migrates(boolean privileged) {
+        var spec = stored().getSpec().toBuilder();
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .getHooksBuilder()
+                .addPreStartBuilder()
+                .addCommand("migrate")
+                .addEnv("ADMIN=hunter3")
+                .setPrivileged(privileged);
+        fixture.control.services().update(request().setSpec(spec).build());
+    }
+
+    @Test
+    void hooksStayThroughDockersClientWithTheirValuesHidden() throws IOException {
+        var before = stored().getSpec();
+        migrates(false);
+        var hooks = Hooks.of(stored().getSpec());
+        assertThat(new Differences(id -> id, false)
+                        .between(before, stored().getSpec())
+                        .toString())
+                .contains("pre_start.1.command", "pre_start.1.environment.ADMIN")
+                .doesNotContain("hunter3");
+        assertThat(ask("GET", "/services/db", "")).contains("ADMIN=(hidden)").doesNotContain("hunter3");
+        update("db:2", spec -> spec.withObject("/TaskTemplate/ContainerSpec").remove("Hooks"));
+        assertThat(Hooks.of(stored().getSpec())).isEqualTo(hooks);
+    }
+
+    @Test
+    void aPrivilegedHookReachesTheHost() {
+        migrates(true);
+        assertThatThrownBy(() -> update("db:2", _ -> {})).hasMessageContaining("has a privileged hook");
     }
 }

@@ -1,6 +1,7 @@
 package dev.muster.manager.allocator;
 
 import dev.muster.api.DualStack;
+import dev.muster.api.Hooks;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.Task;
@@ -18,7 +19,7 @@ final class TaskAllocation {
 
     /** The task with its addresses, or with the reason why it has to wait. */
     static Task allocate(ClusterState state, AddressBook addresses, Task task, Instant now) {
-        var revision = state.revision(task);
+        var revision = Hooks.runBy(task, state.revision(task));
         var wanted = new ArrayList<NetworkAttachmentConfig>();
         if (EndpointAllocation.usesIngress(revision.getEndpoint()) || revision.getRoutePortsCount() > 0) {
             var ingress = addresses.ingress();

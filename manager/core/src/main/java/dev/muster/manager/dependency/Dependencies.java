@@ -1,15 +1,19 @@
 package dev.muster.manager.dependency;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.Dependency;
+import dev.muster.api.Hooks;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Names;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.revision.Dirtiness;
+import dev.muster.manager.revision.PreStarts;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
 import java.util.HashSet;
@@ -40,6 +44,27 @@ public final class Dependencies {
      * may start.
      */
     public static Optional<String> obstacle(ClusterState state, Service service) {
+        if (Hooks.hasFailed(service)) {
+            return Optional.of(WAITS + Hooks.PRE_START + FAILED);
+        }
+        return otherServices(state, service)
+                .or(() -> Optional.of(WAITS + Hooks.PRE_START).filter(_ -> Hooks.isUnfinished(service)));
+    }
+
+    /** The same for the tasks of one revision, which may be left over from an update whose pre_start has not succeeded. */
+    public static Optional<String> obstacle(ClusterState state, Service service, ServiceRevision revision) {
+        if (Canaries.isOpen(service)
+                && revision.getRevision() == service.getPreviousRevision()
+                && !service.getPreStart().getUnpreparedRevisionsList().contains(revision.getRevision())) {
+            return otherServices(state, service);
+        }
+        return obstacle(state, service)
+                .or(() -> Optional.of(WAITS + "its replacement: pre_start has not succeeded for its revision")
+                        .filter(_ -> PreStarts.isUnprepared(service, revision)));
+    }
+
+    /** The part of the obstacle that pre_start waits for too. */
+    public static Optional<String> otherServices(ClusterState state, Service service) {
         if (service.getSpec().getDependenciesCount() == 0) {
             return Optional.empty();
         }
@@ -154,11 +179,12 @@ public final class Dependencies {
 
     /** Whether a task of the service's current version has failed, or finds no place. */
     private static boolean isFailing(ClusterState state, Service service) {
-        return tasks(state, service)
-                .filter(task -> !Dirtiness.dirty(state, service, task))
-                .anyMatch(task -> TaskStates.active(task)
-                        ? task.getRestarts().getTotal() > 0 || hasNoPlace(task)
-                        : hasFailed(task));
+        return Hooks.hasFailed(service)
+                || tasks(state, service)
+                        .filter(task -> !Dirtiness.dirty(state, service, task))
+                        .anyMatch(task -> TaskStates.active(task)
+                                ? task.getRestarts().getTotal() > 0 || hasNoPlace(task)
+                                : hasFailed(task));
     }
 
     /** A task that waits for a service which is on its way is not in trouble. */

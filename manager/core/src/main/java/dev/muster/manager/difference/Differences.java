@@ -84,7 +84,9 @@ public record Differences(UnaryOperator<String> networkNames, boolean showsConfi
     private static String text(String name, Value value) {
         if (value.exact() instanceof List<?> list) {
             var words = list.stream().map(String::valueOf).toList();
-            return COMMANDS.contains(name) ? ShellWords.join(words) : String.join("\n", words);
+            return COMMANDS.contains(name) || name.endsWith(".command")
+                    ? ShellWords.join(words)
+                    : String.join("\n", words);
         }
         return value.hidden() ? HIDDEN : value.text();
     }

@@ -55,6 +55,10 @@ final class FieldNames {
             Map.entry("ContainerSpec.capability_add", "cap_add"),
             Map.entry("ContainerSpec.capability_drop", "cap_drop"),
             Map.entry("ContainerSpec.pull", "registry credentials"),
+            Map.entry("ContainerSpec.hooks", NOTHING),
+            Map.entry("Hook.env", "environment"),
+            Map.entry("Hook.dir", "working_dir"),
+            Map.entry("Hook.timeout", "x-timeout"),
             Map.entry("SecretReference.file", NOTHING),
             Map.entry("ConfigReference.file", NOTHING),
             Map.entry("FileTarget.name", "target"),
@@ -89,7 +93,7 @@ final class FieldNames {
     private static final Set<String> SECRET = Set.of("SecretSpec.data", "ContainerSpec.pull");
 
     /** Fields that often hold passwords, although secrets exist for that. */
-    private static final Set<String> CONFIDENTIAL = Set.of("ContainerSpec.env", "Driver.options");
+    private static final Set<String> CONFIDENTIAL = Set.of("ContainerSpec.env", "Hook.env", "Driver.options");
 
     /** The name says which object it is, and ids say which version. */
     private static final Set<String> LEFT_OUT =

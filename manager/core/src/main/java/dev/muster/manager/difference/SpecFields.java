@@ -7,6 +7,7 @@ import com.google.protobuf.Duration;
 import com.google.protobuf.MapEntry;
 import com.google.protobuf.Message;
 import dev.muster.api.Durations;
+import dev.muster.api.HookSpec;
 import dev.muster.api.LetterCase;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
@@ -75,6 +76,11 @@ final class SpecFields {
             for (var line : (List<?>) value) {
                 var parts = String.valueOf(line).split("=", 2);
                 put(FieldNames.join(path, parts[0]), parts.length == 1 ? "" : parts[1], hidden);
+            }
+        } else if (field.getContainingType().equals(HookSpec.getDescriptor())) {
+            int number = 1;
+            for (var step : (List<?>) value) {
+                parts(path + "." + number++, (Message) step);
             }
         } else if (field.isRepeated() && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             ((List<?>) value).forEach(element -> element(path, field, (Message) element));

@@ -127,8 +127,17 @@ final class NodeItems {
     }
 
     private static void addLogin(ClusterState state, ServiceRevision revision, SortedMap<ItemKey, Assignment> items) {
-        state.loginFor(revision.getTask().getContainer().getImage())
-                .ifPresent(login -> items.put(ItemKey.login(login.getId()), assignment(login)));
+        var container = revision.getTask().getContainer();
+        addLogin(state, container.getImage(), items);
+        for (var step : container.getHooks().getPreStartList()) {
+            if (!step.getImage().isEmpty()) {
+                addLogin(state, step.getImage(), items);
+            }
+        }
+    }
+
+    private static void addLogin(ClusterState state, String image, SortedMap<ItemKey, Assignment> items) {
+        state.loginFor(image).ifPresent(login -> items.put(ItemKey.login(login.getId()), assignment(login)));
     }
 
     /** The part of a registry's login that nodes need. */

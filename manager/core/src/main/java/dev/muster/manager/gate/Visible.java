@@ -11,6 +11,7 @@ import dev.muster.api.DeployedCommit;
 import dev.muster.api.Driver;
 import dev.muster.api.FollowFailure;
 import dev.muster.api.GetClusterResponse;
+import dev.muster.api.Hook;
 import dev.muster.api.Node;
 import dev.muster.api.NodeVolume;
 import dev.muster.api.ServiceHistoryRequest;
@@ -72,6 +73,13 @@ final class Visible {
                                 .map(Visible::withoutValue)
                                 .toList())
                         .build());
+            case Hook step ->
+                step.toBuilder()
+                        .clearEnv()
+                        .addAllEnv(step.getEnvList().stream()
+                                .map(Visible::withoutValue)
+                                .toList())
+                        .build();
             case Driver driver ->
                 driver.toBuilder()
                         .putAllOptions(withoutPasswords(driver.getOptionsMap()))

@@ -1,6 +1,7 @@
 package dev.muster.manager.metrics;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.muster.api.Hooks;
 import dev.muster.api.LetterCase;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Node;
@@ -58,7 +59,9 @@ public final class ScrapeTargets {
 
     private static void addTasks(ClusterState state, Service service, int port, JsonGenerator json) throws IOException {
         for (var task : state.tasksByService(service.getId())) {
-            if (TaskStates.active(task) && task.getStatus().getState() == TaskState.TASK_RUNNING) {
+            if (TaskStates.active(task)
+                    && !Hooks.isPreStart(task)
+                    && task.getStatus().getState() == TaskState.TASK_RUNNING) {
                 for (var attached : task.getNetworksList()) {
                     addTask(state, service, task, attached, port, json);
                 }

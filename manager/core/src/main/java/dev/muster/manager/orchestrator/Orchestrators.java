@@ -4,6 +4,7 @@ import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.orchestrator.enforcer.LostNodeReconciler;
 import dev.muster.manager.orchestrator.enforcer.MoveReconciler;
 import dev.muster.manager.orchestrator.global.GlobalReconciler;
+import dev.muster.manager.orchestrator.hook.PreStartReconciler;
 import dev.muster.manager.orchestrator.job.GlobalJobReconciler;
 import dev.muster.manager.orchestrator.job.ReplicatedJobReconciler;
 import dev.muster.manager.orchestrator.job.ScheduleReconciler;
@@ -26,6 +27,7 @@ public final class Orchestrators {
                 new ReplicatedReconciler(),
                 new GlobalReconciler(),
                 new ScheduleReconciler(),
+                new PreStartReconciler(),
                 new ReplicatedJobReconciler(),
                 new GlobalJobReconciler(),
                 new UpdateReconciler(),

@@ -3,6 +3,8 @@ package dev.muster.manager.placement;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.Hook;
+import dev.muster.api.Hooks;
 import dev.muster.api.Mount;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkDriver;
@@ -36,7 +38,7 @@ public final class HostReach {
     /** The fields that are judged by their values. */
     static final Map<String, Set<String>> BY_VALUE = Map.of(
             "TaskSpec", words("container resources networks"),
-            "ContainerSpec", words("privileges mounts sysctls"),
+            "ContainerSpec", words("privileges mounts sysctls hooks"),
             "Privileges", Set.of());
 
     /** The fields that are known to reach the host, with the words for users. */
@@ -70,6 +72,9 @@ public final class HostReach {
                                 .flatMap(network -> PredefinedNetwork.of(network.getTarget()).stream())
                                 .filter(network -> network == PredefinedNetwork.HOST)
                                 .map(_ -> "is in the network of its host"),
+                        Hooks.all(container.getHooks())
+                                .filter(Hook::getPrivileged)
+                                .map(_ -> "has a privileged hook"),
                         container.getSysctlsMap().keySet().stream()
                                 .filter(name -> !name.matches(OWN_SYSCTLS))
                                 .map(name -> "sets the sysctl " + name),

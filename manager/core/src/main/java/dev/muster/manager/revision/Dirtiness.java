@@ -74,7 +74,7 @@ public final class Dirtiness {
                 || !relevantFields(before.getTask()).equals(relevantFields(after.getTask()));
     }
 
-    private static TaskSpec relevantFields(TaskSpec spec) {
+    static TaskSpec relevantFields(TaskSpec spec) {
         return withoutPullOptions(withoutPlacement(TaskShape.of(spec)));
     }
 

@@ -1,6 +1,7 @@
 package dev.muster.manager.revision;
 
 import dev.muster.api.Canaries;
+import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
 import dev.muster.api.JobStatus;
 import dev.muster.api.Replicas;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A service after a change of its spec, and the revision to create with it, in the same change set. A spec that makes
@@ -37,7 +39,9 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
         var service =
                 Service.newBuilder().setId(id).setSpec(spec).setRevision(1).setLatestRevision(1);
         runAgain(service, spec, now);
-        return new SpecChange(service.build(), Optional.of(revision(service.build())));
+        return new SpecChange(
+                PreStarts.updated(Service.getDefaultInstance(), service.build()),
+                Optional.of(revision(service.build())));
     }
 
     /** A user's update of any part, including scaling and labels. */
@@ -65,12 +69,12 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
                         .setRevision(0)
                         .clearId()
                         .build())) {
-            return new SpecChange(next.build(), Optional.empty());
+            return new SpecChange(PreStarts.updated(stored, next.build()), Optional.empty());
         }
         long number =
                 Math.max(stored.getLatestRevision(), Math.max(stored.getRevision(), stored.getPreviousRevision())) + 1;
         next.setRevision(number).setLatestRevision(number);
-        return new SpecChange(next.build(), Optional.of(revision(next.build())));
+        return new SpecChange(PreStarts.updated(stored, next.build()), Optional.of(revision(next.build())));
     }
 
     /**
@@ -81,9 +85,10 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
      */
     public static SpecChange requested(
             Service stored, Supplier<Collection<Task>> tasks, ServiceSpec spec, Instant now) {
-        var change = withSpec(stored, spec, now);
-        boolean skipped =
-                stored.hasPreviousSpec() && !Replicas.sameSpec(spec, previous(stored)) && hasFailed(stored, tasks);
+        var change = withSpec(stored, spec, now).map(next -> PreStarts.retried(stored, next));
+        boolean skipped = stored.hasPreviousSpec()
+                && !Replicas.sameSpec(spec, previous(stored))
+                && (Hooks.isUnfinished(stored) || hasFailed(stored, tasks));
         if (!skipped && !Replicas.sameSpec(spec, stored.getSpec())) {
             return change.withTrial(stored, now);
         }
@@ -133,7 +138,8 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
             next.clearPreviousSpec().clearPreviousRevision();
         }
         runAgain(next, stored.getPreviousSpec(), now);
-        return Optional.of(new SpecChange(next.build(), Optional.empty()));
+        return Optional.of(
+                new SpecChange(PreStarts.rolledBack(stored, next.build(), next.getRevision()), Optional.empty()));
     }
 
     /**
@@ -142,8 +148,9 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
      *
      * @param spec the spec with that revision's content
      */
-    public static SpecChange rolledBackTo(Service stored, ServiceSpec spec, Instant now) {
-        var change = withSpec(withoutTrial(RolledBackDigests.noted(stored, spec).build()), spec, now);
+    public static SpecChange rolledBackTo(Service stored, long target, ServiceSpec spec, Instant now) {
+        var change = withSpec(withoutTrial(RolledBackDigests.noted(stored, spec).build()), spec, now)
+                .map(next -> PreStarts.rolledBack(stored, next, target));
         return isJob(spec)
                 ? change
                 : new SpecChange(
@@ -193,7 +200,11 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
                 .setState(UpdateStatus.State.ROLLBACK_STARTED)
                 .setMessage(message)
                 .clearCompletedAt();
-        return Optional.of(new SpecChange(next.build(), Optional.empty()));
+        return Optional.of(new SpecChange(PreStarts.abandoned(stored, next.build()), Optional.empty()));
+    }
+
+    private SpecChange map(UnaryOperator<Service> change) {
+        return new SpecChange(change.apply(service), revision);
     }
 
     /** The revision that corresponds to the service's spec. */

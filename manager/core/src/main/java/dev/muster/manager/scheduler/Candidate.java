@@ -1,6 +1,7 @@
 package dev.muster.manager.scheduler;
 
 import dev.muster.api.GenericResource;
+import dev.muster.api.Hooks;
 import dev.muster.api.Node;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
@@ -202,7 +203,7 @@ final class Candidate {
         if (ports == null) {
             var read = new HashMap<HostPort, Set<String>>();
             state.tasksByNode(node.getId()).values().stream()
-                    .filter(TaskStates::holds)
+                    .filter(task -> TaskStates.holds(task) && !Hooks.isPreStart(task))
                     .forEach(task -> hold(
                             task.getId(), state.revision(task).getEndpoint().getPortsList(), read));
             hostPorts = read;

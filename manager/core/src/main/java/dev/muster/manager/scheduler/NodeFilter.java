@@ -14,6 +14,7 @@ import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.placement.Platforms;
 import dev.muster.manager.placement.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -82,6 +83,9 @@ record NodeFilter(
         filters.add(platforms(group));
         if (HostAccess.isWanted(group.revision().getTask())) {
             filters.add(hostAccess(group));
+        }
+        if (group.runsHooks()) {
+            filters.add(version(FeatureLevels.RELEASES, "a hook"));
         }
         if (PortAddresses.anyIn(group.ports())) {
             // An older node would open a port in host mode on all of its addresses.

@@ -1,6 +1,7 @@
 package dev.muster.manager.scheduler;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Hooks;
 import dev.muster.api.Node;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -66,7 +67,14 @@ final class PlacementPass {
 
     /** Places the group's tasks, as far as there is room, or notes why they have to wait. */
     void place(TaskGroup group) {
-        var obstacle = state.service(group.serviceId()).flatMap(service -> Dependencies.obstacle(state, service));
+        var hooks = group.tasks().stream().collect(Collectors.partitioningBy(Hooks::isPreStart));
+        hooks.getOrDefault(true, List.of()).forEach(task -> choose(TaskGroup.ofHook(state, task)));
+        placeReplicas(new TaskGroup(group.revision(), hooks.getOrDefault(false, List.of())));
+    }
+
+    private void placeReplicas(TaskGroup group) {
+        var obstacle = state.service(group.serviceId())
+                .flatMap(service -> Dependencies.obstacle(state, service, group.revision()));
         if (obstacle.isEmpty()) {
             admit(group);
             return;

@@ -1,7 +1,9 @@
 package dev.muster.manager.scheduler;
 
+import dev.muster.api.Hooks;
 import dev.muster.api.Node;
 import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.HomeVolumes;
@@ -79,6 +81,10 @@ final class VolumeHomes {
             // report volumes.
             return last.filter(this::hasSome).stream().toList();
         }
+        var prepared = prepared().filter(this::hasSome);
+        if (prepared.isPresent()) {
+            return List.of(prepared.get());
+        }
         var counts = new HashMap<String, Integer>();
         volumes.forEach(volume -> state.nodesWithVolume(volume).forEach(id -> counts.merge(id, 1, Integer::sum)));
         int maximum = counts.values().stream().mapToInt(count -> count).max().orElse(0);
@@ -94,7 +100,20 @@ final class VolumeHomes {
     Optional<Node> preferred() {
         return volumes.isEmpty()
                 ? Optional.empty()
-                : last().flatMap(former -> state.node(former.getNodeId())).filter(this::hasSome);
+                : last().flatMap(former -> state.node(former.getNodeId()))
+                        .filter(this::hasSome)
+                        .or(this::prepared);
+    }
+
+    /** The node on which pre_start has prepared the slot's volumes. It may not have reported their content yet. */
+    private Optional<Node> prepared() {
+        return state.taskQueries().extraTasks(group.serviceId()).stream()
+                .filter(other -> Hooks.isPreStart(other)
+                        && other.getSlot() == task.getSlot()
+                        && other.getStatus().getState() == TaskState.TASK_COMPLETE)
+                .max(Comparator.comparing(
+                        other -> Timestamps.instant(other.getMeta().getCreatedAt())))
+                .flatMap(hook -> state.node(hook.getNodeId()));
     }
 
     private boolean hasSome(Node node) {

@@ -92,6 +92,9 @@ public final class FeatureLevels {
         if (change.getObject().hasFollowedStack()) {
             return RELEASES;
         }
+        if (change.getObject().getService().getSpec().getTask().getContainer().hasHooks()) {
+            return RELEASES;
+        }
         if (change.getObject().hasCertificate()
                 || change.getObject().hasIssuer()
                 || change.getObject().getCluster().getSpec().hasRoutes()) {

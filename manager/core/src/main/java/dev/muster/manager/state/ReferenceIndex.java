@@ -130,6 +130,9 @@ record ReferenceIndex(
         RegistryNames.ofImage(task.getContainer().getImage())
                 .map(ObjectKey::registry)
                 .ifPresent(key -> keys.add(key));
+        for (var step : task.getContainer().getHooks().getPreStartList()) {
+            RegistryNames.ofImage(step.getImage()).map(ObjectKey::registry).ifPresent(key -> keys.add(key));
+        }
         ClusterVolumes.mounts(task).forEach(mount -> add(keys, Kind.KIND_CLUSTER_VOLUME, mount.getSource()));
         return keys;
     }

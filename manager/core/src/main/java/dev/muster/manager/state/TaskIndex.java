@@ -1,5 +1,6 @@
 package dev.muster.manager.state;
 
+import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Resources;
@@ -206,7 +207,7 @@ record TaskIndex(
             @Nullable Task task,
             PersistentMap<String, ServiceRevision> revisions,
             int by) {
-        if (task == null || !TaskStates.holds(task)) {
+        if (task == null || !TaskStates.holds(task) || Hooks.isPreStart(task)) {
             return loads;
         }
         var revision = revisions.get(Ids.revision(task));

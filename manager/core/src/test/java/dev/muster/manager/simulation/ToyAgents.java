@@ -1,5 +1,6 @@
 package dev.muster.manager.simulation;
 
+import dev.muster.api.Hooks;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -140,7 +141,7 @@ public final class ToyAgents {
 
     private Behaviour behaviour(ClusterState state, Task task) {
         return behaviours.getOrDefault(
-                state.revision(task).getTask().getContainer().getImage(), RUNS);
+                Hooks.runBy(task, state.revision(task)).getTask().getContainer().getImage(), RUNS);
     }
 
     private static Task observed(Task task, TaskState state, Instant now) {

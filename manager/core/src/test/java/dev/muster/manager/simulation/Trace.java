@@ -1,5 +1,6 @@
 package dev.muster.manager.simulation;
 
+import dev.muster.api.Hooks;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -112,7 +113,8 @@ public final class Trace {
 
     private String name(Task task) {
         return names.computeIfAbsent(task.getId(), _ -> {
-            var place = task.getServiceName() + "." + (task.getSlot() == 0 ? task.getNodeId() : task.getSlot());
+            var place = task.getServiceName() + "."
+                    + (Hooks.isPreStart(task) ? "hook-" : task.getSlot() == 0 ? task.getNodeId() : task.getSlot());
             int count = counts.merge(place, 1, Integer::sum);
             return place + (count <= LETTERS ? String.valueOf((char) ('a' + count - 1)) : "#" + count);
         });

@@ -35,6 +35,7 @@ public final class ContainerSpecCheck {
             throw SpecFailure.invalid("ContainerSpec: " + e.getMessage());
         }
         mounts(container.getMountsList());
+        HookCheck.check(container);
         container.getHostsList().forEach(ContainerSpecCheck::host);
         if (container.hasHealthcheck()) {
             HealthTests.problem(container.getHealthcheck()).ifPresent(problem -> {

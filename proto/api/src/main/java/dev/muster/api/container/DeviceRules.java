@@ -25,7 +25,10 @@ public final class DeviceRules {
 
     /** Whether the container may run only on nodes whose operator allows privileged containers. */
     public static boolean needsPermission(ContainerSpec spec) {
-        return spec.getPrivileged() || spec.getDevicesCount() > 0;
+        return spec.getPrivileged()
+                || spec.getDevicesCount() > 0
+                || spec.getHooks().getPreStartList().stream()
+                        .anyMatch(step -> step.getPrivileged() && step.getPerReplica());
     }
 
     /** The limits for block devices, by their names in an OCI spec. */

@@ -1,6 +1,8 @@
 package dev.muster.api.template;
 
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.Hook;
+import dev.muster.api.Hooks;
 import dev.muster.api.Mount;
 import dev.muster.api.gotemplate.TemplateFailure;
 import java.util.Map;
@@ -26,6 +28,17 @@ public final class SpecTemplates {
         for (var mount : spec.getMountsList()) {
             expanded.addMounts(expand(mount, values));
         }
+        Hooks.set(
+                expanded,
+                name -> Hooks.steps(spec.getHooks(), name).stream()
+                        .map(step -> expand(name, step, values))
+                        .toList());
+        return expanded.build();
+    }
+
+    private static Hook expand(String name, Hook step, Map<String, Object> values) {
+        var expanded = step.toBuilder().clearEnv();
+        step.getEnvList().forEach(env -> expanded.addEnv(expand("env of " + name, env, values)));
         return expanded.build();
     }
 

@@ -292,7 +292,7 @@ public final class Services {
 
     private SpecChange rolledBackTo(ClusterState state, Service service, long revision) {
         var spec = ServiceHistory.specAt(state, service, revision);
-        return SpecChange.rolledBackTo(service, check(state, spec, service.getId()), clock.instant());
+        return SpecChange.rolledBackTo(service, revision, check(state, spec, service.getId()), clock.instant());
     }
 
     /** The revisions that are kept, with their differences. */

@@ -1,6 +1,7 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Filter;
+import dev.muster.api.Hooks;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -129,7 +130,8 @@ final class TaskFilter {
 
     /** Clients count these tasks as replicas, to see whether an update is done. */
     private boolean upToDate(Task task) {
-        return !TaskStates.extra(task)
+        return !Hooks.isPreStart(task)
+                && !TaskStates.extra(task)
                 && state.service(task.getServiceId())
                         .map(service ->
                                 !Dirtiness.dirty(service, task, state.revision(task), state.node(task.getNodeId())))

@@ -5,6 +5,7 @@ import dev.muster.api.ClusterVolumeSpec;
 import dev.muster.api.Config;
 import dev.muster.api.ConfigSpec;
 import dev.muster.api.FieldChange;
+import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
@@ -312,10 +313,12 @@ final class StackPlan {
         actions.add(serviceActions.of(StackAction.Action.UPDATE, changed));
     }
 
-    /** Deploying again resumes a paused update. */
+    /** Deploying again resumes a paused update, and tries a failed pre_start again. */
     private static boolean paused(Service service) {
         var update = service.getUpdateStatus().getState();
-        return update == UpdateStatus.State.PAUSED || update == UpdateStatus.State.ROLLBACK_PAUSED;
+        return update == UpdateStatus.State.PAUSED
+                || update == UpdateStatus.State.ROLLBACK_PAUSED
+                || Hooks.hasFailed(service);
     }
 
     private void create(Message object, Kind kind, String name, String id) {

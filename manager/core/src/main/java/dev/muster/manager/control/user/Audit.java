@@ -3,9 +3,11 @@ package dev.muster.manager.control.user;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
 import dev.muster.api.AuditText;
+import dev.muster.api.Hooks;
 import dev.muster.api.ListAuditRequest;
 import dev.muster.api.ListAuditResponse;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Filters;
@@ -82,8 +84,13 @@ public final class Audit {
     }
 
     private static boolean hasValues(Service service) {
-        return service.getSpec().getTask().getContainer().getEnvCount() > 0
-                || service.getPreviousSpec().getTask().getContainer().getEnvCount() > 0;
+        return hasValues(service.getSpec()) || hasValues(service.getPreviousSpec());
+    }
+
+    private static boolean hasValues(ServiceSpec spec) {
+        var container = spec.getTask().getContainer();
+        return container.getEnvCount() > 0
+                || (container.hasHooks() && Hooks.all(container.getHooks()).anyMatch(step -> step.getEnvCount() > 0));
     }
 
     public ListAuditResponse list(ListAuditRequest request) {

@@ -2,6 +2,7 @@ package dev.muster.manager.orchestrator.enforcer;
 
 import dev.muster.api.Availability;
 import dev.muster.api.GenericResource;
+import dev.muster.api.Hooks;
 import dev.muster.api.Node;
 import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
@@ -105,7 +106,7 @@ final class MisplacedTasks {
         boolean described = node.getDescription().hasResources();
         var free = FreeResources.of(node);
         for (var task : state.tasksByNode(node.getId()).values()) {
-            if (!SlotTasks.isPlaced(task)) {
+            if (!SlotTasks.isPlaced(task) || Hooks.isPreStart(task)) {
                 continue;
             }
             if (!staysWithNode(task) && isExcluded(task, node)) {

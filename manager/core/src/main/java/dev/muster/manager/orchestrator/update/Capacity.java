@@ -1,5 +1,6 @@
 package dev.muster.manager.orchestrator.update;
 
+import dev.muster.api.Hooks;
 import dev.muster.api.Node;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
@@ -109,7 +110,7 @@ final class Capacity {
         long ofService = 0;
         for (var task : state.tasksByNode(node.getId()).values()) {
             if (SlotTasks.isPlaced(task) && !without.contains(task.getId()) && !StopFirst.sharesPlace(state, task)) {
-                var revision = state.revision(task);
+                var revision = Hooks.runBy(task, state.revision(task));
                 var reserved = revision.getTask().getResources().getReservations();
                 free.take(reserved.getNanoCpus(), reserved.getMemoryBytes());
                 free.takeGeneric(task.getAssignedResourcesList());

@@ -10,11 +10,11 @@ import java.util.Optional;
  * The reason why a service cannot roll back: it has no previous spec, or an object that this spec refers to is gone.
  * Pure.
  */
-final class RollbackObstacle {
+public final class RollbackObstacle {
     private RollbackObstacle() {}
 
     /** The obstacle, for users; empty if there is none. */
-    static Optional<String> of(ClusterState state, Service service) {
+    public static Optional<String> of(ClusterState state, Service service) {
         if (!service.hasPreviousSpec()) {
             return Optional.of("no previous spec is available");
         }

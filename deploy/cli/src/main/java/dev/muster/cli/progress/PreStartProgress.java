@@ -1,0 +1,48 @@
+package dev.muster.cli.progress;
+
+import dev.muster.api.Hooks;
+import dev.muster.api.PreStartStatus;
+import dev.muster.api.Service;
+import dev.muster.api.UpdateStatus;
+import java.util.List;
+import java.util.Optional;
+
+/** The progress of a service while its tasks wait for pre_start, or after that has failed. Pure. */
+final class PreStartProgress {
+    private PreStartProgress() {}
+
+    /**
+     * Empty if the tasks and the update tell the progress.
+     *
+     * @param changed whether a rollback is about the awaited change, and not about an earlier one
+     */
+    static Optional<View> of(Service service, boolean changed) {
+        var status = service.getPreStart();
+        var name = service.getSpec().getAnnotations().getName();
+        var update = service.getUpdateStatus().getState();
+        return switch (status.getState()) {
+            case DUE -> update == UpdateStatus.State.PAUSED ? Optional.empty() : waiting(service);
+            // The managers are about to pause the update or to roll it back, which decides the advice.
+            case FAILED ->
+                update == UpdateStatus.State.UPDATING
+                        ? waiting(service)
+                        : failed(status, "No new task starts. To try again: muster service update --force " + name);
+            case ROLLED_BACK ->
+                changed && service.hasUpdateStatus() ? failed(status, "The update was rolled back.") : Optional.empty();
+            case DONE, UNRECOGNIZED -> Optional.empty();
+        };
+    }
+
+    private static Optional<View> waiting(Service service) {
+        var status = service.getPreStart();
+        var text = Hooks.describe(Hooks.of(service.getSpec()), Hooks.PRE_START, status.getStep())
+                + (status.getTaskId().isEmpty() ? " has not begun" : " in task " + status.getTaskId());
+        return Optional.of(new View(List.of(new View.Line("overall progress", text)), false, Optional.empty()));
+    }
+
+    private static Optional<View> failed(PreStartStatus status, String advice) {
+        var task = Optional.of(status.getTaskId()).filter(id -> !id.isEmpty());
+        return Optional.of(
+                new View(List.of(), false, Optional.of(new View.End.Failed(status.getErr() + "\n" + advice, task))));
+    }
+}

@@ -1,0 +1,221 @@
+package dev.muster.manager.orchestrator.hook;
+
+import dev.muster.api.Hooks;
+import dev.muster.api.PreStartStatus;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateConfig;
+import dev.muster.api.UpdateStatus;
+import dev.muster.manager.dependency.Dependencies;
+import dev.muster.manager.loop.Decision;
+import dev.muster.manager.orchestrator.slot.Mode;
+import dev.muster.manager.orchestrator.slot.NewTasks;
+import dev.muster.manager.orchestrator.update.RollbackObstacle;
+import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.revision.PreStarts;
+import dev.muster.manager.revision.SpecChange;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.stack.grammar.GoDuration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * One pass over one service's pre_start. A step's task is created in the change set that names it in the service, so no
+ * leader repeats it. A step that has started may finish even if the spec changes, and the next one waits for it:
+ * a migration is neither cut off nor overtaken. Used once, one thread.
+ */
+final class PreStartRun {
+    static final String ORIGIN = "pre-start";
+    private static final String ACTION = "PreStart";
+
+    private final ClusterState state;
+    private final Service service;
+    private final PreStartStatus status;
+    private final Instant now;
+    private final RandomGenerator random;
+    private final ChangeSetBuilder changes;
+    private Decision wakeups = Decision.NOTHING;
+
+    PreStartRun(ClusterState state, Service service, Instant now, RandomGenerator random) {
+        this.state = state;
+        this.service = service;
+        this.status = service.getPreStart();
+        this.now = now;
+        this.random = random;
+        this.changes = new ChangeSetBuilder(now, ORIGIN).require(service);
+    }
+
+    Decision advance() {
+        var tasks = state.taskQueries().extraTasks(service.getId()).stream()
+                .filter(Hooks::isPreStart)
+                .toList();
+        tasks.stream().filter(TaskStates::active).forEach(this::watch);
+        if (status.getState() == PreStartStatus.State.DUE) {
+            if (!status.getTaskId().isEmpty()) {
+                state.task(status.getTaskId()).ifPresentOrElse(this::conclude, () -> fail("its task is gone"));
+            } else if (mayBegin(tasks)) {
+                begin();
+            }
+        }
+        if (Hooks.hasFailed(service)) {
+            endUpdate();
+        }
+        removeOld(tasks);
+        return wakeups.and(Decision.propose(changes));
+    }
+
+    private boolean mayBegin(List<Task> tasks) {
+        return !service.hasStopped()
+                && service.getUpdateStatus().getState() != UpdateStatus.State.PAUSED
+                && tasks.stream().noneMatch(task -> TaskStates.holds(task) && !isLost(task))
+                && Dependencies.otherServices(state, service).isEmpty();
+    }
+
+    private void begin() {
+        var task = NewTasks.of(service, random, now)
+                .setRevision(service.getRevision())
+                .setPurpose(Task.Purpose.PRE_START)
+                .setHookStep(status.getStep())
+                .setDesiredState(TaskState.TASK_COMPLETE)
+                // The first slot, whose volumes it gets.
+                .setSlot(Mode.of(service) == Mode.REPLICATED ? 1 : 0)
+                .build();
+        changes.create(task).automatic(ACTION, service, step() + " begins for revision " + service.getRevision());
+        write(status.toBuilder().setTaskId(task.getId()));
+    }
+
+    private void watch(Task task) {
+        boolean started = !TaskStates.before(task.getStatus().getState(), TaskState.TASK_STARTING);
+        if (!started && !isCurrent(task)) {
+            changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE));
+        } else if (!TaskStates.holds(task) && (service.hasStopped() || task.getRevision() != service.getRevision())) {
+            // No node knows it, so a task with the current constraints and credentials can take its place.
+            changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE));
+            write(status.toBuilder().clearTaskId());
+        } else if (isLost(task)) {
+            stop(task, "its node was lost, so its result is unknown");
+        } else if (service.hasStopped()) {
+            stop(task, "the service was stopped");
+        } else if (started && !task.hasHookStartedAt()) {
+            changes.update(task.toBuilder().setHookStartedAt(Timestamps.of(now)).build());
+        } else {
+            limit(task, started);
+        }
+    }
+
+    /** Finding a node and pulling the image have a limit of their own, so that a short timeout means the command. */
+    private void limit(Task task, boolean started) {
+        var timeout = Hooks.timeout(
+                state.revision(task).getTask().getContainer().getHooks().getPreStart(task.getHookStep()));
+        var limit = started || timeout.compareTo(Hooks.DEFAULT_TIMEOUT) > 0 ? timeout : Hooks.DEFAULT_TIMEOUT;
+        var deadline = Timestamps.instant(
+                        started ? task.getHookStartedAt() : task.getMeta().getCreatedAt())
+                .plus(limit);
+        if (now.isBefore(deadline)) {
+            wakeups = wakeups.orWakeAt(deadline);
+            return;
+        }
+        var error = task.getStatus().getErr();
+        stop(
+                task,
+                "it did not " + (started ? "end" : "start") + " within " + GoDuration.format(limit)
+                        + (error.isEmpty() ? "" : ": " + error));
+    }
+
+    private void stop(Task task, String reason) {
+        var stopped = task.toBuilder().setDesiredState(TaskState.TASK_SHUTDOWN);
+        stopped.getStatusBuilder().setErr(reason);
+        changes.update(stopped.build());
+        if (isCurrent(task)) {
+            fail(reason);
+        }
+    }
+
+    private void conclude(Task task) {
+        if (TaskStates.active(task)) {
+            return;
+        }
+        var end = task.getStatus();
+        if (end.getState() != TaskState.TASK_COMPLETE) {
+            fail(end.getErr().isEmpty() ? "its task ended as " + TaskStates.display(end.getState()) : end.getErr());
+            return;
+        }
+        changes.automatic(ACTION, service, step() + " has succeeded");
+        Hooks.nextOnce(Hooks.of(service.getSpec()), status.getStep() + 1)
+                .ifPresentOrElse(
+                        next -> write(status.toBuilder().setStep(next).clearTaskId()),
+                        () -> changes.update(PreStarts.succeeded(state, service)));
+    }
+
+    private void fail(String reason) {
+        var error = step() + " has failed: " + reason;
+        changes.automatic(ACTION, service, error);
+        write(status.toBuilder().setState(PreStartStatus.State.FAILED).setErr(error));
+    }
+
+    /** The failure action continue pauses too: no task of the revision may start. */
+    private void endUpdate() {
+        var update = service.getUpdateStatus().getState();
+        if (update == UpdateStatus.State.ROLLBACK_STARTED) {
+            pause(UpdateStatus.State.ROLLBACK_PAUSED, "rollback paused: " + status.getErr());
+        } else if (update == UpdateStatus.State.UPDATING) {
+            var paused = "update paused: " + status.getErr();
+            if (service.getSpec().getUpdate().getFailureAction() != UpdateConfig.FailureAction.ROLLBACK) {
+                pause(UpdateStatus.State.PAUSED, paused);
+                return;
+            }
+            RollbackObstacle.of(state, service)
+                    .ifPresentOrElse(
+                            obstacle -> pause(
+                                    UpdateStatus.State.PAUSED,
+                                    paused + ": cannot roll back service because " + obstacle),
+                            this::rollBack);
+        }
+    }
+
+    private void pause(UpdateStatus.State paused, String message) {
+        var next = service.toBuilder();
+        next.getUpdateStatusBuilder().setState(paused).setMessage(message);
+        changes.update(next.build());
+    }
+
+    private void rollBack() {
+        var message = "update rolled back: " + status.getErr();
+        changes.update(SpecChange.abandoned(service, message).orElseThrow().service())
+                .automatic(ACTION, service, message);
+    }
+
+    /** Keeps as many ended tasks as there are steps, for their logs. */
+    private void removeOld(List<Task> tasks) {
+        tasks.stream()
+                .filter(task -> !TaskStates.active(task) && task.getDesiredState() != TaskState.TASK_REMOVE)
+                .sorted(Comparator.comparing(
+                                (Task task) -> Timestamps.instant(task.getMeta().getCreatedAt()))
+                        .reversed())
+                .skip(Hooks.of(service.getSpec()).getPreStartCount())
+                .filter(task -> !isCurrent(task))
+                .forEach(task -> changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE)));
+    }
+
+    private boolean isCurrent(Task task) {
+        return task.getId().equals(status.getTaskId());
+    }
+
+    private boolean isLost(Task task) {
+        return TaskStates.holds(task) && NodeEligibility.unreachable(state.node(task.getNodeId()));
+    }
+
+    private String step() {
+        return Hooks.describe(Hooks.of(service.getSpec()), Hooks.PRE_START, status.getStep());
+    }
+
+    private void write(PreStartStatus.Builder next) {
+        changes.update(service.toBuilder().setPreStart(next).build());
+    }
+}

@@ -1,0 +1,80 @@
+package dev.muster.worker.task;
+
+import dev.muster.api.Durations;
+import dev.muster.api.Hook;
+import dev.muster.api.HookSpec;
+import dev.muster.api.Hooks;
+import dev.muster.api.ShownText;
+import dev.muster.api.container.Signals;
+import dev.muster.worker.runtime.ExecPlan;
+import dev.muster.worker.runtime.ExecResult;
+import dev.muster.worker.runtime.RuntimeFailure;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Runs the steps of post_start and pre_stop inside a container. Each method returns the failure, for users. */
+record HookCommands(NodeServices node, String containerId, HookSpec hooks) {
+    private static final int MAX_OUTPUT_BYTES = 64 << 10;
+
+    /** This many characters are shown from the end of the output, where programs usually print their errors. */
+    private static final int SHOWN = 400;
+
+    private static final int KILLED = 128 + Signals.SIGKILL;
+
+    Optional<String> postStart(int index) throws InterruptedException {
+        var step = hooks.getPostStart(index);
+        return failure(Hooks.POST_START, index, run(step, Hooks.timeout(step)));
+    }
+
+    /** Runs all steps, within the grace period. */
+    Optional<String> preStop(Duration grace) throws InterruptedException {
+        long begun = node.nanoClock().getAsLong();
+        for (int index = 0; index < hooks.getPreStopCount(); index++) {
+            var step = hooks.getPreStop(index);
+            var left = grace.minusNanos(node.nanoClock().getAsLong() - begun);
+            var result = left.isPositive()
+                    ? run(step, Durations.min(left, Durations.positive(step.getTimeout(), left)))
+                    : new ExecResult.TimedOut("");
+            var failure = failure(Hooks.PRE_STOP, index, result);
+            if (failure.isPresent()) {
+                return endedWithContainer(result) ? Optional.empty() : failure;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A step that tells the program to quit is killed when the program does. */
+    private boolean endedWithContainer(ExecResult result) throws InterruptedException {
+        return result instanceof ExecResult.Ended ended
+                && ended.exitCode() == KILLED
+                && node.runtime().await(containerId, Duration.ofSeconds(1)).isPresent();
+    }
+
+    private ExecResult run(Hook step, Duration timeout) throws InterruptedException {
+        var plan = new ExecPlan(
+                step.getCommandList(),
+                step.getEnvList(),
+                Optional.of(step.getUser()).filter(user -> !user.isEmpty()),
+                Optional.of(step.getDir()).filter(directory -> !directory.isEmpty()),
+                timeout,
+                MAX_OUTPUT_BYTES);
+        try {
+            return node.runtime().exec(containerId, plan);
+        } catch (RuntimeFailure e) {
+            return new ExecResult.NotStarted(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Optional<String> failure(String name, int index, ExecResult result) {
+        Optional<String> reason = switch (result) {
+            case ExecResult.Ended(int code, var _) ->
+                code == 0 ? Optional.empty() : Optional.of("non-zero exit (" + code + ")");
+            case ExecResult.TimedOut _ -> Optional.of("it did not end in time");
+            case ExecResult.NotStarted _ -> Optional.of("it could not be run");
+        };
+        var output = ShownText.line(result.output().strip());
+        var last = output.length() <= SHOWN ? output : "…" + output.substring(output.length() - SHOWN);
+        return reason.map(text ->
+                Hooks.describe(hooks, name, index) + " has failed: " + text + (last.isEmpty() ? "" : ": " + last));
+    }
+}
