@@ -2,6 +2,7 @@ package dev.muster.manager.orchestrator.update;
 
 import dev.muster.api.Canaries;
 import dev.muster.api.CanaryCounts;
+import dev.muster.api.ChangeSet;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -13,7 +14,10 @@ import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -40,19 +44,21 @@ public final class CanaryReconciler implements ControlLoop {
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var limit = new PassLimit(state, now);
-        var decision = Decision.NOTHING;
+        var changeSets = new ArrayList<ChangeSet>();
+        var wakeups = new HashMap<String, Instant>();
         for (var service : services(state, touched)) {
             if (service.getPendingDelete()
                     || (!service.hasCanary()
                             && state.taskQueries().extraTasks(service.getId()).isEmpty())) {
                 continue;
             }
-            decision = decision.and(
-                    Canaries.isOpen(service) && !service.hasStopped()
-                            ? new CanaryRun(state, service, counts.apply(service), now).advance(limit, random)
-                            : new CanarySwitch(state, service, now).advance());
+            var decision = Canaries.isOpen(service) && !service.hasStopped()
+                    ? new CanaryRun(state, service, counts.apply(service), now).advance(limit, random)
+                    : new CanarySwitch(state, service, now).advance();
+            changeSets.addAll(decision.changeSets());
+            decision.nextWakeup().ifPresent(at -> wakeups.put(service.getId(), at));
         }
-        return limit.decided(decision);
+        return limit.decided(new Decision(changeSets, Optional.empty(), wakeups));
     }
 
     private static Collection<Service> services(ClusterState state, Touched touched) {
