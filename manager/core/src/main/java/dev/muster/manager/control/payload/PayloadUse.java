@@ -1,5 +1,6 @@
 package dev.muster.manager.control.payload;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.PayloadUsers;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Which services use a secret or config. Pure. */
 public final class PayloadUse {
@@ -86,7 +88,14 @@ public final class PayloadUse {
     }
 
     private static void addUsers(ClusterState state, ObjectKey key, Set<String> leaving, Set<String> users) {
-        state.servicesUsing(key).values().stream()
+        // During a trial with canaries, new replicas still get the previous revision.
+        var onTrial = state.revisionsUsing(key).values().stream()
+                .flatMap(revision -> state
+                        .service(revision.getServiceId())
+                        .filter(service ->
+                                Canaries.isOpen(service) && service.getPreviousRevision() == revision.getRevision())
+                        .stream());
+        Stream.concat(state.servicesUsing(key).values().stream(), onTrial)
                 .filter(service -> !service.getPendingDelete() && !leaving.contains(service.getId()))
                 .map(PayloadUse::name)
                 .forEach(users::add);

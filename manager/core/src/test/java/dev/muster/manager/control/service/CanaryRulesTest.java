@@ -9,6 +9,7 @@ import dev.muster.api.GlobalMode;
 import dev.muster.api.Mount;
 import dev.muster.api.PromoteServiceRequest;
 import dev.muster.api.PublishMode;
+import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Timestamps;
@@ -101,6 +102,26 @@ class CanaryRulesTest {
         assertThatThrownBy(() -> fixture.service(global)).hasMessageContaining("only a replicated service");
         assertThatThrownBy(() -> fixture.service(hostPort)).hasMessageContaining("fixed host port");
         assertThatThrownBy(() -> fixture.service(volume)).hasMessageContaining("the volume data");
+    }
+
+    @Test
+    void aSecretOfTheOldTasksIsInUseDuringTheTrial() {
+        var secret = fixture.secret("key").getId();
+        var spec = web("nginx", "tasks=1");
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .addSecretsBuilder()
+                .setSecretId(secret)
+                .setSecretName("key")
+                .getFileBuilder()
+                .setName("key");
+        fixture.service(spec);
+        update(web("nginx", "tasks=1"));
+
+        assertThatThrownBy(() -> fixture.control
+                        .secrets()
+                        .remove(RemoveSecretRequest.newBuilder().setId(secret).build()))
+                .hasMessageContaining("in use by the following service: web");
     }
 
     @Test
