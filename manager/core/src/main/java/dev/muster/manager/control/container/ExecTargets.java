@@ -24,6 +24,7 @@ final class ExecTargets {
     static final Comparator<Task> BEST = Comparator.comparing(
                     (Task task) -> task.getStatus().getState() != TaskState.TASK_RUNNING)
             .thenComparing(task -> task.getDesiredState() != TaskState.TASK_RUNNING)
+            .thenComparing(TaskStates::extra)
             .thenComparingLong(Task::getSlot)
             .thenComparing(Task::getId);
 
