@@ -63,6 +63,10 @@ final class StackChanges {
         if (tasks.getStopped() > 0) {
             parts.add(counted(tasks.getStopped(), "stop"));
         }
+        if (tasks.getCanaries() > 0) {
+            parts.add("none restarts before the promotion of " + tasks.getCanaries()
+                    + (tasks.getCanaries() == 1 ? " canary" : " canaries"));
+        }
         if (tasks.getWaitsForCount() > 0) {
             parts.add("new tasks wait for " + String.join(", ", tasks.getWaitsForList()));
         }

@@ -1,6 +1,7 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Availability;
+import dev.muster.api.Canaries;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Node;
 import dev.muster.api.Replicas;
@@ -52,6 +53,9 @@ public final class TaskTurnovers {
                 };
         if (turnover.getReplacedTotal() + turnover.getStarted() > 0) {
             service.getSpec().getDependenciesList().forEach(other -> turnover.addWaitsFor(other.getService()));
+        }
+        if (Canaries.isOpen(service) && turnover.getReplacedTotal() > 0) {
+            turnover.setCanaries(service.getCanary().getTasks());
         }
         return turnover.getReplacedTotal() + turnover.getStarted() + turnover.getStopped() == 0
                 ? Optional.empty()

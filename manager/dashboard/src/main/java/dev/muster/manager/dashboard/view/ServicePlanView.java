@@ -66,6 +66,9 @@ public record ServicePlanView(
         } else if (creates) {
             sentences.add("No task starts.");
         }
+        if (tasks.getCanaries() > 0) {
+            sentences.add("No task restarts before the canaries are promoted.");
+        }
         if (tasks.getWaitsForCount() > 0) {
             sentences.add("New tasks wait for " + Words.list(tasks.getWaitsForList()) + ".");
         }
