@@ -8,6 +8,7 @@ import dev.muster.api.StackSpec;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.stack.label.AutoscaleSpec;
 import dev.muster.stack.label.FollowSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,7 +80,7 @@ public final class StackDrift {
             task.getContainerBuilder().setImage(follow.tag().toString());
             task.getPlacementBuilder().clearPlatforms();
         });
-        if (spec.getAnnotations().containsLabels("muster.autoscale")) {
+        if (AutoscaleSpec.LABEL.isIn(spec)) {
             own.clearReplicated();
         }
         return UUID.nameUUIDFromBytes(withSortedMaps(own.build())).toString();
