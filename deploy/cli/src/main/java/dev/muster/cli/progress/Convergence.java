@@ -66,14 +66,14 @@ final class Convergence {
         if (now.service().hasStopped()) {
             return new View(List.of(), true, Optional.of(new View.End.Done("stopped: no task is started")));
         }
-        var next = JobRuns.next(now.service());
-        if (next.isPresent()) {
-            return new View(List.of(), true, Optional.of(new View.End.Done("next run at " + next.get())));
-        }
         changed |= now.service().getUpdateStatus().getState() == UpdateStatus.State.UPDATING;
         Optional<View> hook = PreStartProgress.of(now.service(), changed);
         if (hook.isPresent()) {
             return hook.get();
+        }
+        var next = JobRuns.next(now.service());
+        if (next.isPresent()) {
+            return new View(List.of(), true, Optional.of(new View.End.Done("next run at " + next.get())));
         }
         View view = progress(now, nanos);
         Optional<View.End> end = view.end().or(() -> repeatedFailure.check(now, nanos, toComplete));

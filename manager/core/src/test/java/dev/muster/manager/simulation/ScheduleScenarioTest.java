@@ -186,4 +186,21 @@ class ScheduleScenarioTest {
         until(5);
         assertThat(cluster.tasks("web")).singleElement().matches(TaskStates::up);
     }
+
+    @Test
+    void aRunFailsIfPreStartHasFailed() {
+        var spec = everyMinute("bad", "late=1h");
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .getHooksBuilder()
+                .addPreStartBuilder()
+                .addCommand("migrate");
+        cluster.create(spec);
+        until(70);
+        assertThat(results())
+                .singleElement()
+                .asString()
+                .startsWith("run 1 failed: ")
+                .contains("pre_start");
+    }
 }

@@ -1,6 +1,7 @@
 package dev.muster.manager.orchestrator.job;
 
 import dev.muster.api.Availability;
+import dev.muster.api.Hooks;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -32,6 +33,10 @@ import java.util.stream.Collectors;
 record RunOutcome(String failure, String failedTask, Optional<Instant> at) {
     /** Empty while the iteration has tasks, or will get more. */
     static Optional<RunOutcome> of(ClusterState state, Service job) {
+        if (Hooks.hasFailed(job) && state.tasksByService(job.getId()).stream().noneMatch(TaskStates::holds)) {
+            // Its tasks would wait for ever.
+            return Optional.of(new RunOutcome(job.getPreStart().getErr(), "", Optional.empty()));
+        }
         var tasks = state.slots(job.getId()).values().stream()
                 .flatMap(slot -> JobSlot.ofIteration(job, slot.values()).stream())
                 .toList();
