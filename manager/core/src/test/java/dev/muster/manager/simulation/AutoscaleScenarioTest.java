@@ -11,6 +11,7 @@ import dev.muster.api.UpdateStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,7 +62,20 @@ class AutoscaleScenarioTest {
     @ParameterizedTest
     @CsvSource({"cpu=0.5, 4, 0", "cpu=0.5, 1, 0", "cpu=0.5, 0.6, 600000000", "requests=200, 1, 0"})
     void servesFourfoldLoadWithin90Seconds(String aim, double capacity, long limit) {
-        for (int seed = 0; seed < 16; seed++) {
+        fourfoldLoad(aim, capacity, limit, 2);
+    }
+
+    @Tag("slow")
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"cpu=0.5, 4, 0", "cpu=0.5, 1, 0", "cpu=0.5, 0.6, 600000000", "requests=200, 1, 0"})
+    void servesFourfoldLoadAtManySizes(String aim, double capacity, long limit) {
+        fourfoldLoad(aim, capacity, limit, 16);
+    }
+
+    /** With every second seed, the leader changes at the moment when the load rises. */
+    private static void fourfoldLoad(String aim, double capacity, long limit, int seeds) {
+        for (int seed = 0; seed < seeds; seed++) {
             int replicas = 2 + seed / 2;
             var web = new LoadedWeb(seed, replicas, "max=100," + aim);
             web.capacity = capacity;

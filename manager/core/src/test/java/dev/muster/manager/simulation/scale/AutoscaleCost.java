@@ -37,11 +37,6 @@ final class AutoscaleCost {
         state = builder.build();
     }
 
-    /** The cluster with its autoscaled services, in which to measure other events. */
-    ClusterState state() {
-        return state;
-    }
-
     Figure measure(LongSupplier cpuTime) {
         var store = new UsageStore(() -> nanos);
         var autoscaler = new Autoscaler(store);
