@@ -184,7 +184,10 @@ final class SampleCluster {
                 "cluster { meta { version: 3 } spec { autolock: true } } worker_token: \"WT\" manager_token: \"MT\"",
                 GetClusterResponse.class)
                 .toBuilder();
-        cluster.getClusterBuilder().getRootCaBuilder().setCertificatePem(ByteString.copyFromUtf8(ROOT));
+        cluster.getClusterBuilder()
+                .setFeatureLevel(10)
+                .getRootCaBuilder()
+                .setCertificatePem(ByteString.copyFromUtf8(ROOT));
         daemon
                 .on(ControlCalls.getCluster(), cluster.build())
                 .on(ControlCalls.updateCluster(), UpdateClusterResponse.getDefaultInstance())

@@ -3,10 +3,15 @@ package dev.muster.api;
 import java.util.Optional;
 
 /**
- * Writes and reads the two facts that an update's status has only in its message. Stored states and older managers have
+ * Writes and reads the facts that an update's status has only in its message. Stored states and older managers have
  * these texts and no fields for them, so the texts must stay as they are. Pure.
  */
 public final class UpdateMessages {
+    /** The obstacle of an update whose tasks have all failed before they ran. */
+    public static final String NONE_HAS_RUN = "waits for a task of this version to run";
+
+    public static final String PAUSED_ON_REQUEST = " paused on request";
+
     private static final String SEPARATOR = "; it ";
     private static final String WAITING = SEPARATOR + "waits for ";
     private static final String FAILED = " failed";

@@ -2,6 +2,7 @@ package dev.muster.cli.swarm;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.UpdateClusterRequest;
+import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
@@ -14,11 +15,15 @@ import java.util.List;
 /** {@code swarm update}: changes the given settings and keeps the others. */
 final class SwarmUpdate {
 
+    /** An older daemon would accept the setting and ignore it. */
+    private static final int NOTIFY_LEVEL = 10;
+
     private SwarmUpdate() {}
 
     static Flags flags() {
         return ClusterFlags.addTo(ExternalCaFlag.addTo(new Flags()
-                        .bool("autolock", "Lock managers: a manager needs the unlock key after each restart")))
+                        .bool("autolock", "Lock managers: a manager needs the unlock key after each restart")
+                        .text("notify", "secret", "", "Report failures to the URL in this secret; '' stops it")))
                 .addAll(RouteFlags.flags());
     }
 
@@ -49,6 +54,10 @@ final class SwarmUpdate {
         var spec = cluster.getSpec().toBuilder();
         ClusterFlags.apply(flags, spec);
         ExternalCaFlag.apply(flags, spec, "");
+        flags.find("notify").ifPresent(spec::setNotifySecret);
+        if (flags.has("notify") && cluster.getFeatureLevel() < NOTIFY_LEVEL) {
+            throw new CommandFailure("--notify needs feature level " + NOTIFY_LEVEL + ": upgrade all managers first");
+        }
         if (RouteFlags.areGiven(flags)) {
             RouteFlags.apply(flags, spec);
             // An older daemon would accept the settings and ignore them, but it refuses this call.

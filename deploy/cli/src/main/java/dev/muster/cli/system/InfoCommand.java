@@ -167,6 +167,9 @@ public final class InfoCommand {
         }
         out.plain("  Autolock Managers: " + spec.getAutolock());
         out.plain("  Root Rotation In Progress: " + cluster.getRootCa().hasRotation());
+        if (spec.hasNotifySecret()) {
+            out.plain("  Notify Secret: " + spec.getNotifySecret());
+        }
         if (spec.hasRoutes()) {
             routes(out, spec.getRoutes());
         }

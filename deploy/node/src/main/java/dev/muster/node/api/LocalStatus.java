@@ -10,6 +10,7 @@ import dev.muster.api.RootRotation;
 import dev.muster.api.VersionResponse;
 import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.manager.assembly.ManagerNode;
+import dev.muster.manager.notify.NotificationQueue;
 import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.node.host.DiskWarnings;
@@ -113,6 +114,7 @@ final class LocalStatus {
      */
     private static void addCluster(NodeInfoResponse.Builder answer, ClusterState state) {
         state.cluster().map(Cluster::getSpec).flatMap(ClusterSettings::warning).ifPresent(answer::addWarnings);
+        state.cluster().flatMap(NotificationQueue::warning).ifPresent(answer::addWarnings);
         answer.setCluster(state.cluster().map(LocalStatus::shown).orElseGet(Cluster::getDefaultInstance))
                 .setNodes(state.nodes().size())
                 .setManagers((int) state.nodes().values().stream()

@@ -22,6 +22,8 @@ import dev.muster.manager.membership.ManagerProbe;
 import dev.muster.manager.membership.MembershipUpdater;
 import dev.muster.manager.metrics.TaskWatch;
 import dev.muster.manager.metrics.TimedLoop;
+import dev.muster.manager.notify.NotificationSender;
+import dev.muster.manager.notify.NotifyReconciler;
 import dev.muster.manager.orchestrator.Orchestrators;
 import dev.muster.manager.orchestrator.autoscale.Autoscaler;
 import dev.muster.manager.orchestrator.update.CanaryReconciler;
@@ -55,6 +57,7 @@ record LeaderWork(
                         List.of(
                                 new CsiReconciler(),
                                 new RootRotationLoop(),
+                                new NotifyReconciler(),
                                 new CanaryReconciler(usages.countCanaries()::of)))
                 .flatMap(List::stream)
                 .forEach(loop -> term.register(new TimedLoop(loop, context.meters())));
@@ -81,6 +84,7 @@ record LeaderWork(
         CertificateRenewer.begin(term, context.outbound(), context.sources());
         var git = new Git(context.outbound().environment(), clock);
         Follower.begin(term, context.images(), git, context.sources().secureRandom());
+        NotificationSender.begin(term, context.outbound(), clock);
         dispatcher.begin(term);
         logs.begin(term);
         firstTerm.begun();

@@ -1,5 +1,6 @@
 package dev.muster.manager.metrics;
 
+import dev.muster.api.Cluster;
 import dev.muster.api.ClusterVolumes;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Network;
@@ -28,6 +29,11 @@ public final class ClusterMetrics {
         addSilence(state, to);
         addProblems(state, to);
         addTasks(state, to);
+        var cluster = state.cluster().orElse(Cluster.getDefaultInstance());
+        if (cluster.getSpec().hasNotifySecret()) {
+            to.gauge("muster_notification_failed", "1 if the last attempt to deliver notifications has failed")
+                    .add(cluster.getNotifications().getError().isEmpty() ? 0 : 1);
+        }
         var volumes = to.gauge("muster_cluster_volumes", "Cluster volumes", "state");
         state.clusterVolumes()
                 .values()

@@ -199,6 +199,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
         next.getUpdateStatusBuilder()
                 .setState(UpdateStatus.State.ROLLBACK_STARTED)
                 .setMessage(message)
+                .setRollbackCause(message)
                 .clearCompletedAt();
         return Optional.of(new SpecChange(PreStarts.abandoned(stored, next.build()), Optional.empty()));
     }

@@ -8,6 +8,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.pki.GivenCertificate;
 import dev.muster.pki.Pem;
@@ -66,8 +67,9 @@ public final class RouteSecrets {
                 .filter(route -> !except.contains(route.getServiceId()))
                 .map(route -> RouteConflicts.isDashboard(route) ? "--dashboard-name" : route.getServiceName());
         boolean forDns = RouteNodes.settings(state).getAcme().getDnsSecret().equalsIgnoreCase(name);
-        return Stream.concat(services, forDns ? Stream.of("--acme-dns-secret") : Stream.empty())
-                .toList();
+        boolean notifies = ClusterSettings.notifiesWith(state.cluster(), secret);
+        var settings = Stream.of(forDns ? "--acme-dns-secret" : "", notifies ? "--notify" : "");
+        return Stream.concat(services, settings.filter(flag -> !flag.isEmpty())).toList();
     }
 
     public static boolean uses(Route resolved, String secret) {

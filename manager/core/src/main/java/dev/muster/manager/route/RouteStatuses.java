@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /** Whether routes work, and why not. One thread, used once. */
 public final class RouteStatuses {
     /** Time for a user to get a new certificate by hand. */
-    private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
+    public static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
     private static final String NO_ACME =
             "certificates are off: run 'muster swarm update --acme-email ADDRESS', or set tls=internal";

@@ -3,6 +3,7 @@ package dev.muster.manager.settings;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.Durations;
+import dev.muster.api.Secret;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -53,6 +54,13 @@ public final class ClusterSettings {
     /** UDP port of VXLAN, the same on every node. */
     public static int dataPathPort(Cluster cluster) {
         return cluster.getDataPathPort() == 0 ? DATA_PATH_PORT : cluster.getDataPathPort();
+    }
+
+    /** Whether notifications go to the URL in this secret. */
+    public static boolean notifiesWith(Optional<Cluster> cluster, Secret secret) {
+        var name = secret.getSpec().getAnnotations().getName();
+        return cluster.filter(one -> one.getSpec().getNotifySecret().equalsIgnoreCase(name))
+                .isPresent();
     }
 
     public static int electionTick(ClusterSpec spec) {

@@ -22,6 +22,7 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.csi.CsiReconciler;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.LoopDriver;
+import dev.muster.manager.notify.NotifyReconciler;
 import dev.muster.manager.orchestrator.Orchestrators;
 import dev.muster.manager.orchestrator.update.CanaryReconciler;
 import dev.muster.manager.revision.SpecChange;
@@ -125,7 +126,7 @@ public final class Simulation {
                         Allocators.loops(),
                         Schedulers.loops(),
                         StorageLoops.loops(),
-                        List.<ControlLoop>of(new CsiReconciler(), new CanaryReconciler(counts)))
+                        List.<ControlLoop>of(new CsiReconciler(), new CanaryReconciler(counts), new NotifyReconciler()))
                 .flatMap(List<ControlLoop>::stream)
                 .toList();
     }

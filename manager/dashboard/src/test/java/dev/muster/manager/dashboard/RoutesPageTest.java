@@ -60,6 +60,15 @@ class RoutesPageTest {
     }
 
     @Test
+    void aFailingReceiverOfNotificationsIsAProblem() throws IOException {
+        deployWeb("a.test");
+        var changed = cluster.state().cluster().orElseThrow().toBuilder();
+        changed.getNotificationsBuilder().setError("no answer in time");
+        cluster.replace(changed.build());
+        assertThat(List.of(page(""), page("health"))).allMatch(page -> page.contains("no answer in time"));
+    }
+
+    @Test
     void theEmptyPageSaysHowToBegin() throws IOException {
         assertThat(page("routes")).contains("There are no routes yet.", "muster.route=", "--acme-email");
     }

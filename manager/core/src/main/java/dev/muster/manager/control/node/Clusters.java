@@ -8,6 +8,7 @@ import dev.muster.api.GetClusterResponse;
 import dev.muster.api.GetUnlockKeyRequest;
 import dev.muster.api.GetUnlockKeyResponse;
 import dev.muster.api.LastBackup;
+import dev.muster.api.Names;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
@@ -17,8 +18,11 @@ import dev.muster.manager.control.request.Redaction;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.control.route.RouteSettingsCheck;
+import dev.muster.manager.notify.NotificationQueue;
+import dev.muster.manager.notify.SlackWebhook;
 import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.trust.RootUpdate;
 import dev.muster.manager.trust.TrustFailure;
 import dev.muster.manager.write.CurrentActor;
@@ -124,6 +128,7 @@ public final class Clusters {
                     .setSpecChangedAfter(cluster.getMeta().getVersion());
             wanted.ifPresent(next -> updated.setSpec(next.getSpec()).setRootCa(next.getRootCa()));
             setRoutes(state, updated.getSpecBuilder(), cluster.getSpec());
+            setNotify(state, updated, cluster.getSpec().getNotifySecret());
             lock(updated, cluster, request.getRotateUnlockKey());
             if (request.getRotateWorkerToken()) {
                 updated.getRootCaBuilder().setWorkerTokenSecret(JoinToken.newSecret(secureRandom));
@@ -143,6 +148,35 @@ public final class Clusters {
         } else if (stored.hasRoutes()) {
             spec.setRoutes(stored.getRoutes());
         }
+    }
+
+    /** As with routes, a spec without the setting keeps it. It is stored only if it is on. */
+    private static void setNotify(ClusterState state, Cluster.Builder cluster, String stored) {
+        var name = cluster.getSpec().hasNotifySecret() ? cluster.getSpec().getNotifySecret() : stored;
+        if (name.isEmpty()) {
+            cluster.getSpecBuilder().clearNotifySecret();
+        } else {
+            cluster.getSpecBuilder().setNotifySecret(name.equals(stored) ? stored : notifySecret(state, name));
+        }
+        if (!name.equalsIgnoreCase(stored)) {
+            NotificationQueue.switched(cluster.getNotificationsBuilder(), !name.isEmpty());
+        }
+    }
+
+    /** An unknown name is not quoted, because it may be the URL itself. */
+    private static String notifySecret(ClusterState state, String name) {
+        if (state.featureLevel() < FeatureLevels.RELEASES) {
+            throw ControlFailure.precondition(
+                    "--notify needs feature level " + FeatureLevels.RELEASES + ": upgrade all managers first");
+        }
+        var secret = state.secretNamed(name)
+                .filter(_ -> !Names.isEarlierVersion(name))
+                .orElseThrow(() -> ControlFailure.invalid(
+                        "--notify: secret not found: give the name of a secret that holds the URL"));
+        SlackWebhook.problem(secret).ifPresent(problem -> {
+            throw ControlFailure.invalid("--notify: " + problem);
+        });
+        return secret.getSpec().getAnnotations().getName();
     }
 
     /** The cluster with its new spec and the resulting root. */

@@ -7,10 +7,13 @@ import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.control.network.Networks;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.service.References;
 import dev.muster.manager.control.service.ServiceAdmission;
 import dev.muster.manager.control.service.Services;
+import dev.muster.manager.notify.SlackWebhook;
+import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
@@ -101,6 +104,12 @@ public final class PayloadVersions {
     }
 
     private Payload replace(Payload stored, Payload wanted, List<Payload> earlier) {
+        if (wanted.object() instanceof Secret secret && ClusterSettings.notifiesWith(state.cluster(), secret)) {
+            SlackWebhook.problem(secret).ifPresent(problem -> {
+                throw ControlFailure.invalid(
+                        "secret " + stored.annotations().getName() + " is in use by --notify: " + problem);
+            });
+        }
         // First, so that the name is free.
         changes.update(stored.retired().object());
         // If a user has rolled back to the old content and now deploys that content again, nothing restarts.

@@ -4,6 +4,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
@@ -11,7 +12,7 @@ import dev.muster.manager.state.Counts;
 
 /** The status of a paused update. Pure. */
 public final class PausedUpdates {
-    private static final String ON_REQUEST = " paused on request";
+    private static final String ON_REQUEST = "" + UpdateMessages.PAUSED_ON_REQUEST;
 
     private PausedUpdates() {}
 

@@ -113,7 +113,7 @@ final class UpdateRun {
             if (!hasOnlyFailed(started, slots)) {
                 return complete(started);
             }
-            awaited = Optional.of("waits for a task of this version to run");
+            awaited = Optional.of(UpdateMessages.NONE_HAS_RUN);
         }
         started.nextRetry(now).ifPresent(retry -> decision = decision.orWakeAt(retry));
         var status = service.getUpdateStatus().toBuilder()

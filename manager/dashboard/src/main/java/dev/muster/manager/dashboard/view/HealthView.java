@@ -62,7 +62,9 @@ public record HealthView(
         List<Problem> problems = StorageProblems.of(model);
         List<Problem> routes = RouteHealth.problems(model.routes().stream(), model.now());
         return new HealthView(
-                StorageProblems.added(summary(state), problems).with(routes, RouteHealth.SEVERAL),
+                StorageProblems.added(summary(state), problems)
+                        .with(routes, RouteHealth.SEVERAL)
+                        .with(NotifyHealth.problems(model), ""),
                 managers,
                 state.managers().values().stream()
                         .filter(node -> node.getManagerStatus().getLeader() && !freshness.readOnly())
@@ -71,7 +73,9 @@ public record HealthView(
                         .findFirst(),
                 size(state),
                 BackupView.of(model, cluster),
-                Stream.concat(routes.stream(), problems.stream()).toList(),
+                Stream.of(routes, problems, NotifyHealth.problems(model))
+                        .flatMap(List::stream)
+                        .toList(),
                 certificates(model, cluster),
                 facts(model, cluster, ClusterSettingsView.of(ClusterSettings.inForce(cluster))),
                 ClusterSettingsView.of(ClusterSettings.inForce(cluster)),

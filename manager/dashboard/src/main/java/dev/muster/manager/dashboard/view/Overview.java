@@ -75,7 +75,8 @@ public record Overview(
         Summary cluster = ClusterHealth.of(model).summary();
         // The summary of a cluster in trouble already says whether its routes work.
         Summary summary = StorageProblems.added(
-                cluster.mark().isTrouble() ? cluster : cluster.with(routes, RouteHealth.SEVERAL), storage);
+                        cluster.mark().isTrouble() ? cluster : cluster.with(routes, RouteHealth.SEVERAL), storage)
+                .with(NotifyHealth.problems(model), "");
         // A service that restarts over and over is down, although some of its tasks run at times.
         boolean bad = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD)
                 || model.services().stream().anyMatch(service -> service.mark() == Mark.BAD);
@@ -124,6 +125,7 @@ public record Overview(
         List<Problem> problems = new ArrayList<>(nodes(model));
         problems.addAll(storage);
         problems.addAll(routes);
+        problems.addAll(NotifyHealth.problems(model));
         model.services().stream()
                 .filter(service -> service.mark().isTrouble())
                 .sorted(Comparator.comparing(ServiceHealth::since))
