@@ -1,5 +1,6 @@
 package dev.muster.manager.notify;
 
+import dev.muster.api.Hooks;
 import dev.muster.api.JobRun;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Replicas;
@@ -42,6 +43,12 @@ record ServiceFindings(ClusterState state, Service service) {
 
     /** About its update, or its run if it is a job. */
     Finding work(boolean reported) {
+        if (Hooks.hasFailed(service)) {
+            return failedUpdate(service.getPreStart().getErr());
+        }
+        if (Hooks.isUnfinished(service)) {
+            return Finding.UNDECIDED;
+        }
         return Mode.of(service).job() ? job() : update(reported);
     }
 

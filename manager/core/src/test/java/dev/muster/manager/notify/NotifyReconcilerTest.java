@@ -100,6 +100,27 @@ class NotifyReconcilerTest {
     }
 
     @Test
+    void reportsAFailedPreStartOfANewServiceAndOfAnUpdate() {
+        var update = Specs.update(1, Duration.ZERO).setFailureAction(UpdateConfig.FailureAction.ROLLBACK);
+        cluster.create(preStart(Specs.replicated("web", 1).setUpdate(update), "bad"));
+        expect("Service web could not be updated: pre_start");
+        cluster.update("web", spec -> preStart(spec, "ends"));
+        expect("Resolved: Service web is up to date");
+        cluster.update("web", spec -> preStart(spec, "bad"));
+        assertThat(messages()).singleElement().asString().contains("could not be updated", "pre_start");
+    }
+
+    private static ServiceSpec.Builder preStart(ServiceSpec.Builder spec, String image) {
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .getHooksBuilder()
+                .clearPreStart()
+                .addPreStartBuilder()
+                .setImage(image);
+        return spec;
+    }
+
+    @Test
     void aPauseOrARollbackByAUserIsNoFailure() {
         var spec = Specs.replicated("web", 2);
         spec.getAnnotationsBuilder().putLabels("muster.canary", "tasks=1");

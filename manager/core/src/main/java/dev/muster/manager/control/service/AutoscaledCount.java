@@ -1,5 +1,6 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.Hooks;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -34,6 +35,14 @@ public final class AutoscaledCount {
                         + (asked == 0
                                 ? "'muster service stop' stops it"
                                 : "set min and max in the label " + AutoscaleSpec.LABEL.key()));
+    }
+
+    /** With the count kept, a request to scale becomes the same spec, which would ask for another try of the hook. */
+    static boolean wouldRepeatPreStart(Service stored, ServiceSpec requested, ServiceSpec kept) {
+        return Hooks.hasFailed(stored)
+                && requested.getReplicated().hasReplicas()
+                && Replicas.of(requested) != Replicas.of(kept)
+                && Replicas.sameSpec(kept, stored.getSpec());
     }
 
     private static Optional<ServiceSpec> stored(ClusterState state, ServiceSpec requested) {

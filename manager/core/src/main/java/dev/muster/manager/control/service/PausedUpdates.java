@@ -12,21 +12,21 @@ import dev.muster.manager.state.Counts;
 
 /** The status of a paused update. Pure. */
 public final class PausedUpdates {
-    private static final String ON_REQUEST = "" + UpdateMessages.PAUSED_ON_REQUEST;
-
     private PausedUpdates() {}
 
     public static boolean isOnRequest(UpdateStatus status) {
-        return status.getMessage().endsWith(ON_REQUEST);
+        return status.getMessage().endsWith(UpdateMessages.PAUSED_ON_REQUEST);
     }
 
     /** The service after a user has paused its update or rollback. */
     static Service onRequest(Service service) {
         var status = service.getUpdateStatus().toBuilder();
         switch (status.getState()) {
-            case UPDATING -> status.setState(UpdateStatus.State.PAUSED).setMessage("update" + ON_REQUEST);
+            case UPDATING ->
+                status.setState(UpdateStatus.State.PAUSED).setMessage("update" + UpdateMessages.PAUSED_ON_REQUEST);
             case ROLLBACK_STARTED ->
-                status.setState(UpdateStatus.State.ROLLBACK_PAUSED).setMessage("rollback" + ON_REQUEST);
+                status.setState(UpdateStatus.State.ROLLBACK_PAUSED)
+                        .setMessage("rollback" + UpdateMessages.PAUSED_ON_REQUEST);
             case PAUSED, ROLLBACK_PAUSED -> {}
             case UNKNOWN, COMPLETED, ROLLBACK_COMPLETED, UNRECOGNIZED ->
                 throw ControlFailure.precondition("service "

@@ -210,6 +210,9 @@ public final class Services {
             var service = Lookup.service(state, before.getId());
             checkUpdate(service, request);
             var resolved = check(state, pinned.spec(), service.getId());
+            if (AutoscaledCount.wouldRepeatPreStart(service, request.getSpec(), resolved)) {
+                return service;
+            }
             Dependents.update(state, changes, service, resolved, clock.instant());
             return put(state, changes, changed(state, service, resolved, clock.instant()));
         });

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.GlobalMode;
+import dev.muster.api.Hooks;
+import dev.muster.api.PreStartStatus;
 import dev.muster.api.Replicas;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.api.Service;
@@ -93,6 +95,24 @@ class AutoscaledCountTest {
         assertThat(web().getRevision()).isOne();
         update(UpdateServiceRequest.newBuilder().setRollback(true).setToRevision(2));
         assertThat(replicas()).isEqualTo(7);
+    }
+
+    @Test
+    void scalingDoesNotRepeatAFailedPreStart() {
+        var spec = spec("web:1", RANGE);
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .getHooksBuilder()
+                .addPreStartBuilder()
+                .addCommand("migrate");
+        fixture.service(spec);
+        var failed = PreStartStatus.newBuilder().setState(PreStartStatus.State.FAILED);
+        fixture.change(
+                changes -> changes.update(web().toBuilder().setPreStart(failed).build()));
+        update(UpdateServiceRequest.newBuilder().setSpec(scaled(9)));
+        assertThat(Hooks.hasFailed(web())).isTrue();
+        update(UpdateServiceRequest.newBuilder().setSpec(web().getSpec()));
+        assertThat(Hooks.hasFailed(web())).isFalse();
     }
 
     @ParameterizedTest
