@@ -1,15 +1,20 @@
 package dev.muster.manager.loop;
 
+import dev.muster.api.AuditEntry;
 import dev.muster.api.ChangeSet;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
+import dev.muster.manager.write.AuditLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Lets proposals through until it is closed, and knows when the last one has come back. Any thread. */
+/**
+ * Lets proposals through until it is closed, and knows when the last one has come back. All automatic acts of a leader
+ * pass here, so it writes them to the audit log. Any thread.
+ */
 final class FencedProposer implements Proposer {
     private final Proposer proposer;
     private final ReentrantLock lock = new ReentrantLock();
@@ -28,7 +33,15 @@ final class FencedProposer implements Proposer {
             return changeSets.stream().map(_ -> refused).toList();
         }
         try {
-            return proposer.propose(changeSets);
+            var results = proposer.propose(changeSets);
+            for (int i = 0; i < results.size(); i++) {
+                var entry = changeSets.get(i).getAudit();
+                if (entry.getCategory() == AuditEntry.Category.AUTOMATIC
+                        && results.get(i).accepted()) {
+                    AuditLog.write(entry);
+                }
+            }
+            return results;
         } finally {
             leave();
         }

@@ -3,7 +3,7 @@
  * {@link dev.muster.manager.loop.LoopDriver} carries one pass of it out; {@link dev.muster.manager.loop.LeaderTerm}
  * owns everything that runs while this manager leads, and ends all of it.
  *
- * <p>May depend on {@code dev.muster.manager.state} and {@code dev.muster.api}. Start reading at
+ * <p>May depend on {@code dev.muster.manager.state}, {@code dev.muster.api} and the audit log. Start reading at
  * {@link dev.muster.manager.loop.ControlLoop}.
  */
 @NullMarked

@@ -113,7 +113,8 @@ public final class Writer {
             var changeSet = audited(changes, actor, state);
             var outcome = proposer.propose(changeSet);
             if (outcome instanceof ProposalResult.Accepted(long version)) {
-                if (changeSet.hasAudit()) {
+                // The leader's term logs automatic acts.
+                if (changeSet.hasAudit() && changeSet.getAudit().getCategory() != AuditEntry.Category.AUTOMATIC) {
                     AuditLog.write(changeSet.getAudit());
                 }
                 return new Committed<>(result, changeSet, version);

@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.Annotations;
 import dev.muster.api.Config;
 import dev.muster.api.ConfigSpec;
+import dev.muster.api.Service;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Touched;
+import dev.muster.manager.write.AuditLog;
+import dev.muster.manager.write.Writer;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,6 +26,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -135,5 +143,38 @@ class LeaderTermTest {
                 .map(Thread::getName)
                 .filter(name -> name.startsWith("loop-"))
                 .toList();
+    }
+
+    @Test
+    void logsEachAcceptedAutomaticActOnce() {
+        var output = new ByteArrayOutputStream();
+        var handler = new StreamHandler(output, new SimpleFormatter());
+        var logger = Logger.getLogger(AuditLog.class.getName());
+        logger.addHandler(handler);
+        var web = Service.newBuilder().setId("absent").build();
+        try (var term = new LeaderTerm(log.elect(), states, clock, new SplittableRandom(1))) {
+            term.proposer()
+                    .propose(List.of(
+                            new ChangeSetBuilder(clock.instant(), "test")
+                                    .require(web)
+                                    .automatic("Autoscale", web, "rejected act")
+                                    .build(),
+                            new ChangeSetBuilder(clock.instant(), "test")
+                                    .automatic("Autoscale", web, "act of a loop")
+                                    .build()));
+            var config = Config.newBuilder().setId("c");
+            config.getSpecBuilder().getAnnotationsBuilder().setName("c");
+            new Writer(term.proposer(), states, clock)
+                    .commit(
+                            "test",
+                            (_, changes) -> changes.create(config.build()).automatic("Follow", web, "act of a duty"));
+        } finally {
+            logger.removeHandler(handler);
+            handler.close();
+        }
+        assertThat(output.toString(StandardCharsets.UTF_8))
+                .containsOnlyOnce("act of a loop")
+                .containsOnlyOnce("act of a duty")
+                .doesNotContain("rejected act");
     }
 }
