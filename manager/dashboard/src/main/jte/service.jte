@@ -13,6 +13,11 @@
     ${view.health().name()}
   `,
   actions = @`
+    @if(view.canary().isPresent())
+      <button id="open-promote" class="${view.health().mark().isTrouble() ? null : "primary"}" data-dialog="promote"
+              title="Needs running canaries and the role deployer"
+              disabled="${!frame.may(UserRole.DEPLOYER) || !view.canary().get().ready()}">Promote…</button>
+    @endif
     @if(frame.role() == UserRole.DEPLOYER)
       <button id="open-new-image" data-dialog="new-image">Change image…</button>
     @endif
@@ -22,7 +27,9 @@
     @if(view.why().isPresent())
       @template.why(frame = frame, why = view.why().get())
     @endif
-    @if(view.update().isPresent())
+    @if(view.canary().isPresent())
+      @template.canary(canary = view.canary().get(), since = view.update().map(one -> one.since()).orElse(""))
+    @elseif(view.update().isPresent())
       !{var update = view.update().get();}
       <section class="section">
         <header>
@@ -44,6 +51,18 @@
           <p>${update.progress()}. <span class="muted">${update.rule()}</span></p>
         </div>
       </section>
+    @endif
+    @if(!view.extraTasks().isEmpty())
+      @template.extraTasks(tasks = view.extraTasks())
+    @endif
+    @if(!view.automation().facts().isEmpty())
+      <section class="section">
+        @template.heading(title = "Automation")
+        @template.facts(facts = view.automation().facts())
+      </section>
+    @endif
+    @if(!view.runs().isEmpty())
+      @template.runs(runs = view.runs())
     @endif
     @if(!view.routes().routes().isEmpty())
       <section class="section">

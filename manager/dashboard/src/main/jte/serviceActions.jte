@@ -20,12 +20,21 @@
             disabled="${!may}">Pause the ${view.update().get().noun()}</button>
   </form>
 @endif
-@if(view.definition().replicas() >= 0)
+@if(view.automation().mayRebalance())
+  <button id="open-rebalance" data-dialog="rebalance" disabled="${!may}">Rebalance…</button>
+@endif
+@if(view.automation().autoscaled())
+  <a class="btn" href="/services/${view.health().name()}/change#labels">Change autoscaling…</a>
+@elseif(view.definition().replicas() >= 0)
   <button id="open-scale" data-dialog="scale" disabled="${!may}">Scale…</button>
 @endif
 @if(!view.stopped())
-  <button id="open-restart" data-dialog="restart" disabled="${!may}">Restart…</button>
-  @if(!view.job())
+  @if(view.automation().scheduled())
+    <button id="open-run" data-dialog="run" disabled="${!may}">Run now…</button>
+  @else
+    <button id="open-restart" data-dialog="restart" disabled="${!may}">Restart…</button>
+  @endif
+  @if(!view.job() || view.automation().scheduled())
     <button id="open-stop" data-dialog="stop" disabled="${!may}">Stop…</button>
   @endif
 @endif

@@ -35,6 +35,36 @@
   button = "Start",
   fields = view.fields(),
   content = @`<p>It gets new tasks, with the settings that it has now.</p>`)
+@if(view.canary().isPresent())
+  @template.dialog(
+    id = "promote",
+    path = "/do/promote-service",
+    title = "Promote the canaries of " + name + "?",
+    command = "muster service promote " + name,
+    button = "Promote",
+    fields = view.canary().get().fields(),
+    content = @`<p>${view.canary().get().effect()}</p>`)
+@endif
+@if(view.automation().scheduled())
+  @template.dialog(
+    id = "run",
+    path = "/do/run-job",
+    title = "Run " + name + " now?",
+    command = "muster service run " + name,
+    button = "Run now",
+    fields = view.fields(),
+    content = @`<p>The next scheduled run stays. With overlap=replace, a run that has not ended is stopped.</p>`)
+@endif
+@if(view.automation().mayRebalance())
+  @template.dialog(
+    id = "rebalance",
+    path = "/do/rebalance",
+    title = "Spread the tasks of " + name + " evenly?",
+    command = "muster service rebalance " + name,
+    button = "Rebalance",
+    fields = view.fields(),
+    content = @`<p>Tasks are replaced on nodes that have fewer, by the update policy of the service.</p>`)
+@endif
 @if(!view.previous().isEmpty())
   @template.dialog(
     id = "back",
@@ -43,7 +73,13 @@
     command = "muster service rollback " + name,
     button = "Roll back",
     fields = view.fields(),
-    content = @`<p>To ${view.previous()}. The tasks are replaced by the rollback policy of the service.</p>`)
+    content = @`
+      @if(view.canary().isPresent())
+        <p>The canaries are removed. The stable tasks keep running.</p>
+      @else
+        <p>To ${view.previous()}. The tasks are replaced by the rollback policy of the service.</p>
+      @endif
+    `)
 @endif
 @if(view.update().isPresent() && view.update().get().paused())
   @template.dialog(

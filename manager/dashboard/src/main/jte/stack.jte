@@ -15,6 +15,12 @@
     @endif
   `,
   content = @`
+    @if(!view.repository().isEmpty())
+      <section class="section">
+        @template.heading(title = "Repository", note = "each new commit is deployed")
+        @template.facts(facts = view.repository())
+      </section>
+    @endif
     @if(!view.services().isEmpty())
       <section class="section">
         @template.heading(title = "Services", note = "trouble first")

@@ -21,6 +21,11 @@ public final class ChangedServices {
                 .tasks()
                 .bySlot()
                 .differingKeys(after.indexes.tasks().bySlot()));
+        ids.addAll(before.indexes
+                .tasks()
+                .extra()
+                .entries()
+                .differingKeys(after.indexes.tasks().extra().entries()));
         return ids;
     }
 }

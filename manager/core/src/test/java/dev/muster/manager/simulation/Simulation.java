@@ -84,6 +84,10 @@ public final class Simulation {
         return agents;
     }
 
+    public LocalLog log() {
+        return log;
+    }
+
     public Trace trace() {
         return trace;
     }

@@ -6,8 +6,12 @@ import dev.muster.api.GetServiceRequest;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.PauseUpdateRequest;
+import dev.muster.api.PromoteServiceRequest;
+import dev.muster.api.RebalanceServiceRequest;
+import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.Replicas;
+import dev.muster.api.RunJobRequest;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StartServiceRequest;
@@ -40,6 +44,9 @@ record ServiceActions(Calls calls) {
                 .add("start", ControlCalls.startService().rule(), ServiceActions::start)
                 .add("pause", ControlCalls.pauseUpdate().rule(), ServiceActions::pause)
                 .add("resume", ControlCalls.updateService().rule(), ServiceActions::resume)
+                .add("promote-service", ReleaseCalls.promoteService().rule(), ServiceActions::promote)
+                .add("run-job", ReleaseCalls.runJob().rule(), ServiceActions::run)
+                .add("rebalance", ReleaseCalls.rebalanceService().rule(), ServiceActions::rebalance)
                 .add("reveal", Rule.of(UserRole.OPERATOR, "Reveal", ObjectType.SERVICE), ServiceActions::reveal)
                 .add("remove-service", ControlCalls.removeService().rule(), ServiceActions::remove);
     }
@@ -166,6 +173,27 @@ record ServiceActions(Calls calls) {
     private Done resume(Form form) {
         Service paused = service(form);
         return new Done("The " + UpdateView.noun(paused) + " of " + name(update(form, paused.getSpec())) + " goes on.");
+    }
+
+    private Done promote(Form form) {
+        var request = PromoteServiceRequest.newBuilder().setId(form.text("id")).setRun(form.number("run"));
+        Service service =
+                calls.call(ReleaseCalls.promoteService(), request.build()).getService();
+        return new Done("The canaries of " + name(service) + " are promoted.");
+    }
+
+    private Done run(Form form) {
+        form.requireUnchanged(service(form).getSpecChangedAfter());
+        var request = RunJobRequest.newBuilder().setId(form.text("id"));
+        Service job = calls.call(ReleaseCalls.runJob(), request.build()).getService();
+        return new Done("A run of " + name(job) + " begins.");
+    }
+
+    private Done rebalance(Form form) {
+        var request = RebalanceServiceRequest.newBuilder().setId(form.text("id"));
+        Service service =
+                calls.call(ReleaseCalls.rebalanceService(), request.build()).getService();
+        return new Done(name(service) + " is being rebalanced.");
     }
 
     /** Reveals the value of one environment variable, but only after the audit log has recorded the user. */

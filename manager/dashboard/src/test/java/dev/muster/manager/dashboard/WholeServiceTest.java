@@ -36,6 +36,7 @@ class WholeServiceTest {
           container {
             image: "nginx:1" command: "sh" args: "-c" args: "echo 'a b'\\nsleep 1" env: "KEY=swordfish" user: "7"
             labels { key: "tier" value: "front" }
+            hooks { pre_stop { command: "drain" env: "KEY=swordfish" } }
             mounts { type: VOLUME source: "data" target: "/data"
               volume { driver { name: "local" options { key: "o" value: "password=swordfish" }
                 options { key: "type" value: "cifs" } options { key: "device" value: "//files/share" } } } }
@@ -172,7 +173,7 @@ class WholeServiceTest {
             if (service.equals("full")) {
                 assertThat(spec(service).toString())
                         .as(name)
-                        .contains("password=swordfish", "aliases: \"www\"", "name: \"web\"")
+                        .contains("password=swordfish", "command: \"drain\"", "aliases: \"www\"", "name: \"web\"")
                         .doesNotContain("uid: \"0\"");
             }
             var back = UpdateServiceRequest.newBuilder().setId(service).setSpec(before);

@@ -37,6 +37,7 @@ public record Definition(List<Group> groups, List<Port> ports, String image, lon
         CONTAINER("Container", "image", "$^"),
         ENVIRONMENT("Environment", "environment", "environment\\."),
         HEALTH("Health check", "health", "healthcheck\\."),
+        HOOKS("Hooks", "", "(?=pre_start|post_start|pre_stop)"),
         PORTS("Ports", "ports", "ports\\."),
         NETWORKS("Networks", "networks", "networks\\.|deploy\\.(?=endpoint_mode)|(?=dns|extra_hosts|addresses)"),
         MOUNTS("Mounts", "mounts", "volumes\\."),

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Hooks;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -61,7 +62,8 @@ public final class ExitTexts {
         return switch (task.getStatus().getState()) {
             case TASK_FAILED, TASK_REJECTED -> true;
             case TASK_COMPLETE ->
-                task.getDesiredState() != TaskState.TASK_REMOVE
+                !Hooks.isPreStart(task)
+                        && task.getDesiredState() != TaskState.TASK_REMOVE
                         && state.service(task.getServiceId())
                                 .filter(service -> !Mode.of(service).job()
                                         && RestartRule.policy(service).getCondition() == RestartPolicy.Condition.ANY)

@@ -56,7 +56,8 @@ public record Overview(
         ClusterState state = model.state();
         List<Problem> storage = StorageProblems.of(model);
         List<Problem> routes = routes(model);
-        List<Problem> problems = problems(model, storage, routes);
+        List<Problem> stacks = Repository.problems(model);
+        List<Problem> problems = problems(model, List.of(storage, routes, stacks));
         var grouping = new Grouping(query.text("group"));
         boolean small =
                 state.nodes().size() <= TaskGrid.MAX_NODES && grouping.by().isEmpty();
@@ -77,6 +78,7 @@ public record Overview(
         Summary summary = StorageProblems.added(
                         cluster.mark().isTrouble() ? cluster : cluster.with(routes, RouteHealth.SEVERAL), storage)
                 .with(NotifyHealth.problems(model), "");
+        summary = Repository.added(summary, stacks);
         // A service that restarts over and over is down, although some of its tasks run at times.
         boolean bad = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD)
                 || model.services().stream().anyMatch(service -> service.mark() == Mark.BAD);
@@ -121,11 +123,10 @@ public record Overview(
         return RouteHealth.problems(others.stream(), model.now());
     }
 
-    private static List<Problem> problems(PageModel model, List<Problem> storage, List<Problem> routes) {
+    private static List<Problem> problems(PageModel model, List<List<Problem>> others) {
         List<Problem> problems = new ArrayList<>(nodes(model));
-        problems.addAll(storage);
-        problems.addAll(routes);
         problems.addAll(NotifyHealth.problems(model));
+        others.forEach(problems::addAll);
         model.services().stream()
                 .filter(service -> service.mark().isTrouble())
                 .sorted(Comparator.comparing(ServiceHealth::since))

@@ -1,5 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Canaries;
+import dev.muster.api.Hooks;
 import dev.muster.api.JobRun;
 import dev.muster.api.JobRuns;
 import dev.muster.api.NodeProblems;
@@ -60,7 +62,7 @@ public record ServiceHealth(
     private static final String FAILING = "failing";
     private static final String ROUTE_TROUBLE = "has a route in trouble";
 
-    private record Trouble(Instant since, String reason, Cause cause) {
+    record Trouble(Instant since, String reason, Cause cause) {
         Trouble(Instant since, String reason) {
             this(since, reason, Cause.NONE);
         }
@@ -128,11 +130,15 @@ public record ServiceHealth(
                 .or(() -> overdue
                         ? Optional.of(new Trouble(lastChange(state, service), "fewer tasks run than desired"))
                         : Optional.empty());
+        Optional<String> activity = ReleaseHealth.activity(service);
         Mark mark;
         String status;
         if (trouble.isPresent()) {
             mark = desired > 0 && running == of(slots, Kind.RESTARTING).count() ? Mark.BAD : Mark.WARN;
             status = troubleStatus(state, service, slots);
+        } else if (activity.isPresent()) {
+            mark = Mark.RUN;
+            status = activity.get();
         } else if (updating || starting || missing) {
             mark = Mark.RUN;
             status = updating
@@ -217,7 +223,7 @@ public record ServiceHealth(
             case ROUTE_TROUBLE ->
                 mark == Mark.BAD ? "has a route that does not work" : "has a route that needs attention";
             case FAILING -> "keeps failing";
-            default -> running > desired ? "needs attention" : "has " + counts();
+            default -> running > desired || (desired == 0 && mark.isTrouble()) ? "needs attention" : "has " + counts();
         };
     }
 
@@ -264,12 +270,14 @@ public record ServiceHealth(
                         slot.since(),
                         slot.failure(state, now) + (slot.isGivenUp(state, service) ? ". " + GIVEN_UP : ""),
                         slot.last().map(task -> ExitTexts.cause(state, task)).orElse(Cause.NONE)))
+                .or(() -> ReleaseHealth.obstacle(state, service))
                 .or(() -> waiting(of(slots, Kind.WAITING).toList()))
                 .or(() -> paused(state, service))
-                .or(() -> stalled(state, service, slots))
-                .or(() -> outdated(state, service, slots))
+                .or(() -> stalled(state, service, slots).filter(_ -> !Hooks.isUnfinished(service)))
+                .or(() -> outdated(state, Canaries.stable(service), slots))
                 .or(() -> warning(slots))
-                .or(() -> nodeProblem(state, slots));
+                .or(() -> nodeProblem(state, slots))
+                .or(() -> ReleaseHealth.following(service));
     }
 
     private static Optional<Trouble> waiting(List<SlotHealth> slots) {

@@ -64,7 +64,12 @@ record SlotHealth(Kind kind, Task task, Optional<Task> last) {
         Optional<Task> before = Optional.ofNullable(last);
         return current == null
                 ? before.flatMap(task -> vacant(state, service, task))
-                : Optional.of(new SlotHealth(kind(state, current, before, now), current, before));
+                : Optional.of(new SlotHealth(
+                        ReleaseHealth.waitsForHook(service, current)
+                                ? Kind.STARTING
+                                : kind(state, current, before, now),
+                        current,
+                        before));
     }
 
     private static Optional<SlotHealth> vacant(ClusterState state, Service service, Task last) {

@@ -1,11 +1,13 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Annotations;
+import dev.muster.api.FollowedStack;
 import dev.muster.api.Names;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FollowedStacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.stream.Collectors;
  * @param others networks, secrets and configs
  * @param deployed the last deploy; empty if it is not known
  * @param changed services that were changed by hand since then; the next deploy reverts them
+ * @param repository empty if the stack follows none
  */
 public record StackView(
         Summary summary,
@@ -26,6 +29,7 @@ public record StackView(
         List<Resource> others,
         Optional<Deployed> deployed,
         List<String> changed,
+        List<Facts.Fact> repository,
         String removalText)
         implements PageView {
 
@@ -53,13 +57,16 @@ public record StackView(
                 .toList();
         List<Resource> others = others(state, name);
         Optional<Stack> record = Optional.ofNullable(state.stacks().get(name));
-        if (services.isEmpty() && others.isEmpty() && record.isEmpty()) {
+        Optional<FollowedStack> followed = FollowedStacks.named(state, name);
+        if (followed.isEmpty() && services.isEmpty() && others.isEmpty() && record.isEmpty()) {
             return Optional.empty();
         }
         List<ServiceHealth> health =
                 services.stream().map(ServicesView.Row::health).toList();
         return Optional.of(new StackView(
-                summary(name, health),
+                Repository.added(
+                        summary(name, health),
+                        Repository.problem(model, name).stream().toList()),
                 name,
                 services,
                 others,
@@ -67,7 +74,10 @@ public record StackView(
                         model.age(stack.getMeta().getUpdatedAt()),
                         stack.getActor().getName(),
                         reads ? stack.getFilesList() : List.of())),
-                record.map(stack -> changed(state, stack, health)).orElse(List.of()),
+                record.filter(_ -> followed.isEmpty())
+                        .map(stack -> changed(state, stack, health))
+                        .orElse(List.of()),
+                followed.map(stack -> Repository.facts(model, stack, reads)).orElse(List.of()),
                 removalText(health, others)));
     }
 
@@ -108,6 +118,8 @@ public record StackView(
         return services.stream()
                 .filter(health -> state.service(health.id())
                         .flatMap(service -> state.revision(service.getId(), service.getRevision()))
+                        // A followed tag makes revisions too.
+                        .filter(revision -> !revision.getActor().getName().equals("muster"))
                         .filter(revision -> Timestamps.instant(
                                         revision.getMeta().getCreatedAt())
                                 .isAfter(deployed))

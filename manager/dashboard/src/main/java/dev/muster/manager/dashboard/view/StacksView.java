@@ -48,10 +48,12 @@ public record StacksView(Summary summary, Page<Row> stacks) implements PageView 
 
     private static Row row(PageModel model, String name, List<ServiceHealth> services) {
         Optional<Stack> record = Optional.ofNullable(model.state().stacks().get(name));
+        Optional<Problem> problem =
+                Repository.problem(model, name).filter(_ -> !mark(services).isTrouble());
         return new Row(
                 name,
-                mark(services),
-                status(services),
+                problem.map(Problem::mark).orElse(mark(services)),
+                problem.map(Problem::text).orElse(status(services)),
                 services.size(),
                 services.stream().mapToLong(ServiceHealth::running).sum(),
                 services.stream().mapToLong(ServiceHealth::desired).sum(),
@@ -76,7 +78,10 @@ public record StacksView(Summary summary, Page<Row> stacks) implements PageView 
                         .orElse(mark(services) == Mark.OK ? "healthy" : "stopped")
                 : Words.list(troubled.stream()
                         .limit(3)
-                        .map(one -> one.name() + " " + (one.isRouteTrouble() ? one.predicate() : "has " + one.counts()))
+                        .map(one -> one.name() + " "
+                                + (one.isRouteTrouble() || one.desired() == 0
+                                        ? one.predicate()
+                                        : "has " + one.counts()))
                         .toList());
     }
 

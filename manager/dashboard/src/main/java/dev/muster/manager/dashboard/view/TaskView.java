@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.LetterCase;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortConfig;
+import dev.muster.api.ReleaseText;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -65,9 +66,9 @@ public record TaskView(
     /** The page of a task. {@code history} gives the recent resource usage of tasks. */
     public static TaskView of(PageModel model, Task task, Function<List<Task>, Map<String, List<TaskPoint>>> history) {
         ClusterState state = model.state();
-        String name = SlotNames.of(state, task);
+        String name = SlotNames.of(state, task) + ReleaseText.suffix(task);
         Optional<Service> service = state.service(task.getServiceId()).filter(found -> !found.getPendingDelete());
-        Collection<Task> slot = SlotNames.tasksAround(state, task);
+        Collection<Task> slot = TaskStates.extra(task) ? List.of() : SlotNames.tasksAround(state, task);
         long current = service.map(Service::getRevision).orElse(task.getRevision());
         boolean placed = !task.getNodeId().isEmpty();
         return new TaskView(

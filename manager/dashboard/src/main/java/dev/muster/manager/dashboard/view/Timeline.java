@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.view;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Actor;
 import dev.muster.api.AuditEntry;
+import dev.muster.api.AuditText;
 import dev.muster.api.Kind;
 import dev.muster.api.Scaling;
 import dev.muster.api.Service;
@@ -75,12 +76,21 @@ public record Timeline(List<Event> events) {
                         service.getScalingsList().stream().map(Scaling::getAt))
                 .map(Timestamps::instant)
                 .collect(Collectors.toSet());
-        service.getScalingsList().forEach(scaling -> all.add(occurrence(scaling)));
-        state.revisions(service.getId()).values().forEach(revision -> all.add(occurrence(revision)));
-        state.audit().values().stream()
+        List<AuditEntry> entries = state.audit().values().stream()
                 .filter(entry -> isAbout(service, entry))
-                .filter(entry ->
-                        !described.contains(Timestamps.instant(entry.getMeta().getCreatedAt())))
+                .toList();
+        Set<Timestamp> explained = entries.stream()
+                .filter(Timeline::isAutomatic)
+                .map(entry -> entry.getMeta().getCreatedAt())
+                .collect(Collectors.toSet());
+        service.getScalingsList().stream()
+                .filter(scaling -> !explained.contains(scaling.getAt()))
+                .forEach(scaling -> all.add(occurrence(scaling)));
+        state.revisions(service.getId()).values().forEach(revision -> all.add(occurrence(revision)));
+        entries.stream()
+                .filter(entry -> isAutomatic(entry)
+                        || !described.contains(
+                                Timestamps.instant(entry.getMeta().getCreatedAt())))
                 .forEach(entry -> all.add(occurrence(entry)));
         update(service, all);
         all.sort(Comparator.comparing(Occurrence::at).reversed());
@@ -128,6 +138,10 @@ public record Timeline(List<Event> events) {
         return actor.getName().isEmpty() ? "" : ", by " + actor.getName();
     }
 
+    private static boolean isAutomatic(AuditEntry entry) {
+        return entry.getCategory() == AuditEntry.Category.AUTOMATIC;
+    }
+
     private static boolean isAbout(Service service, AuditEntry entry) {
         return entry.getSubjectsList().stream()
                 .anyMatch(subject -> subject.getKind() == Kind.KIND_SERVICE
@@ -141,12 +155,29 @@ public record Timeline(List<Event> events) {
             case "StopService" -> "Stopped";
             case "StartService" -> "Started";
             case "PauseUpdate" -> "Update paused";
+            case "PromoteService" -> "Promoted";
+            case "PreStart" -> "Hook";
+            case "FollowTag" -> "Image updated";
+            case "CheckTag" -> "Tag checked";
+            case "StopStandby" -> "Standby tasks stopped";
+            case "Autoscale" -> "Scaled";
+            case "Rebalance", "RebalanceService" -> "Rebalancing";
+            case "RunJob" -> "Run started";
+            case "EndRun" -> "Run ended";
+            case "SkipRun" -> "Run left out";
             case "ApplyStack" -> "Deployed with its stack";
             // Earlier versions stored the name as the result.
             case "ShowValue" -> "The value of " + entry.getDetail() + entry.getResult() + " was shown";
-            default -> entry.getAction();
+            default -> isAutomatic(entry) ? Words.capitalized(AuditText.actionWords(entry)) : entry.getAction();
         };
-        return new Occurrence(entry.getMeta().getCreatedAt(), Mark.NEUTRAL, what + by(entry.getActor()), false);
+        return new Occurrence(
+                entry.getMeta().getCreatedAt(),
+                Mark.NEUTRAL,
+                what
+                        + (isAutomatic(entry)
+                                ? " (automatic): " + Words.shortDigests(entry.getDetail())
+                                : by(entry.getActor())),
+                false);
     }
 
     private static void update(Service service, List<Occurrence> all) {

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.Durations;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -78,7 +79,7 @@ public record UpdateView(
                 noun(service),
                 "since " + age.clock() + by(state, service),
                 slots.stream().limit(MAX_SLOTS).toList(),
-                progress(slots),
+                Canaries.isOpen(service) ? CanaryView.progress(state, service) : progress(slots),
                 rule(config, slots.size(), back),
                 paused ? "" : risk(config, failed, slots.size(), back),
                 paused,

@@ -1,0 +1,57 @@
+package dev.muster.manager.dashboard.view;
+
+import dev.muster.api.Hooks;
+import dev.muster.api.ReleaseText;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.state.ClusterState;
+import java.util.Comparator;
+import java.util.List;
+
+/** A task outside the slots of its service: a hook, a canary or a standby task. Pure. */
+public record ExtraTaskRow(String id, String name, Mark mark, String status, String version, String node, Age since) {
+    private static final int MAX_ROWS = 100;
+
+    /** Those in trouble first, then the active ones. */
+    static List<ExtraTaskRow> of(PageModel model, Service service) {
+        return model.state().taskQueries().extraTasks(service.getId()).stream()
+                .sorted(Comparator.comparing(
+                                (Task task) -> !TaskGrid.dot(task).mark().isTrouble())
+                        .thenComparing(task -> !TaskStates.active(task))
+                        .thenComparingLong(Task::getSlot))
+                .limit(MAX_ROWS)
+                .map(task -> row(model, service, task))
+                .toList();
+    }
+
+    private static ExtraTaskRow row(PageModel model, Service service, Task task) {
+        ClusterState state = model.state();
+        TaskGrid.Dot dot = TaskGrid.dot(task);
+        String error = task.getStatus().getErr();
+        if (ExitTexts.isFailure(state, task)) {
+            dot = new TaskGrid.Dot(Mark.BAD, ExitTexts.failed(ExitTexts.brief(state, task), 1));
+        } else if (TaskStates.stopRequested(task) && !TaskStates.ended(task)) {
+            dot = new TaskGrid.Dot(Mark.OFF, "stopping");
+        } else if (TaskStates.active(task) && !error.isEmpty()) {
+            dot = new TaskGrid.Dot(
+                    Mark.WARN, dot.word() + ": " + ErrorTexts.of(error).brief());
+        } else if (task.getPurpose() == Task.Purpose.STANDBY
+                && dot.mark() == Mark.OK
+                && service.getCanary().hasKeepUntil()) {
+            dot = new TaskGrid.Dot(
+                    Mark.OK,
+                    "kept for a rollback until "
+                            + model.age(service.getCanary().getKeepUntil()).clock());
+        }
+        return new ExtraTaskRow(
+                task.getId(),
+                ReleaseText.purpose(task)
+                        + (Hooks.isPreStart(task) ? ", step " + (task.getHookStep() + 1) : ", slot " + task.getSlot()),
+                dot.mark(),
+                dot.word(),
+                Images.version(state.revision(task).getTask().getContainer().getImage()),
+                SlotView.hostname(state, task.getNodeId()),
+                model.age(task.getStatus().getTimestamp()));
+    }
+}

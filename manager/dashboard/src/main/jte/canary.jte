@@ -1,0 +1,38 @@
+@import dev.muster.manager.dashboard.view.CanaryView
+@param CanaryView canary
+@param String since
+<section class="section">
+  @template.heading(title = "Canary", note = since)
+  <div class="stack">
+    <table class="responsive">
+      <thead>
+        <tr>
+          <th>Tasks</th>
+          <th>Version</th>
+          <th class="num">Running</th>
+          <th class="num">Planned share</th>
+          <th class="num">Requests</th>
+          <th class="num">Errors (5xx)</th>
+        </tr>
+      </thead>
+      <tbody>
+        @for(var side : canary.sides())
+          <tr>
+            <th scope="row">${side.name()}</th>
+            <td data-label="Version">${side.version()}</td>
+            <td class="num" data-label="Running">${side.tasks()}</td>
+            <td class="num" data-label="Planned share">${side.share()}</td>
+            <td class="num" data-label="Requests">${side.requests()}</td>
+            <td class="num" data-label="Errors">${side.errors()}</td>
+          </tr>
+        @endfor
+      </tbody>
+    </table>
+    <p>
+      ${canary.next()}
+      @if(!canary.preview().isEmpty())
+        <span class="muted"><span class="mono">${canary.preview()}</span> reaches only the canaries.</span>
+      @endif
+    </p>
+  </div>
+</section>

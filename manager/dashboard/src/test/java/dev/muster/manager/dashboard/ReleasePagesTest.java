@@ -1,0 +1,209 @@
+package dev.muster.manager.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.protobuf.TextFormat;
+import dev.muster.api.FollowedStack;
+import dev.muster.api.ReplicatedJobMode;
+import dev.muster.api.RestartPolicy;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.TaskState;
+import dev.muster.api.Timestamps;
+import dev.muster.http.HttpCaller;
+import dev.muster.http.Router;
+import dev.muster.manager.control.Control;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.dashboard.view.Contacts;
+import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.gate.Gate;
+import dev.muster.manager.gate.Views;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.simulation.ToyAgents;
+import dev.muster.manager.trust.ExternalAuthority;
+import dev.muster.manager.usage.ClusterUsage;
+import dev.muster.manager.usage.LeaderUsage;
+import dev.muster.manager.usage.UsageStore;
+import dev.muster.rpc.UserRole;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Pages and their forms, on states that the real loops produce. */
+class ReleasePagesTest {
+    private final Simulation cluster = new Simulation(1);
+    private final Control control = Control.of(
+            cluster.log(),
+            cluster.log().states(),
+            (_, _) -> new ImageResolver.Unresolved("there is no registry"),
+            (_, _, _) -> {},
+            _ -> {
+                throw ControlFailure.unavailable("there are no containers");
+            },
+            ExternalAuthority.NONE,
+            cluster::now,
+            new Random(1),
+            new SecureRandom());
+    private UserRole role = UserRole.ADMIN;
+
+    ReleasePagesTest() {
+        cluster.nodes(1);
+        cluster.agents()
+                .image("bad", new ToyAgents.Behaviour.FailsToStart())
+                .image("brief", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(2), TaskState.TASK_COMPLETE));
+    }
+
+    private String ask(String method, String path, String body) throws IOException {
+        var usage = new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, cluster::now, () -> 0);
+        var context = new DashboardContext(
+                new Views(cluster::state, usage),
+                Map::of,
+                () -> control,
+                "node1",
+                () -> Contacts.withLeader("node1"),
+                cluster::now);
+        var router = Actions.addTo(
+                new Router(new Gate(_ -> new HttpCaller("ann", role, "192.0.2.1"))), () -> control, () -> {});
+        var exchange = new AskedExchange(method, path, Map.of(), body);
+        new Pages(new PageCache(context), context).addTo(router).handle(exchange);
+        return exchange.answer();
+    }
+
+    private String page(String path) throws IOException {
+        return ask("GET", "/view/" + path, "");
+    }
+
+    private String web() throws IOException {
+        return page("services/web");
+    }
+
+    private void press(String page, String action) throws IOException {
+        var fields = RenderedForm.fields(RenderedForm.form(page, "/do/" + action + "\""));
+        ask("POST", "/do/" + action, new JsonMapper().writeValueAsString(fields));
+        cluster.run(Duration.ofSeconds(30));
+    }
+
+    private void create(ServiceSpec.Builder spec, Map<String, String> labels) {
+        spec.getAnnotationsBuilder().putAllLabels(labels);
+        cluster.create(spec);
+        cluster.run(Duration.ofSeconds(30));
+    }
+
+    private void update(String image) {
+        cluster.update("web", spec -> Specs.image(spec, image));
+        cluster.run(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void canariesAreComparedAndOnlyThoseThatWereShownArePromoted() throws IOException {
+        create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=all,traffic=5%,keep=15m"));
+        update("v2");
+        String outdated = web();
+        update("v3");
+        var counted = cluster.service("web").toBuilder();
+        counted.getCanaryBuilder()
+                .setCountedAt(Timestamps.of(cluster.now()))
+                .getCountsBuilder()
+                .setRequests(200)
+                .setErrors(3)
+                .setStableRequests(3800);
+        cluster.replace(counted.build());
+        String shown = web();
+        assertThat(shown)
+                .contains(
+                        "web is waiting for promotion.",
+                        "v3, revision 3",
+                        "v1, revision 1",
+                        ">95%<",
+                        ">3 (1.5%)<",
+                        ">3800<",
+                        "canary, slot 2");
+        assertThat(page("")).contains("2 of 2 canaries running");
+        assertThatThrownBy(() -> press(outdated, "promote-service")).hasMessageContaining("updated again");
+
+        press(shown, "promote-service");
+        assertThat(web()).contains("web is healthy.", "Promoted, by ann", "standby, slot 1", "kept for a rollback");
+    }
+
+    @Test
+    void anAutomaticRollbackIsShownWithItsReason() throws IOException {
+        create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=1"));
+        update("bad");
+        assertThat(web()).contains("Rolled back (automatic): failure").doesNotContain("Promote…");
+    }
+
+    @Test
+    void aCanaryWithoutANodeIsTrouble() throws IOException {
+        create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=1"));
+        cluster.update("web", spec -> Specs.constrained(Specs.image(spec, "v2"), "node.labels.a==b"));
+        cluster.run(Duration.ofSeconds(30));
+        assertThat(page("")).contains("web needs attention", "A canary task waits");
+    }
+
+    @Test
+    void anIdleJobIsHealthyUnlessItsLastRunFailed() throws IOException {
+        var job = Specs.image(Specs.service("web"), "bad").setReplicatedJob(ReplicatedJobMode.getDefaultInstance());
+        job.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
+        create(job, Map.of("muster.schedule", "30 2 * * *"));
+        assertThat(web()).contains("web is scheduled.", "02:30:00 UTC, in 2 h");
+        assertThat(page("")).contains("All services are healthy.");
+
+        press(web(), "run-job");
+        assertThat(page("")).contains("web has failed");
+        assertThat(web()).contains("See the task");
+
+        update("brief");
+        press(web(), "run-job");
+        assertThat(web()).contains("web is scheduled.").containsPattern("(?s)run . complete.*run . failed");
+    }
+
+    @Test
+    void aRunningHookIsNoTroubleAndAFailedOneIs() throws IOException {
+        var spec = Specs.replicated("web", 1);
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .getHooksBuilder()
+                .addPreStartBuilder()
+                .addCommand("migrate");
+        create(spec, Map.of());
+        assertThat(web()).contains("web is waiting for pre_start.", "pre_start, step 1", "Hooks");
+
+        cluster.run(Duration.ofMinutes(11));
+        assertThat(page("")).containsPattern("Its pre_start.* has failed");
+    }
+
+    @Test
+    void anAutoscaledServiceShowsItsRangeAndIsRebalanced() throws IOException {
+        create(Specs.replicated("web", 2), Map.of("muster.autoscale", "min=2,max=10,cpu=0.5"));
+        assertThat(web())
+                .contains("2 to 10 tasks, aiming at 0.5 cores for each")
+                .doesNotContain("Scale…", "Rebalance…");
+        cluster.put(Specs.node("node2").build());
+        press(web(), "rebalance");
+        assertThat(web()).contains("1 task moved");
+    }
+
+    @Test
+    void aFollowedStackShowsItsErrorAndNothingConfidential() throws IOException {
+        create(Specs.replicated("web", 1), Map.of("com.docker.stack.namespace", "shop"));
+        cluster.put(TextFormat.parse("""
+            id: 'shop' webhook_token: 'swordfish' source { variables { key: 'A' value: 'swordfish' } }
+            deployed { commit: 'abc123' } failure { error: 'the file is wrong' detail: 'a quotation' }""", FollowedStack.class));
+        for (String path : List.of("", "stacks", "stacks/shop")) {
+            assertThat(page(path))
+                    .as(path)
+                    .contains("cannot follow its repository")
+                    .doesNotContain("swordfish");
+        }
+        assertThat(page("stacks/shop")).contains("abc123", "a quotation");
+        role = UserRole.DEPLOYER;
+        assertThat(page("stacks/shop")).contains("the file is wrong").doesNotContain("a quotation");
+    }
+}
