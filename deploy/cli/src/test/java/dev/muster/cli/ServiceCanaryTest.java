@@ -66,7 +66,7 @@ class ServiceCanaryTest {
 
     @Test
     void aRollbackBetweenTwoPollsFailsTheUpdateWithItsReason() {
-        web("update_status { state: ROLLBACK_COMPLETED message: 'rollback completed: too many errors' }");
+        web("update_status { state: ROLLBACK_COMPLETED rollback_cause: 'too many errors' }");
         Run run = daemon.run("service update --force web");
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.err()).contains("service rolled back: too many errors");

@@ -37,7 +37,7 @@ final class Convergence {
             List.of("new", "allocated", "pending", "assigned", "accepted", "preparing", "ready", "starting", "running");
 
     /** A rollback keeps no list of the tasks that failed: only its message names one. */
-    private static final Pattern FAILED_TASK = Pattern.compile("termination of task (\\w+)");
+    private static final Pattern FAILED_TASK = Pattern.compile("(?:termination|closed ports) of task (\\w+)");
 
     private static final int STATE_WIDTH = 9;
     private static final String FULL = "[==================================================>]";
@@ -134,8 +134,8 @@ final class Convergence {
             }
             case ROLLBACK_COMPLETED -> {
                 // Canaries are removed in less time than lies between two polls.
-                if (rollbackCause.isEmpty()) {
-                    rollbackCause = status.getMessage().replaceFirst("^[^:]*", "");
+                if (!status.getRollbackCause().isEmpty()) {
+                    rollbackCause = ": " + status.getRollbackCause();
                 }
                 rollback = rollback.map(_ -> "rollback: " + status.getMessage());
                 yield changed && isRolledBack(service)

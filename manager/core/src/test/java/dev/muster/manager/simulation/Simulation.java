@@ -18,7 +18,10 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.allocator.Allocators;
+import dev.muster.manager.control.Control;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.csi.CsiReconciler;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.LoopDriver;
@@ -34,6 +37,8 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.Touched;
 import dev.muster.manager.storage.StorageLoops;
+import dev.muster.manager.trust.ExternalAuthority;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,8 +89,19 @@ public final class Simulation {
         return agents;
     }
 
-    public LocalLog log() {
-        return log;
+    public Control control() {
+        return Control.of(
+                log,
+                log.states(),
+                (_, _) -> new ImageResolver.Unresolved("there is no registry"),
+                (_, _, _) -> {},
+                _ -> {
+                    throw ControlFailure.unavailable("there are no containers");
+                },
+                ExternalAuthority.NONE,
+                this::now,
+                new Random(1),
+                new SecureRandom());
     }
 
     public Trace trace() {

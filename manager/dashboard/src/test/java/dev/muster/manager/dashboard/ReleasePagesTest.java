@@ -11,11 +11,10 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.gate.Gate;
@@ -23,34 +22,20 @@ import dev.muster.manager.gate.Views;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
-import dev.muster.manager.trust.ExternalAuthority;
 import dev.muster.manager.usage.ClusterUsage;
 import dev.muster.manager.usage.LeaderUsage;
 import dev.muster.manager.usage.UsageStore;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Pages and their forms, on states that the real loops produce. */
 class ReleasePagesTest {
     private final Simulation cluster = new Simulation(1);
-    private final Control control = Control.of(
-            cluster.log(),
-            cluster.log().states(),
-            (_, _) -> new ImageResolver.Unresolved("there is no registry"),
-            (_, _, _) -> {},
-            _ -> {
-                throw ControlFailure.unavailable("there are no containers");
-            },
-            ExternalAuthority.NONE,
-            cluster::now,
-            new Random(1),
-            new SecureRandom());
+    private final Control control = cluster.control();
     private UserRole role = UserRole.ADMIN;
 
     ReleasePagesTest() {
@@ -136,7 +121,23 @@ class ReleasePagesTest {
     void anAutomaticRollbackIsShownWithItsReason() throws IOException {
         create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=1"));
         update("bad");
-        assertThat(web()).contains("Rolled back (automatic): failure").doesNotContain("Promote…");
+        assertThat(web())
+                .contains("Rolled back (automatic): failure", "rolled back because slot 1 (canary) failed")
+                .doesNotContain("Promote…");
+    }
+
+    @Test
+    void aChangeOfTheTrialsStatusDoesNotRefuseARollback() throws IOException {
+        create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=1"));
+        var change = UpdateServiceRequest.newBuilder()
+                .setId("web")
+                .setVersion(cluster.service("web").getMeta().getVersion())
+                .setSpec(Specs.image(cluster.service("web").getSpec().toBuilder(), "v2"));
+        control.services().update(change.build());
+        String shown = web();
+        cluster.run(Duration.ofSeconds(30));
+        press(shown.substring(shown.indexOf("<dialog id=\"back\"")), "rollback");
+        assertThat(web()).contains("web is healthy.").doesNotContain("Promote…");
     }
 
     @Test

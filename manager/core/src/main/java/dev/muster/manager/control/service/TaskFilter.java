@@ -1,7 +1,6 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Filter;
-import dev.muster.api.Hooks;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -130,8 +129,7 @@ final class TaskFilter {
 
     /** Clients count these tasks as replicas, to see whether an update is done. */
     private boolean upToDate(Task task) {
-        return !Hooks.isPreStart(task)
-                && !TaskStates.extra(task)
+        return !TaskStates.extra(task)
                 && state.service(task.getServiceId())
                         .map(service ->
                                 !Dirtiness.dirty(service, task, state.revision(task), state.node(task.getNodeId())))

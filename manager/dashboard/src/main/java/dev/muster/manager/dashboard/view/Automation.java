@@ -23,6 +23,11 @@ public record Automation(List<Facts.Fact> facts, boolean autoscaled, boolean sch
         var range = AutoscaleSpec.LABEL.of(spec);
         var facts = new Facts()
                 .add(
+                        "Last update",
+                        UpdateView.message(
+                                        model.state(), service.getUpdateStatus().getRollbackCause())
+                                .replaceFirst("^update ", ""))
+                .add(
                         "Next run",
                         JobRuns.next(service)
                                 .map(at -> new Age(at, model.now()))

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Canaries;
 import dev.muster.api.Durations;
+import dev.muster.api.ReleaseText;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
@@ -91,7 +92,7 @@ public record UpdateView(
         return TASK.matcher(FAILURE.matcher(message).replaceFirst("because $1 failed"))
                 .replaceAll(found -> state.task(found.group(1))
                         .filter(task -> task.getSlot() > 0)
-                        .map(task -> "slot " + task.getSlot())
+                        .map(task -> "slot " + task.getSlot() + ReleaseText.suffix(task))
                         .orElse("a task"));
     }
 
