@@ -35,7 +35,7 @@ public record CanarySpec(
 
     private static final List<String> OPTIONS = List.of("tasks", "traffic", "promote", "keep", "errors", "preview");
 
-    /** The settings of an open trial. They hold even if autoscaling has since made them unsuitable. */
+    /** The settings of an open trial. They were checked when it began. */
     public static CanarySpec ofTrial(ServiceSpec service) {
         return parse(service.getAnnotations().getLabelsOrThrow(LABEL.key()));
     }

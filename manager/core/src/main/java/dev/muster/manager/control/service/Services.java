@@ -82,9 +82,7 @@ public final class Services {
         var id = Ids.create(random);
         return new PreparedChange(
                 transactions, clock, "CreateService", warnings(before, named, pinned.warning()), (state, changes) -> {
-                    // The final name is chosen here: another service may have taken the first name while the registry
-                    // was
-                    // asked.
+                    // Another service may have taken the first name while the registry was asked.
                     var spec = check(state, named(state, pinned.spec()), "");
                     var change = SpecChange.created(id, spec, clock.instant());
                     return put(state, changes, change);
