@@ -17,7 +17,7 @@ record StateIndexes(
         NodeRanking ranking,
         Selections selections,
         RouteIndex routes,
-        Index<Integer, AuditEntry> auditByCategory) {
+        Index<Integer, AuditEntry> auditByGroup) {
     static final StateIndexes EMPTY = new StateIndexes(
             NodeIndex.EMPTY,
             TaskIndex.EMPTY,
@@ -56,12 +56,12 @@ record StateIndexes(
                 selections.with(key, before, after),
                 routes.with(key, before, after),
                 key.kind() == Kind.KIND_AUDIT
-                        ? auditByCategory.with(key.id(), category(before), category(after), (AuditEntry) after)
-                        : auditByCategory);
+                        ? auditByGroup.with(key.id(), category(before), category(after), (AuditEntry) after)
+                        : auditByGroup);
     }
 
     private static @Nullable Integer category(@Nullable Message object) {
-        return object instanceof AuditEntry entry ? Integer.valueOf(entry.getCategoryValue()) : null;
+        return object instanceof AuditEntry entry ? Integer.valueOf(ChangeSetCheck.auditGroup(entry)) : null;
     }
 
     private NodeRanking moved(NodeRanking old, String nodeId, TaskIndex next) {

@@ -7,6 +7,7 @@ import static dev.muster.manager.state.Objects.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.AuditEntry;
+import dev.muster.api.Service;
 import org.junit.jupiter.api.Test;
 
 class AuditRingTest {
@@ -46,6 +47,18 @@ class AuditRingTest {
         apply(changes().create(config("c1", "one")).audit(AuditEntry.getDefaultInstance()));
         assertThat(state.configs()).hasSize(1);
         assertThat(state.audit()).isEmpty();
+    }
+
+    @Test
+    void scheduledRunsDoNotDisplaceARollback() {
+        apply(changes().create(cluster("c")));
+        apply(changes().automatic("RollbackService", Service.getDefaultInstance(), "errors"));
+        for (int i = 0; i <= ChangeSetCheck.OTHER_AUDIT_ENTRIES; i++) {
+            apply(changes().automatic("RunJob", Service.getDefaultInstance(), "due"));
+        }
+        assertThat(state.audit().values().stream().map(AuditEntry::getAction))
+                .hasSize(1 + ChangeSetCheck.OTHER_AUDIT_ENTRIES)
+                .startsWith("RollbackService");
     }
 
     @Test
