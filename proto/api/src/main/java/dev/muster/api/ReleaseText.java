@@ -1,6 +1,5 @@
 package dev.muster.api;
 
-
 /** Canaries and extra tasks as people read them: the same in the command and the dashboard. Pure. */
 public final class ReleaseText {
     private ReleaseText() {}
