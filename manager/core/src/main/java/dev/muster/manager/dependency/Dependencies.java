@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * <p>A service that was changed together with a dependency waits for the dependency's new tasks. If the dependency
  * alone changes later, its old tasks are enough. The old tasks are also enough once the update is paused, because
  * nobody knows when there will be new ones. But an old task that has completed never stands for a new one: a migration
- * has to succeed in its current version.
+ * has to succeed in its current version. So do hooks and canaries: see {@link JointRelease}.
  */
 public final class Dependencies {
     private static final String WAITS = "waits for ";
@@ -130,7 +130,13 @@ public final class Dependencies {
         if (condition == Dependency.Condition.COMPLETED) {
             return missing(condition, other, current);
         }
-        if (changedLater || isPaused(other)) {
+        if (JointRelease.holds(state, service, other)) {
+            boolean failed = Hooks.hasFailed(other) || !JointRelease.isPending(other);
+            return failed && dependency.getUnlessFailed()
+                    ? Optional.empty()
+                    : Optional.of(name + " to be updated" + (failed ? FAILED : ""));
+        }
+        if (changedLater || isPaused(other) || JointRelease.isPending(other)) {
             return missing(condition, other, tasks(state, other));
         }
         var missing = missing(condition, other, current);

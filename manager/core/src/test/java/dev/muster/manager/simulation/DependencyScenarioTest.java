@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services that wait for others, from the first start on. A task runs a second after it was told to start. */
 class DependencyScenarioTest {
@@ -246,6 +247,59 @@ class DependencyScenarioTest {
         cluster.run(A_WHILE);
         assertThat(update("db").getState()).isEqualTo(UpdateStatus.State.PAUSED);
         assertThat(image("web")).isEqualTo("v2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"canary", "PAUSE", "ROLLBACK"})
+    void aVersionThatWasDeployedWithAFailedCanaryOrHookWaitsForItsFix(String gate) {
+        var api = Specs.replicated("api", 1);
+        if (gate.equals("canary")) {
+            api.getAnnotationsBuilder().putLabels("muster.canary", "promote=30s");
+        } else {
+            api.getUpdateBuilder().setFailureAction(UpdateConfig.FailureAction.valueOf(gate));
+        }
+        cluster.create(api);
+        cluster.create(waiting(Specs.image(Specs.replicated("web", 1), "v1"), "api", Condition.HEALTHY));
+        cluster.run(A_WHILE);
+
+        cluster.updateAll(
+                spec -> spec.getDependenciesCount() > 0 ? Specs.image(spec, "v2") : gated(spec, "fails"), "api", "web");
+        cluster.run(A_WHILE);
+        assertThat(update("web").getMessage()).endsWith("waits for api to be updated, which has failed");
+
+        cluster.update("api", spec -> gated(spec, gate.equals("canary") ? "v2" : "migrates"));
+        cluster.run(Duration.ofSeconds(20));
+        assertThat(image("web")).isEqualTo("v1");
+        cluster.run(A_WHILE);
+        assertThat(image("web")).isEqualTo("v2");
+    }
+
+    /** Gives the image to the service's canaries, or else to a pre_start step. */
+    private static ServiceSpec.Builder gated(ServiceSpec.Builder spec, String image) {
+        if (spec.getAnnotations().getLabelsCount() > 0) {
+            return Specs.image(spec, image);
+        }
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .clearHooks()
+                .getHooksBuilder()
+                .addPreStartBuilder()
+                .setImage(image);
+        return spec;
+    }
+
+    @Test
+    void aTrialDoesNotKeepOtherServicesFromScaling() {
+        var api = Specs.replicated("api", 1);
+        api.getAnnotationsBuilder().putLabels("muster.canary", "tasks=1");
+        cluster.create(api);
+        cluster.create(waiting(Specs.replicated("web", 1), "api", Condition.HEALTHY));
+        cluster.run(A_WHILE);
+        cluster.update("api", spec -> Specs.image(spec, "v2"));
+        cluster.scale("web", 2);
+        cluster.run(A_WHILE);
+
+        assertThat(running("web")).hasSize(2);
     }
 
     @Test
