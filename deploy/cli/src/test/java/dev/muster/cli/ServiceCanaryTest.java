@@ -73,6 +73,17 @@ class ServiceCanaryTest {
     }
 
     @Test
+    void aRequestedRollbackSucceedsAlthoughItLeavesNoPreviousSpec() {
+        web("update_status { state: ROLLBACK_COMPLETED rollback_requested: true }");
+        daemon.on(
+                ControlCalls.listTasks(),
+                message(
+                        "tasks { slot: 1 desired_state: TASK_RUNNING status { state: TASK_RUNNING } }",
+                        ListTasksResponse.class));
+        assertThat(daemon.run("service rollback -q web")).isEqualTo(new Run(0, "web\n", ""));
+    }
+
+    @Test
     void promoteNamesTheTrial() {
         web(WAITING);
         assertThat(daemon.run("service promote -d web")).isEqualTo(new Run(0, "web\n", ""));

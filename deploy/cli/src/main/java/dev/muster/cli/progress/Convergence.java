@@ -154,10 +154,14 @@ final class Convergence {
         };
     }
 
-    /** Whether the managers have undone a failed update. A rollback that a user asks for leaves a previous spec. */
+    /** Whether the managers have undone a failed update. */
     private static boolean isRolledBack(Service service) {
-        return service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_COMPLETED
-                && !service.hasPreviousSpec();
+        return service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_COMPLETED && isAutomatic(service);
+    }
+
+    /** A rollback that a user asks for leaves a previous spec, unless it ends a trial. */
+    private static boolean isAutomatic(Service service) {
+        return !service.hasPreviousSpec() && !service.getUpdateStatus().getRollbackRequested();
     }
 
     private static Optional<View.End> paused(Snapshot now, String what) {
@@ -213,8 +217,7 @@ final class Convergence {
     }
 
     private static boolean isRollingBack(Service service) {
-        return service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED
-                && !service.hasPreviousSpec();
+        return service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED && isAutomatic(service);
     }
 
     private static Duration monitor(Service service) {

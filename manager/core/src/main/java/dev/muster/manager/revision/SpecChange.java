@@ -135,7 +135,10 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
                 .clearCanary()
                 .setUpdateStatus(manualRollback(now));
         if (Canaries.isOpen(stored)) {
-            next.clearPreviousSpec().clearPreviousRevision();
+            next.clearPreviousSpec()
+                    .clearPreviousRevision()
+                    .getUpdateStatusBuilder()
+                    .setRollbackRequested(true);
         }
         runAgain(next, stored.getPreviousSpec(), now);
         return Optional.of(
