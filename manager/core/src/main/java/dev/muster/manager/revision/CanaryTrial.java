@@ -16,7 +16,8 @@ public final class CanaryTrial {
     private CanaryTrial() {}
 
     /**
-     * The changed service with its trial. An open trial keeps its stable spec as the previous one through all changes.
+     * The changed service with its trial. While the old tasks serve or stand by, their spec stays the target of a
+     * rollback, and scaling outlasts that rollback.
      *
      * @param next with its new spec and revision, and with the spec that a rollback would otherwise return to
      */
@@ -27,11 +28,15 @@ public final class CanaryTrial {
         }
         boolean open = Canaries.isOpen(stored);
         var service = next.toBuilder();
-        if (open) {
+        boolean replaces = Dirtiness.replacesAll(stored.getSpec(), next.getSpec());
+        if (open || (!replaces && stored.getCanary().hasKeepUntil())) {
             service.setPreviousSpec(stored.getPreviousSpec()).setPreviousRevision(stored.getPreviousRevision());
+            if (!replaces && Replicas.of(stored.getSpec()) != Replicas.of(next.getSpec())) {
+                service.getPreviousSpecBuilder().setReplicated(next.getSpec().getReplicated());
+            }
         }
-        if (!Dirtiness.replacesAll(stored.getSpec(), next.getSpec())) {
-            return open ? continued(stored, service, settings, now) : next;
+        if (!replaces) {
+            return open ? continued(service, settings, now) : service.build();
         }
         boolean serves = !stored.hasStopped() && Replicas.of(stored.getSpec()) > 0 && Replicas.of(next.getSpec()) > 0;
         if (settings.isEmpty() || !serves || !Dirtiness.replacesAll(service.getPreviousSpec(), next.getSpec())) {
@@ -41,12 +46,8 @@ public final class CanaryTrial {
         return configured(service, settings.get(), now);
     }
 
-    /** A change that needs no other canaries. Scaling outlasts a rollback, and removing the label promotes them. */
-    private static Service continued(
-            Service stored, Service.Builder service, Optional<CanarySpec> settings, Instant now) {
-        if (Replicas.of(stored.getSpec()) != Replicas.of(service.getSpec())) {
-            service.getPreviousSpecBuilder().setReplicated(service.getSpec().getReplicated());
-        }
+    /** A change that needs no other canaries. Removing the label promotes them. */
+    private static Service continued(Service.Builder service, Optional<CanarySpec> settings, Instant now) {
         return settings.isPresent() ? configured(service, settings.get(), now) : promoted(service.build(), now);
     }
 

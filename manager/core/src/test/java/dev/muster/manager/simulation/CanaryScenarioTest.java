@@ -103,6 +103,8 @@ class CanaryScenarioTest {
         cluster.run(MINUTE);
         assertThat(web.images()).containsExactly("v1", "v1", "v1", "v1");
         assertThat(cluster.service("web").hasPreviousSpec()).isFalse();
+        assertThat(cluster.service("web").getUpdateStatus().getRollbackRequested())
+                .isTrue();
     }
 
     @Test
@@ -171,6 +173,9 @@ class CanaryScenarioTest {
         cluster.rollBack("web");
         cluster.race();
         assertThat(web.running()).extracting(Task::getId).isEqualTo(blue);
+        assertThat(cluster.tasks("web"))
+                .filteredOn(task -> !TaskStates.extra(task))
+                .hasSize(3);
         cluster.run(MINUTE);
         assertThat(web.status()).isEqualTo(UpdateStatus.State.ROLLBACK_COMPLETED);
     }
@@ -184,6 +189,19 @@ class CanaryScenarioTest {
 
         assertThat(web.images()).containsExactly("v2", "v2", "v2");
         assertThat(cluster.service("web").hasCanary()).isFalse();
+    }
+
+    @Test
+    void aRollbackAfterScalingStillReturnsToTheStandbyTasks() {
+        trial("tasks=all,promote=10s,keep=15m", false);
+        var standby = web.running().stream().skip(3).map(Task::getId).toList();
+        cluster.scale("web", 4);
+        cluster.run(MINUTE);
+        cluster.rollBack("web");
+        cluster.run(MINUTE);
+
+        assertThat(web.images()).containsExactly("v1", "v1", "v1", "v1");
+        assertThat(web.running()).extracting(Task::getId).containsAll(standby);
     }
 
     @ParameterizedTest

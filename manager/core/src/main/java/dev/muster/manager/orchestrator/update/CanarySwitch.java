@@ -66,6 +66,10 @@ final class CanarySwitch {
         return keeps ? Decision.propose(changes).orWakeAt(until) : Decision.propose(changes);
     }
 
+    private static Instant created(Task task) {
+        return Timestamps.instant(task.getMeta().getCreatedAt());
+    }
+
     private void takeOver(Task task, boolean keeps) {
         var replaced = SlotTasks.around(state, service, task).living();
         var kept = replaced.stream()
@@ -81,6 +85,12 @@ final class CanarySwitch {
                                     .build()
                             : CanaryTasks.stopped(old));
         }
+        // A slot's newest task counts as its current one, so newer ones leave the slot.
+        var purpose = task.getPurpose() == Task.Purpose.CANARY ? Task.Purpose.STANDBY : Task.Purpose.CANARY;
+        SlotTasks.around(state, service, task).tasks().stream()
+                .filter(old -> created(old).isAfter(created(task)) && !kept.equals(Optional.of(old)))
+                .forEach(old -> changes.update(
+                        CanaryTasks.stopped(old).toBuilder().setPurpose(purpose).build()));
         changes.update(task.toBuilder().clearPurpose().build());
     }
 }
