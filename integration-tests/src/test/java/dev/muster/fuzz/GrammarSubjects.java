@@ -5,9 +5,11 @@ import static dev.muster.fuzz.Subject.writing;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Driver;
+import dev.muster.api.GlobalJobMode;
 import dev.muster.api.ImageReference;
 import dev.muster.api.KeySelection;
 import dev.muster.api.LogSettings;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.Subnet;
 import dev.muster.api.container.DeviceRules;
 import dev.muster.api.container.KernelRules;
@@ -29,7 +31,11 @@ import dev.muster.stack.grammar.NanoCpus;
 import dev.muster.stack.grammar.PortSpec;
 import dev.muster.stack.grammar.ShellWords;
 import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.stack.label.AutoscaleSpec;
+import dev.muster.stack.label.CanarySpec;
+import dev.muster.stack.label.Label;
 import dev.muster.stack.label.RouteSpec;
+import dev.muster.stack.label.ScheduleOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -47,7 +53,7 @@ final class GrammarSubjects {
     private GrammarSubjects() {}
 
     static List<Subject> all() {
-        return Stream.of(amounts(), names()).flatMap(List::stream).toList();
+        return Stream.of(amounts(), names(), labels()).flatMap(List::stream).toList();
     }
 
     /** Amounts, and what stack files have in short forms. */
@@ -91,6 +97,29 @@ final class GrammarSubjects {
                         .allocating(ALL_PORTS, 1000),
                 Subject.of("host", refusing(SyntaxFailure.class, ExtraHost::parse), "db:10.0.0.1", "db=[::1]"),
                 Subject.of("words", refusing(SyntaxFailure.class, ShellWords::split), "echo \"a b\" 'c d' e\\ f", "a"));
+    }
+
+    /** The labels of releases, each on a service that it suits. */
+    private static List<Subject> labels() {
+        var web = ServiceSpec.newBuilder();
+        web.getAnnotationsBuilder().putLabels("muster.route", "a.test").putLabels("muster.schedule", "@daily");
+        var job = web.clone().setGlobalJob(GlobalJobMode.getDefaultInstance());
+        return List.of(
+                label(
+                        CanarySpec.LABEL,
+                        web,
+                        "tasks=1",
+                        "tasks=all,traffic=5%,promote=10m,keep=1h,errors=0.5%,preview=b.test"),
+                label(AutoscaleSpec.LABEL, web, "max=20,cpu=1", "min=2,max=10,cpu=0.5,requests=200"),
+                label(ScheduleOptions.LABEL, job, "late=90m", "zone=Europe/Berlin,overlap=replace,timeout=2h"));
+    }
+
+    private static Subject label(Label<?> label, ServiceSpec.Builder service, String... samples) {
+        var spec = service.build();
+        return Subject.of(
+                label.key(),
+                refusing(SyntaxFailure.class, text -> label.parser().apply(text, spec)),
+                samples);
     }
 
     /** Parsers of names. */
