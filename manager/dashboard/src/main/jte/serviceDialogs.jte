@@ -76,6 +76,8 @@
     content = @`
       @if(view.canary().isPresent())
         <p>The canaries are removed. The stable tasks keep running.</p>
+            @elseif(view.automation().standby())
+                <p>To ${view.previous()}. All new connections go to the old tasks that were kept.</p>
       @else
         <p>To ${view.previous()}. The tasks are replaced by the rollback policy of the service.</p>
       @endif

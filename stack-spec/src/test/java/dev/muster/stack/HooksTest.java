@@ -56,6 +56,12 @@ class HooksTest {
     }
 
     @Test
+    void aHookThatIsSpelledLikeItsFlagGetsAWarning() {
+        assertThat(Stacks.service("x-pre-start: [{command: a}]").parsed().warnings())
+                .containsExactly("x-pre-start has no effect here: the hook is x-pre_start");
+    }
+
+    @Test
     void strictSwarmSkipsTheExtensionWithAWarning() {
         var stack = Stacks.service("x-pre_start: [anything]").strict();
         assertThat(stack.web().getTask().getContainer().hasHooks()).isFalse();

@@ -52,6 +52,9 @@ final class Ignored {
 
     /** Keys of a service that have no meaning in a cluster. */
     private static final Map<String, String> NO_EFFECT = Map.ofEntries(
+            Map.entry("x-pre-start", "the hook is x-pre_start"),
+            Map.entry("x-post-start", "the hook is x-post_start"),
+            Map.entry("x-pre-stop", "the hook is x-pre_stop"),
             Map.entry("annotations", "use labels"),
             Map.entry("blkio_config", "disk bandwidth cannot be limited"),
             Map.entry("build", "nodes pull the image: build and push it before you deploy"),

@@ -57,7 +57,11 @@ public final class Options {
         return Durations.parse(value)
                 .filter(time -> time.compareTo(Durations.parse(min).orElseThrow()) >= 0)
                 .filter(time -> time.compareTo(Durations.parse(max).orElseThrow()) <= 0)
-                .orElseThrow(() -> invalid(name, value, "write a time with its unit, from " + min + " to " + max));
+                .orElseThrow(() -> invalid(
+                        name,
+                        value,
+                        "write a time with its unit, from " + min + " to " + max
+                                + (value.endsWith("d") ? "; a day is 24h" : "")));
     }
 
     /** Whether the value is the first of the two words that are allowed. */

@@ -25,7 +25,7 @@ final class CanaryRules {
             throw refusal(service, "has been updated again: look at its new canaries first");
         }
         if (service.hasStopped() || !service.getCanary().hasRunningSince()) {
-            throw refusal(service, "cannot be promoted before all its canaries run: `muster service ps` shows them");
+            throw refusal(service, "cannot be promoted before all its canaries run and have opened their ports");
         }
         return CanaryTrial.promoted(service, now);
     }

@@ -15,9 +15,11 @@ import java.util.stream.Stream;
 /**
  * What the managers do to a service by themselves. Pure.
  *
+ * @param standby whether old tasks are kept for a rollback
  * @param mayRebalance whether a user can begin a rebalancing now
  */
-public record Automation(List<Facts.Fact> facts, boolean autoscaled, boolean scheduled, boolean mayRebalance) {
+public record Automation(
+        List<Facts.Fact> facts, boolean autoscaled, boolean scheduled, boolean standby, boolean mayRebalance) {
     static Automation of(PageModel model, Service service) {
         var spec = service.getSpec();
         var range = AutoscaleSpec.LABEL.of(spec);
@@ -47,6 +49,7 @@ public record Automation(List<Facts.Fact> facts, boolean autoscaled, boolean sch
                 facts.list(),
                 range.isPresent(),
                 JobRuns.isScheduled(service),
+                service.getCanary().hasKeepUntil(),
                 Replicas.slots(spec) > 1
                         && model.state().nodes().size() > 1
                         && !RebalanceRule.isOpen(service)

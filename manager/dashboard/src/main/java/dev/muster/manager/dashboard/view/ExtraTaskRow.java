@@ -5,6 +5,7 @@ import dev.muster.api.ReleaseText;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.List;
@@ -35,7 +36,10 @@ public record ExtraTaskRow(String id, String name, Mark mark, String status, Str
             dot = new TaskGrid.Dot(Mark.OFF, "stopping");
         } else if (TaskStates.active(task) && !error.isEmpty()) {
             dot = new TaskGrid.Dot(
-                    Mark.WARN, dot.word() + ": " + ErrorTexts.of(error).brief());
+                    Mark.WARN,
+                    Dependencies.isWaiting(task)
+                            ? error
+                            : dot.word() + ": " + ErrorTexts.of(error).brief());
         } else if (task.getPurpose() == Task.Purpose.STANDBY
                 && dot.mark() == Mark.OK
                 && service.getCanary().hasKeepUntil()) {
@@ -50,7 +54,8 @@ public record ExtraTaskRow(String id, String name, Mark mark, String status, Str
                         + (Hooks.isPreStart(task) ? ", step " + (task.getHookStep() + 1) : ", slot " + task.getSlot()),
                 dot.mark(),
                 dot.word(),
-                Images.version(state.revision(task).getTask().getContainer().getImage()),
+                Images.version(state.revision(task).getTask().getContainer().getImage()) + ", revision "
+                        + task.getRevision(),
                 SlotView.hostname(state, task.getNodeId()),
                 model.age(task.getStatus().getTimestamp()));
     }
