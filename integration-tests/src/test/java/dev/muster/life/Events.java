@@ -54,6 +54,7 @@ final class Events {
         Service.OF_COMMANDS.forEach(this::create);
         deployStack();
         runAlone();
+        life.releases.create();
         life.project.up();
         life.routes.trustRoot();
         settle();
@@ -125,9 +126,11 @@ final class Events {
         settledContainers = containers;
         touched.clear();
         settled = true;
+        life.releases.nextStep();
     }
 
     private void touchAll() {
+        life.releases.mayLoseTasks();
         touched.addAll(List.of(Service.values()));
     }
 

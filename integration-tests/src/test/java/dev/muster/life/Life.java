@@ -42,6 +42,7 @@ final class Life {
     final Model model = new Model();
     final Project project = new Project(this);
     final Routes routes = new Routes(this);
+    final Releases releases = new Releases(this);
     private final LongSupplier nanos;
     private final Consumer<String> progress;
     private final List<String> journal = new ArrayList<>();
@@ -165,12 +166,13 @@ final class Life {
         var statements = new Statements(cluster, model, census);
         tasks.check();
         statements.checkTasks(reported, tasks);
+        releases.check(census, reported);
         new NetworkPromises(cluster, model, census).check(outside);
         project.check();
         routes.check(census);
         statements.checkLists(reported);
         statements.checkNodeCalls();
-        statements.checkHeadline();
+        statements.checkHeadline(releases.onTrial());
         assertThat(census()).as("the containers after the checks").isEqualTo(census);
         return census;
     }

@@ -25,20 +25,24 @@ record Reported(JsonNode services, JsonNode tasks, JsonNode nodes) {
         }
     }
 
-    private JsonNode service(Service service) {
+    private JsonNode service(String service) {
         return services.valueStream()
-                .filter(found -> found.at("/Spec/Name").asText().equals(service.toString()))
+                .filter(found -> found.at("/Spec/Name").asText().equals(service))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("there is no service " + service));
     }
 
     /** Empty if the service was never updated. */
     String updateState(Service service) {
+        return updateState(service.toString());
+    }
+
+    String updateState(String service) {
         return service(service).at("/UpdateStatus/State").asText();
     }
 
     List<JsonNode> tasks(Service service) {
-        var id = service(service).path("ID");
+        var id = service(service.toString()).path("ID");
         return tasks.valueStream()
                 .filter(task -> task.path("ServiceID").equals(id))
                 .toList();

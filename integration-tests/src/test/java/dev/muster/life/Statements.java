@@ -59,6 +59,7 @@ record Statements(TestCluster cluster, Model model, Census census) {
         assertThat(cluster.type(model.manager(), "muster service ls --format '{{.Name}} {{.Replicas}}'")
                         .lines())
                 .as("service ls")
+                .filteredOn(line -> !line.startsWith(Releases.BLOG) && !line.startsWith(Releases.JOB))
                 .map(line -> line.replace("update waiting", "updating").replace("rollback waiting", "rolling back"))
                 .containsExactlyInAnyOrderElementsOf(services);
         assertThat(cluster.type(
@@ -88,7 +89,7 @@ record Statements(TestCluster cluster, Model model, Census census) {
         }
     }
 
-    void checkHeadline() {
+    void checkHeadline(boolean onTrial) {
         String page = cluster.type(model.manager(), OVERVIEW).ok();
         var headline = assertThat(HEADLINE.matcher(page)
                         .results()
@@ -99,9 +100,9 @@ record Statements(TestCluster cluster, Model model, Census census) {
         boolean complete =
                 SERVICES.stream().allMatch(service -> census.of(service).size() == model.desired(service));
         if (!complete || !model.failedUpdates.isEmpty()) {
-            headline.doesNotContain(HEALTHY);
+            headline.doesNotContain(HEALTHY, Releases.BLOG + " is ");
         } else if (model.off == Model.NO_HOST) {
-            headline.contains(HEALTHY);
+            headline.contains(onTrial ? Releases.BLOG + " is " : HEALTHY);
         }
     }
 }
