@@ -48,7 +48,8 @@ final class StackList {
             followed.forEach((name, entry) -> entry.getStack()
                     .getDeployed()
                     .getWarningsList()
-                    .forEach(warning -> invocation.console().warn("stack " + name + ": " + warning)));
+                    .forEach(warning ->
+                            invocation.console().warn("stack " + name + ", at its last deploy: " + warning)));
         }
         return 0;
     }

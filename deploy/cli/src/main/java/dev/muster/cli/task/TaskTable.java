@@ -3,6 +3,7 @@ package dev.muster.cli.task;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
+import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ListTasksRequest;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Lists tasks, sorted by name. Among tasks with the same name, the newest comes first. */
 public final class TaskTable {
@@ -106,7 +108,9 @@ public final class TaskTable {
             String name = name(task);
             String shown = isTable && name.equals(before) ? " \\_ " + name : name;
             before = name;
-            ServiceRevision revision = revisions.getOrDefault(Ids.revision(task), ServiceRevision.getDefaultInstance());
+            ServiceRevision revision = Optional.ofNullable(revisions.get(Ids.revision(task)))
+                    .map(found -> Hooks.runBy(task, found))
+                    .orElse(ServiceRevision.getDefaultInstance());
             rows.add(row(task, shown, revision.getTask().getContainer().getImage()));
         }
         return rows;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
@@ -40,10 +41,10 @@ final class TaskJson {
 
     /** @param revisions finds a revision by its id */
     Json of(Task task, Function<String, ServiceRevision> revisions) {
-        var spec = shared(
-                specForms,
-                Ids.revision(task),
-                id -> ServiceForms.TASK.write(revisions.apply(id).getTask()));
+        var revision = revisions.apply(Ids.revision(task));
+        var spec = Hooks.isPreStart(task) && revision.hasTask()
+                ? ServiceForms.TASK.write(Hooks.runBy(task, revision).getTask())
+                : shared(specForms, Ids.revision(task), _ -> ServiceForms.TASK.write(revision.getTask()));
         Json json = ObjectJson.identity(task.getId(), task.getMeta())
                 .put(
                         "Labels",

@@ -54,8 +54,10 @@ public record ExtraTaskRow(String id, String name, Mark mark, String status, Str
                         + (Hooks.isPreStart(task) ? ", step " + (task.getHookStep() + 1) : ", slot " + task.getSlot()),
                 dot.mark(),
                 dot.word(),
-                Images.version(state.revision(task).getTask().getContainer().getImage()) + ", revision "
-                        + task.getRevision(),
+                Images.version(Hooks.runBy(task, state.revision(task))
+                                .getTask()
+                                .getContainer()
+                                .getImage()) + ", revision " + task.getRevision(),
                 SlotView.hostname(state, task.getNodeId()),
                 model.age(task.getStatus().getTimestamp()));
     }
