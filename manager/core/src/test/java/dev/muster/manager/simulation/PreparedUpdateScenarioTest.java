@@ -107,7 +107,11 @@ class PreparedUpdateScenarioTest {
         web.create(6, Specs.update(parallelism, Duration.ZERO));
         var before = web.running().stream().map(Task::getNodeId).toList();
         change(spec -> Specs.image(spec, "v2"));
-        assertThat(web.running()).extracting(Task::getNodeId).isEqualTo(before);
+        assertThat(web.running()).extracting(Task::getNodeId).containsExactlyInAnyOrderElementsOf(before);
+        // The old node only breaks a tie, so slots that are all placed in one pass may trade their nodes.
+        if (parallelism > 0) {
+            assertThat(web.running()).extracting(Task::getNodeId).isEqualTo(before);
+        }
     }
 
     @ParameterizedTest

@@ -144,7 +144,8 @@ final class Convergence {
                         + wanted + ": "
                         + tasks.stream()
                                 .map(task -> task.getId() + " in slot " + task.getSlot() + " on " + task.getNodeId()
-                                        + " " + task.getStatus().getState() + " of " + task.getDesiredState())
+                                        + " " + task.getStatus().getState() + " of " + task.getDesiredState() + " "
+                                        + task.getStatus().getErr())
                                 .toList());
     }
 

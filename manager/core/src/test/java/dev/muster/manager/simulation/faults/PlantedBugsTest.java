@@ -27,7 +27,7 @@ class PlantedBugsTest {
             PlantedBug.ENDLESS_CPUS,
             27,
             PlantedBug.ENDLESS_RESOURCES,
-            23);
+            33);
 
     @ParameterizedTest
     @EnumSource
@@ -38,7 +38,13 @@ class PlantedBugsTest {
                     .distinct()
                     .iterator();
             var run = Run.of(seeds.nextInt(), bug);
-            while (run.failure().isEmpty() && seeds.hasNext()) {
+            // In some runs, a bug breaks another rule first.
+            while (run.failure()
+                            .flatMap(failure -> failure.rule())
+                            .filter(bug.rule()::equals)
+                            .isEmpty()
+                    && seeds.hasNext()) {
+
                 run = Run.of(seeds.nextInt(), bug);
             }
             assertThat(run.failure()).as("%s in %s seeds", bug, MAX_SEEDS).isPresent();
