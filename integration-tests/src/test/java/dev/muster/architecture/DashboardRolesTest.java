@@ -21,7 +21,8 @@ class DashboardRolesTest {
 
         viewer /services /create /services/{name...}/change
         responder scale restart restart-services rollback pause resume stop start stop-services start-services
-        deployer image plan-change change
+        responder run-job rebalance
+        deployer image plan-change change promote-service
         operator plan-service create-service reveal remove-service remove-services
 
         operator POST:/terminal/{task} GET:/terminal/{task}
