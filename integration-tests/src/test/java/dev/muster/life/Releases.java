@@ -48,6 +48,7 @@ final class Releases {
     private int lastVersion = 1;
     private long firstMinute;
     private boolean mayLoseTasks;
+    private int hostLosses;
 
     Releases(Life life) {
         this.life = life;
@@ -82,6 +83,7 @@ final class Releases {
     /** Until the next step, a host may be drained or count as down. */
     void mayLoseTasks() {
         mayLoseTasks = true;
+        hostLosses++;
     }
 
     void check(Census census, Reported reported) {
@@ -128,7 +130,8 @@ final class Releases {
     }
 
     private void checkRuns() {
-        long due = firstMinute;
+        // A task whose host is lost or drained starts again, although it may have done its work.
+        long due = firstMinute - hostLosses;
         long last = firstMinute;
         for (String seconds : lines("runs")) {
             last = Long.parseLong(seconds) / 60;
