@@ -51,6 +51,7 @@ final class ProxySupervisor implements AutoCloseable {
     private String problem = "";
     private long nextStart;
     private long nextCount;
+    private long lastCount;
 
     ProxySupervisor(Path directory, Supplier<ProxyHost> host, RouteMetrics metrics, LongSupplier nanos) {
         this.files = new ProxyFiles(directory);
@@ -60,6 +61,7 @@ final class ProxySupervisor implements AutoCloseable {
         this.nanos = nanos;
         nextStart = nanos.getAsLong();
         nextCount = nextStart;
+        lastCount = nextStart;
     }
 
     /** Gives the tasks to the current process, and counts the requests of all. Adopts a process that has no session. */
@@ -86,6 +88,9 @@ final class ProxySupervisor implements AutoCloseable {
                 session.follow(tasks);
                 if (counts) {
                     session.count();
+                    long now = nanos.getAsLong();
+                    metrics.counted(now - lastCount);
+                    lastCount = now;
                     session.sweep();
                 }
             }

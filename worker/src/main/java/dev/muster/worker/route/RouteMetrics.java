@@ -13,6 +13,7 @@ final class RouteMetrics {
     private final Map<String, BackendCounts> totals = new HashMap<>();
     private final Map<String, RouteTraffic> unreported = new HashMap<>();
     private Map<String, Route> services = Map.of();
+    private long unreportedNanos;
 
     /** Sets the services, and forgets all others. */
     synchronized void services(Map<String, Route> routed) {
@@ -57,8 +58,17 @@ final class RouteMetrics {
         return sum.build();
     }
 
+    /** The reports cover that much more time. Counts and heartbeats each have their own pace. */
+    synchronized void counted(long nanos) {
+        unreportedNanos += nanos;
+    }
+
     synchronized List<RouteTraffic> take() {
-        var traffic = List.copyOf(unreported.values());
+        int millis = Math.clamp(unreportedNanos / 1_000_000, 0, Integer.MAX_VALUE);
+        var traffic = unreported.values().stream()
+                .map(one -> one.toBuilder().setSpanMs(millis).build())
+                .toList();
+        unreportedNanos = 0;
         unreported.clear();
         return traffic;
     }

@@ -11,6 +11,9 @@ import java.util.Map;
  * less at times, which autoscaling would take for a change of load. One thread at a time.
  */
 final class RequestRates {
+    /** Nodes count every two seconds. With a shorter period some heartbeats are empty, and the others must make up for it. */
+    private static final Duration MIN_PERIOD_FOR_SPANS = Duration.ofSeconds(3);
+
     /** By {@link Ids#number}. Arrays, because thousands of nodes may each report hundreds of services. */
     private long[] services = {};
 
@@ -26,7 +29,10 @@ final class RequestRates {
         rates = new double[count];
         for (int i = 0; i < count; i++) {
             services[i] = Ids.number(reports.get(i).getServiceId());
-            rates[i] = Math.max(0, reports.get(i).getRequests()) / seconds;
+            int spanMillis = period.compareTo(MIN_PERIOD_FOR_SPANS) < 0
+                    ? 0
+                    : reports.get(i).getSpanMs();
+            rates[i] = Math.max(0, reports.get(i).getRequests()) / (spanMillis > 0 ? spanMillis / 1e3 : seconds);
         }
     }
 
