@@ -53,6 +53,9 @@
 #   bench.sh routes [--rounds N]
 #       the time from a new name to valid HTTPS; 100,000 requests during updates, a drain, reloads, renewals and restarts;
 #       requests per second in turns with a HAProxy configured by hand and with Traefik; 1,000 routes; memory
+#   bench.sh releases [--rounds N]
+#       100,000 requests during promotions and rollbacks; how long a canary that answers 500 stays; how soon an autoscaled
+#       service has the tasks for a fourfold load, and whether it then stays steady
 #   bench.sh soak [--services N] [--dir DIR]
 #       creates and removes services with their networks (2,000), and fails if anything of them is left on a host
 #   --no-build  use the last build
@@ -161,7 +164,7 @@ start)
     shape=(--managers 1 --workers 2)
     if [ ${#against[@]} -gt 0 ]; then shape=(--managers 3 --workers 0); fi
     ;;
-net | routes | soak) shape=(--managers 1 --workers 2) ;;
+net | routes | releases | soak) shape=(--managers 1 --workers 2) ;;
 metrics | bridge) shape=(--managers 1 --workers 0) ;;
 zero-loss) shape=(--managers 3 --workers 1) ;;
 raft) shape=(--managers 3 --workers 0 --no-images) ;;
@@ -192,7 +195,7 @@ large-api)
     bench_large_api "${nodes:-5000}" "${tasks:-1000000}"
     exit
     ;;
-*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, volumes, zero-loss, routes, soak" ;;
+*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, volumes, zero-loss, routes, releases, soak" ;;
 esac
 need_root
 prepare

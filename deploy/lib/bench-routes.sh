@@ -73,6 +73,13 @@ routes_changes() {
     served 1 || die "node-1 is not back"
 }
 
+routes_stop_clients() {
+    touch "$dir/enough"
+    wait "${clients[@]}"
+    rm "$dir/enough"
+}
+
+# routes_losses BENCHMARK: counts the requests that fail during BENCHMARK_changes.
 routes_losses() {
     local node clients=() url="https://$routes_name/" answers=$dir/outside/answers
     for node in "${routes_nodes[@]}"; do
@@ -83,13 +90,11 @@ routes_losses() {
         routes_client "$node" --rate 20/s --http1.1 -H 'Connection: close' "$url?[1-50]" >"$answers.$node.new" &
         clients+=($!)
     done
-    routes_changes
+    "$1_changes"
     wait_until 300 routes_has_enough || die "the clients do not get to 100,000 requests"
-    touch "$dir/enough"
-    wait "${clients[@]}"
-    rm "$dir/enough"
-    awk '$1 != 0 || $2 != 200 { failed++ } $3 > longest { longest = $3 }
-        END { printf "routes.failed\t%d\trequests\tof %d\nroutes.longest\t%d\tms\t\n", failed, NR, longest * 1000 }' "$answers".*
+    routes_stop_clients
+    awk -v name="$1" '$1 != 0 || $2 != 200 { failed++ } $3 > longest { longest = $3 }
+        END { printf "%s.failed\t%d\trequests\tof %d\n%s.longest\t%d\tms\t\n", name, failed, NR, name, longest * 1000 }' "$answers".*
 }
 
 # Starts the other proxies on node 2, in front of the same tasks, and adds their ports to $proxies.
@@ -198,7 +203,7 @@ bench_routes() {
     routes_memory one
     step "new names"
     routes_new_names
-    routes_losses
+    routes_losses routes
     step "requests per second"
     on 1 docker service update -d --label-rm=muster.route.{new,reload}-{1..5} bench-web >/dev/null
     routes_throughput
