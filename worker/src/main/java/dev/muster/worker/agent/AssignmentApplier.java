@@ -88,6 +88,9 @@ final class AssignmentApplier implements AutoCloseable {
     private boolean programDue = true;
     private boolean cleanUpDue;
 
+    /** Whether managers have sent a whole set to this process. */
+    private boolean confirmed;
+
     /** The journal has no routes, so those of an earlier process stay until managers send a whole set. */
     private Optional<Routes> adoptedRoutes = Optional.empty();
 
@@ -216,6 +219,7 @@ final class AssignmentApplier implements AutoCloseable {
             logDriver = defaultLogDriver;
         }
         if (now.whole()) {
+            confirmed = true;
             adoptedRoutes = Optional.empty();
         }
         var routes = adoptedRoutes.or(now.set()::routes);
@@ -269,7 +273,8 @@ final class AssignmentApplier implements AutoCloseable {
         var next = new HashMap<String, AssignedTask>();
         boolean any = false;
         for (var id : set.tasks().keySet()) {
-            var task = set.assigned(id, logDriver).orElseThrow();
+            var assigned = set.assigned(id, logDriver).orElseThrow();
+            var task = confirmed ? assigned : assigned.unconfirmed();
             next.put(id, task);
             if (!task.equals(handedOver.get(id))) {
                 controllers.assign(task);

@@ -9,6 +9,7 @@ import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Secret;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,19 @@ public record AssignedTask(
         return Optional.ofNullable(networks.get(id))
                 .map(NetworkAssignment::getNetwork)
                 .or(() -> PredefinedNetwork.of(id).map(PredefinedNetwork::network));
+    }
+
+    /** The task as only the journal has it. A job or a hook does not start: it may have run elsewhere meanwhile. */
+    public AssignedTask unconfirmed() {
+        return task.getDesiredState() != TaskState.TASK_COMPLETE
+                ? this
+                : new AssignedTask(
+                        task.toBuilder().setDesiredState(TaskState.TASK_READY).build(),
+                        revision,
+                        secrets,
+                        configs,
+                        networks,
+                        defaultLogDriver);
     }
 
     /** The container spec of the service; the default instance while the revision is missing. */

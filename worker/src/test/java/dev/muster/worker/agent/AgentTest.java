@@ -237,6 +237,27 @@ class AgentTest {
     }
 
     @Test
+    void aJobFromTheJournalStartsOnlyIfTheManagersStillWantIt() throws Exception {
+        var replaced = TaskLab.desired(web(1), TaskState.TASK_COMPLETE);
+        var wanted = TaskLab.desired(web(2), TaskState.TASK_COMPLETE);
+        node.lab.journal.saveTasks(complete(1, 1, task(replaced), task(wanted), revision(replaced), revision(wanted))
+                .build());
+        node.restart();
+        node.agent.needNetwork();
+        await(
+                "prepared",
+                () -> node.agent.controllers().status(id(1)).orElseThrow().getState() == TaskState.TASK_READY);
+
+        var manager = node.manager();
+        node.connect(manager.address());
+        awaitSession(manager);
+        assertThat(node.agent.controllers().status(id(1)).orElseThrow().getState())
+                .isEqualTo(TaskState.TASK_READY);
+        manager.assign(complete(1, 2, task(wanted), revision(wanted)).build());
+        awaitState(manager, 2, TASK_RUNNING);
+    }
+
+    @Test
     void aRestartedAgentTakesUpContainersAndNetworksWithoutManagers() throws Exception {
         var manager = node.manager();
         node.connect(manager.address());
