@@ -23,6 +23,9 @@ import java.util.function.Consumer;
  * the last content wins, the first version read stays. One thread.
  */
 public final class ChangeSetBuilder {
+    /** The actor of automatic acts. */
+    public static final Actor MANAGERS = Actor.newBuilder().setName("muster").build();
+
     private final Instant at;
     private final String origin;
     private final Optional<Actor> actor;
@@ -65,7 +68,7 @@ public final class ChangeSetBuilder {
     public ChangeSetBuilder automatic(String action, Service service, String reason) {
         return audit(AuditEntry.newBuilder()
                 .setCategory(AuditEntry.Category.AUTOMATIC)
-                .setActor(Actor.newBuilder().setName("muster"))
+                .setActor(MANAGERS)
                 .setAction(action)
                 .addSubjects(AuditSubject.newBuilder()
                         .setKind(Kind.KIND_SERVICE)

@@ -118,7 +118,7 @@ record CommitDeploys(Transactions transactions, Stacks stacks, Git git, InstantS
     private static AuditEntry audit(FollowedStack stack, String commit) {
         return AuditEntry.newBuilder()
                 .setCategory(AuditEntry.Category.AUTOMATIC)
-                .setActor(TagUpdates.ACTOR)
+                .setActor(ChangeSetBuilder.MANAGERS)
                 .setAction("DeployCommit")
                 .addSubjects(AuditSubject.newBuilder()
                         .setKind(Kind.KIND_STACK)

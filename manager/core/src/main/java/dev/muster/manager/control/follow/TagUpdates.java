@@ -1,6 +1,5 @@
 package dev.muster.manager.control.follow;
 
-import dev.muster.api.Actor;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -18,6 +17,7 @@ import dev.muster.manager.control.service.ImageResolver.Unresolved;
 import dev.muster.manager.control.service.PausedUpdates;
 import dev.muster.manager.control.service.Services;
 import dev.muster.manager.placement.Platforms;
+import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.write.CurrentActor;
 import dev.muster.stack.label.FollowSpec;
 import java.util.List;
@@ -25,8 +25,6 @@ import java.util.Optional;
 
 /** Updates services to the digest that their tag has now. Blocks; any thread. */
 record TagUpdates(Transactions transactions, Services services, ImageResolver registries) {
-    static final Actor ACTOR = Actor.newBuilder().setName("muster").build();
-
     private static final int SHORT_DIGEST = "sha256:".length() + 12;
     private static final int MAX_ERROR_LENGTH = 1000;
 
@@ -83,7 +81,8 @@ record TagUpdates(Transactions transactions, Services services, ImageResolver re
                         .orElse("no digest") + " → " + digest + ": the new digest of "
                 + image.pinned().replaceFirst("@.*", "");
         try {
-            CurrentActor.as(ACTOR, () -> services.prepare(request).writeAutomatic("FollowTag", reason));
+            CurrentActor.as(
+                    ChangeSetBuilder.MANAGERS, () -> services.prepare(request).writeAutomatic("FollowTag", reason));
             return "";
         } catch (ControlFailure e) {
             return "not updated to " + digest + ": " + e.text();

@@ -6,6 +6,7 @@ import dev.muster.api.Names;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
 import java.util.ArrayList;
@@ -119,7 +120,7 @@ public record StackView(
                 .filter(health -> state.service(health.id())
                         .flatMap(service -> state.revision(service.getId(), service.getRevision()))
                         // A followed tag makes revisions too.
-                        .filter(revision -> !revision.getActor().getName().equals("muster"))
+                        .filter(revision -> !revision.getActor().getName().equals(ChangeSetBuilder.MANAGERS.getName()))
                         .filter(revision -> Timestamps.instant(
                                         revision.getMeta().getCreatedAt())
                                 .isAfter(deployed))
