@@ -60,16 +60,20 @@ public final class Background implements AutoCloseable {
 
     /** Waits until the command ends by itself, and returns its exit code; fails on a timeout. */
     public int awaitExit(Duration bound) {
+        if (!endsWithin(bound)) {
+            throw new AssertionError(Eventually.TIME_LIMIT + String.join(" ", command) + " did not end within "
+                    + bound.toSeconds() + " s\n" + out());
+        }
+        return process.exitValue();
+    }
+
+    public boolean endsWithin(Duration bound) {
         try {
-            if (!process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new AssertionError(Eventually.TIME_LIMIT + String.join(" ", command) + " did not end within "
-                        + bound.toSeconds() + " s\n" + out());
-            }
+            return process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for " + command, e);
         }
-        return process.exitValue();
     }
 
     @Override

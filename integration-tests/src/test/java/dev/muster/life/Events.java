@@ -252,8 +252,7 @@ final class Events {
         }
         String mistake = pick(mistakes);
         String options = order(service) + "--update-failure-action " + pick(List.of("pause ", "continue ")) + mistake;
-        var update = life.type("timeout 12 muster service update -q " + options + " " + service);
-        assertThat(update.exit()).as("%s", update).isNotZero();
+        life.updateWithoutSuccess(service, options);
         model.failedUpdates.add(service);
         settle();
         if (mistake.startsWith("--constraint")) {

@@ -26,6 +26,7 @@ final class Life {
 
     private static final Duration REPORT_EVERY = Duration.ofSeconds(30);
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
+    private static final Duration WATCH_UPDATE = Duration.ofSeconds(12);
 
     /** Between two settled states, a warning that occurs more often than this is repeated without end. */
     private static final int MAX_SAME_WARNINGS = 10;
@@ -72,6 +73,7 @@ final class Life {
                 events.next(number);
             }
             events.restoreHosts();
+            await(releases::checkDueTimes);
             removeAll(empty);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
@@ -102,6 +104,22 @@ final class Life {
     Run type(int host, String line) {
         note("    node-" + host + "# " + line.lines().findFirst().orElseThrow());
         return cluster.type(host, line);
+    }
+
+    /** The command must fail or keep waiting. Its time counts from the start of the update, which may be late. */
+    void updateWithoutSuccess(Service service, String options) {
+        String line = "muster service update -q " + options + " " + service;
+        note("    node-" + model.manager() + "# " + line);
+        try (var update = cluster.typeInBackground(model.manager(), line)) {
+            await(() -> assertThat(reported().updateState(service))
+                    .as("the update of %s: %s", service, update.out())
+                    .isIn("updating", "paused"));
+            if (update.endsWithin(WATCH_UPDATE)) {
+                assertThat(update.awaitExit(Duration.ZERO))
+                        .as("%s: %s", line, update.out())
+                        .isNotZero();
+            }
+        }
     }
 
     void host(String verb, int host) {

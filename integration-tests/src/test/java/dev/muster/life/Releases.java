@@ -140,6 +140,16 @@ final class Releases {
         assertThat(minute() - last).as("the minutes since the last run").isLessThanOrEqualTo(MAX_MINUTES_WITHOUT_RUN);
     }
 
+    /** A lost host may repeat a task, but the managers begin only one run for each time. */
+    void checkDueTimes() {
+        assertThat(life.type("muster audit --last 0 -f action=RunJob --format '{{.Detail}}'")
+                        .lines())
+                .map(reason -> reason.substring(reason.indexOf("is due at")))
+                .as("the times of the runs")
+                .isNotEmpty()
+                .doesNotHaveDuplicates();
+    }
+
     private static long minute() {
         return InstantSource.system().instant().getEpochSecond() / 60;
     }
