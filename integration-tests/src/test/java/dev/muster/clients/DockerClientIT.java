@@ -122,7 +122,7 @@ class DockerClientIT {
         type("docker stack rm shop").ok();
         Eventually.within(
                 SOON,
-                () -> assertThat(type("docker network ls -q -f name=shop; docker secret ls -q; docker config ls -q")
+                () -> assertThat(type("docker network ls -q -f name=shop && docker secret ls -q && docker config ls -q")
                                 .ok())
                         .isEmpty());
     }

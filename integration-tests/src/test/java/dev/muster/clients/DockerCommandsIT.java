@@ -121,7 +121,8 @@ class DockerCommandsIT {
     @Order(3)
     void serviceWithEveryFlag() {
         type("docker network create -d overlay --attachable --internal --opt com.docker.network.driver.mtu=1400 rows");
-        type("echo C=3 >/tmp/env; printf one | docker secret create row -; printf two | docker config create row -");
+        type("echo C=3 >/tmp/env");
+        type("printf one | docker secret create row - && printf two | docker config create row -");
         type(FULL);
 
         Eventually.within(
@@ -168,8 +169,12 @@ class DockerCommandsIT {
     @Test
     @Order(5)
     void serviceTasksLogsAndJobs() {
-        assertThat(type("docker service ps --no-trunc -f desired-state=running --format '{{.Name}}' full"))
-                .contains("full.1", "full.2");
+        // The detached update may still be replacing a task.
+        Eventually.within(
+                SOON,
+                () -> assertThat(
+                                type("docker service ps --no-trunc -f desired-state=running --format '{{.Name}}' full"))
+                        .contains("full.1", "full.2"));
         type("docker service create --quiet --name speaker --stop-signal KILL busybox sh -c 'echo one; echo two;"
                 + " exec sleep 900'");
         Eventually.within(
@@ -219,10 +224,10 @@ class DockerCommandsIT {
     @Test
     @Order(7)
     void secretConfigAndNetwork() {
-        assertThat(type("docker secret ls -f name=row --format '{{.Name}}'; docker config ls --format '{{.Name}}'"))
+        assertThat(type("docker secret ls -f name=row --format '{{.Name}}' && docker config ls --format '{{.Name}}'"))
                 .isEqualTo("row\nrow");
         assertThat(type("docker secret inspect --pretty row")).contains("Name:", "row", "Created at:");
-        assertThat(type("docker secret rm row; docker config rm row")).isEqualTo("row\nrow");
+        assertThat(type("docker secret rm row && docker config rm row")).isEqualTo("row\nrow");
 
         assertThat(type("docker network inspect -v --format '{{.Internal}} {{.Options}}' rows"))
                 .startsWith("true")

@@ -45,7 +45,9 @@ class ExecIT {
                 .ok();
         Eventually.within(
                 SOON,
-                () -> assertThat(type(1, "muster exec box.2 hostname").ok()).isEqualTo("box-2"));
+                () -> assertThat(type(1, "muster exec box.1 hostname && muster exec box.2 hostname")
+                                .lines())
+                        .containsExactly("box-1", "box-2"));
         for (int manager = 1; manager <= 3; manager++) {
             Run run = type(
                     manager,

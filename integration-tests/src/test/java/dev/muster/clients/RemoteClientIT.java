@@ -54,7 +54,7 @@ class RemoteClientIT {
         cluster.type(
                         1,
                         "for role in viewer responder deployer operator admin; do muster client create --role $role --out "
-                                + files("$role") + " $role; done")
+                                + files("$role") + " $role || exit; done")
                 .ok();
         Eventually.within(
                 SOON, () -> cluster.type(1, docker("viewer", "node ls")).ok());

@@ -1,7 +1,5 @@
 package dev.muster.guide;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.muster.cluster.Run;
 import dev.muster.cluster.TaskView;
 import dev.muster.cluster.TestCluster;
@@ -57,7 +55,7 @@ final class GuideStack {
             return;
         }
         makeSecrets();
-        assertThat(deploy().exit()).isZero();
+        deploy().ok();
         converged();
     }
 

@@ -355,7 +355,7 @@ class AutolockIT {
     void settingsTakeEffectAndRotatedTokensLetNobodyIn() {
         type(1, "muster swarm update --snapshot-interval 4 --max-snapshots 1 --dispatcher-heartbeat 3s")
                 .ok();
-        type(1, "for i in 1 2 3 4 5 6 7 8 9; do echo x | docker config create more-$i -; done")
+        type(1, "for i in 1 2 3 4 5 6 7 8 9; do echo x | docker config create more-$i - || exit; done")
                 .ok();
         for (int host = 1; host <= MANAGERS; host++) {
             int here = host;

@@ -264,7 +264,7 @@ class ManagersIT {
     /** The file that says which member of the Raft group a manager is. */
     private String raftMember(int asked, int manager) {
         return type(asked, "cat " + cluster.dir() + "/node-" + manager + "/manager/member")
-                .out();
+                .ok();
     }
 
     @Test

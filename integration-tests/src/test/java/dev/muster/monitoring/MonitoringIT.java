@@ -116,8 +116,13 @@ class MonitoringIT {
     @Order(3)
     void nothingElseIsWrong() throws IOException {
         assertThat(prometheus.query("ALERTS{alertstate=\"firing\",alertname!~\"MusterServiceBelowReplicas|"
-                        + "MusterTasksFailing|MusterSlowDisk\"}"))
+                        + "MusterTasksFailing|MusterSlowDisk|MusterDaemonDown\"}"))
                 .isEmpty();
+        // A scrape has only a second here, which a daemon on a busy machine can miss.
+        Eventually.within(
+                SOON,
+                () -> assertThat(prometheus.query("ALERTS{alertname=\"MusterDaemonDown\"}"))
+                        .isEmpty());
     }
 
     @Test
@@ -153,7 +158,7 @@ class MonitoringIT {
         String real = cluster.type(4, """
             prometheus-node-exporter --web.listen-address=127.0.0.1:9100 >/dev/null 2>&1 & exporter=$!
             curl -sS --retry 20 --retry-connrefused --retry-delay 1 http://127.0.0.1:9100/metrics
-            kill $exporter
+            status=$?; kill $exporter && exit $status
             """).ok();
         String own =
                 cluster.type(4, "curl -sS http://127.0.0.1:9323/metrics/host").ok();

@@ -69,7 +69,7 @@ final class Outside implements AutoCloseable {
 
     /** The answers of a host to a number of requests, each on a new connection. */
     List<String> get(int host, String nameAndPort, int requests) {
-        return type(curl(host, nameAndPort, requests));
+        return type(curl(host, nameAndPort, requests) + " --fail-early");
     }
 
     /** Sends ten requests a second until it is closed, and prints answers and errors. */

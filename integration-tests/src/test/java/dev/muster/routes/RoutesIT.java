@@ -238,7 +238,8 @@ class RoutesIT {
 
     /** Returns both output streams. */
     private String type(String line) {
-        return cluster.type(1, "exec 2>&1; " + line).ok();
+        Run run = cluster.type(1, line);
+        return (run.ok() + "\n" + run.err()).strip();
     }
 
     private Run outside(String line) {

@@ -35,11 +35,14 @@ class NeedsIT {
     @Test
     @Order(1)
     void aServiceWaitsUntilItsDatabaseIsHealthy() {
-        create("db --health-cmd 'test -e /tmp/ready' --health-interval 1s --health-retries 100"
-                + " busybox sh -c 'sleep 15; touch /tmp/ready; sleep 1h'");
+        String shared = cluster.dir() + "/outside/db";
+        cluster.outside("mkdir", shared).ok();
+        create("db --health-cmd 'test -e /shared/ready' --health-interval 1s --health-retries 1000"
+                + " --mount type=bind,source=" + shared + ",target=/shared busybox sleep 1h");
         create("web --depends-on db:healthy busybox sleep 1h");
 
         Eventually.within(SOON, () -> assertThat(error("web")).contains("waits for db to be healthy"));
+        cluster.outside("touch", shared + "/ready").ok();
         Eventually.within(
                 SOON, () -> assertThat(TaskView.running(cluster, "web")).hasSize(1));
         assertThat(TaskView.running(cluster, "db")).hasSize(1);

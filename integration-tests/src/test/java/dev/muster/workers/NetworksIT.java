@@ -40,7 +40,10 @@ class NetworksIT {
         type("muster service create -d --name slow --init --hostname old -p 8180:80 --update-order start-first"
                 + " --update-monitor 10m busybox sh -c"
                 + " 'until [ $(hostname) = old -o -e /tmp/go ]; do sleep 0.2; done; exec httpd -f -h /etc'");
-        Eventually.within(SOON, () -> assertThat(page(cluster.address(2))).isEqualTo("old"));
+        for (int host = 1; host <= 4; host++) {
+            String address = cluster.address(host);
+            Eventually.within(SOON, () -> assertThat(page(address)).isEqualTo("old"));
+        }
         type("muster service update -d --hostname new slow");
         Eventually.within(
                 SOON, () -> assertThat(TaskView.running(cluster, "slow")).hasSize(2));

@@ -97,8 +97,9 @@ class WorkersIT {
             web = TaskView.running(cluster, "web");
             assertThat(web).extracting(TaskView::host).containsExactlyInAnyOrder(BESIDE, WORKER);
         });
+        // nginx names its process some time after its start.
+        Eventually.within(SOON, () -> assertThat(processes()).hasSize(2));
         processes = processes();
-        assertThat(processes).hasSize(2);
         long over = told("session over");
         long begun = told("session with manager");
 
