@@ -3,6 +3,7 @@ package dev.muster.manager.peer;
 import dev.muster.api.ChangeSet;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.EntryBounds;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
 import dev.muster.manager.state.ReadFailedException;
@@ -37,8 +38,12 @@ public final class LeaderProposer implements Proposer {
 
     /** The way to the leader while it is another manager. */
     interface Remote {
-        /** Empty if no other manager is known to lead. */
-        Optional<Sent> propose(List<ChangeSet> changeSets);
+        /**
+         * Empty if no other manager is known to lead.
+         *
+         * @param transferTime how much longer than usual the answer may take
+         */
+        Optional<Sent> propose(List<ChangeSet> changeSets, Duration transferTime);
 
         /**
          * Asks the current leader to make sure that the lost request has no further effect; false if no leader confirms
@@ -137,14 +142,19 @@ public final class LeaderProposer implements Proposer {
 
     /** How long one call waits for a leader. One thread. */
     private final class RetryBudget {
+        private final Duration timeout;
         private final long began = nanoTime.getAsLong();
         private long nextCheck = QUORUM_CHECK_INTERVAL.toNanos();
         private Optional<String> over = Optional.empty();
 
+        RetryBudget(Duration timeout) {
+            this.timeout = timeout;
+        }
+
         /** False if there is no time left, nobody can lead, or the caller is to stop. */
         boolean pause() {
             long waited = nanoTime.getAsLong() - began;
-            if (over.isPresent() || Thread.currentThread().isInterrupted() || waited >= TIMEOUT.toNanos()) {
+            if (over.isPresent() || Thread.currentThread().isInterrupted() || waited >= timeout.toNanos()) {
                 return false;
             }
             if (waited >= nextCheck) {
@@ -205,7 +215,7 @@ public final class LeaderProposer implements Proposer {
 
     @Override
     public List<ProposalResult> propose(List<ChangeSet> changeSets) {
-        var budget = new RetryBudget();
+        var budget = new RetryBudget(TIMEOUT.plus(EntryBounds.transferTime(changeSets)));
         var attempts = changeSets.stream().map(Attempt::new).toList();
         var open = attempts;
         while (true) {
@@ -225,7 +235,8 @@ public final class LeaderProposer implements Proposer {
     private Sent attempt(List<ChangeSet> changeSets) {
         var here = new Sent(local.propose(changeSets), Optional.empty());
         return here.results().stream().allMatch(result -> result instanceof ProposalResult.NotLeader)
-                ? remote.propose(changeSets).orElse(here)
+                ? remote.propose(changeSets, EntryBounds.transferTime(changeSets))
+                        .orElse(here)
                 : here;
     }
 
@@ -285,7 +296,7 @@ public final class LeaderProposer implements Proposer {
     /** Reads, and retries while there is no leader. */
     @Override
     public ClusterState read() {
-        var budget = new RetryBudget();
+        var budget = new RetryBudget(TIMEOUT);
         while (true) {
             try {
                 return local.read();

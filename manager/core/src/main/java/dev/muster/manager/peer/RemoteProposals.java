@@ -8,15 +8,15 @@ import dev.muster.api.WithdrawRequest;
 import dev.muster.manager.state.ProposalResult;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /** Proposals made at the leader over gRPC. Any thread. */
 final class RemoteProposals implements LeaderProposer.Remote {
     /** Long enough for a leader that is merely busy. */
-    private static final long TIMEOUT_SECONDS = 5;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final LeaderLink link;
     private final TermProposer terms;
@@ -34,7 +34,7 @@ final class RemoteProposals implements LeaderProposer.Remote {
     }
 
     @Override
-    public Optional<LeaderProposer.Sent> propose(List<ChangeSet> changeSets) {
+    public Optional<LeaderProposer.Sent> propose(List<ChangeSet> changeSets, Duration transferTime) {
         // Read the term before the leader is looked up. If the two do not match, the leader refuses and the call is
         // retried.
         var lost = new LeaderProposer.Lost(terms.term(), Ids.create(random));
@@ -45,7 +45,7 @@ final class RemoteProposals implements LeaderProposer.Remote {
         try {
             var response = LeaderCall.answer(
                     ProposalsGrpc.newFutureStub(channel.get())
-                            .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                            .withDeadlineAfter(TIMEOUT.plus(transferTime))
                             .propose(ProposeRequest.newBuilder()
                                     .addAllChangeSets(changeSets)
                                     .setTerm(lost.term())
@@ -80,7 +80,7 @@ final class RemoteProposals implements LeaderProposer.Remote {
         try {
             var _ = LeaderCall.answer(
                     ProposalsGrpc.newFutureStub(channel.get())
-                            .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                            .withDeadlineAfter(TIMEOUT)
                             .withdraw(WithdrawRequest.newBuilder()
                                     .setTerm(lost.term())
                                     .setAttempt(lost.attempt())
@@ -106,6 +106,8 @@ final class RemoteProposals implements LeaderProposer.Remote {
             // These errors come before the call is let in.
             case PERMISSION_DENIED, UNAUTHENTICATED, UNIMPLEMENTED, INVALID_ARGUMENT, NOT_FOUND ->
                 all(changeSets, new ProposalResult.Refused(text), Optional.empty());
+            case DEADLINE_EXCEEDED ->
+                all(changeSets, new ProposalResult.Unknown("the leader did not answer in time"), Optional.of(lost));
             default -> all(changeSets, new ProposalResult.Unknown(text), Optional.of(lost));
         };
     }

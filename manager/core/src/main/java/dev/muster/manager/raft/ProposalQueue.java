@@ -118,7 +118,8 @@ final class ProposalQueue implements AutoCloseable {
             own.forEach(one ->
                     ProposalGate.refusal(state, one.changeSet).or(() -> full).ifPresent(one::complete));
             enqueue(own.stream().filter(one -> one.result == null).toList());
-            var _ = done.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = done.await(
+                    TIMEOUT.plus(EntryBounds.transferTime(changeSets)).toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -2,6 +2,7 @@ package dev.muster.manager.state;
 
 import dev.muster.api.Change;
 import dev.muster.api.ChangeSet;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
@@ -16,6 +17,9 @@ public final class EntryBounds {
     private static final int CHANGE_SET_OVERHEAD = 8;
     private static final int MAX_SHOWN = 3;
 
+    /** The speed of a slow link between managers, or of managers that are very busy. */
+    private static final int SLOW_BYTES_PER_MILLI = 250;
+
     private EntryBounds() {}
 
     /** Bytes that the change set takes in an entry. */
@@ -26,6 +30,12 @@ public final class EntryBounds {
     /** Bytes that change sets may take together. */
     public static int limit() {
         return Proposer.MAX_ENTRY_BYTES - ENTRY_OVERHEAD;
+    }
+
+    /** The time that a timeout has to add for sending, sealing and storing these change sets. */
+    public static Duration transferTime(List<ChangeSet> changeSets) {
+        return Duration.ofMillis(
+                changeSets.stream().mapToLong(EntryBounds::bytes).sum() / SLOW_BYTES_PER_MILLI);
     }
 
     public static boolean tooLarge(ChangeSet changeSet) {

@@ -3,6 +3,7 @@ package dev.muster.manager.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import dev.muster.api.Annotations;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Config;
@@ -44,6 +45,7 @@ class LeaderProposerTest {
     private int failingWithdrawals;
     private final AtomicLong nanos = new AtomicLong();
     private int failingReads;
+    private Duration allowedForTransfer = Duration.ZERO;
     private Optional<String> outage = Optional.empty();
 
     private final Proposer follower = new Proposer() {
@@ -69,7 +71,8 @@ class LeaderProposerTest {
             own,
             new LeaderProposer.Remote() {
                 @Override
-                public Optional<LeaderProposer.Sent> propose(List<ChangeSet> changeSets) {
+                public Optional<LeaderProposer.Sent> propose(List<ChangeSet> changeSets, Duration transferTime) {
+                    allowedForTransfer = transferTime;
                     var results = script.isEmpty()
                             ? Optional.of(log.propose(changeSets))
                             : script.poll().apply(changeSets);
@@ -134,6 +137,19 @@ class LeaderProposerTest {
     void anAcceptedChangeIsInTheLocalState() {
         assertThat(proposer.propose(create("c1"))).isEqualTo(new ProposalResult.Accepted(1));
         assertThat(own.current().config("c1")).isPresent();
+    }
+
+    @Test
+    void aLargeChangeGetsMoreTimeToReachTheLeaderAndToComeBack() {
+        failingReads = 30;
+        assertThat(proposer.propose(create("small"))).isInstanceOf(ProposalResult.Unknown.class);
+        assertThat(allowedForTransfer).isZero();
+
+        var large = config("large").toBuilder();
+        large.getSpecBuilder().setData(ByteString.copyFrom(new byte[5_000_000]));
+        failingReads = 30;
+        assertThat(proposer.propose(changes().create(large.build()).build())).isEqualTo(new ProposalResult.Accepted(2));
+        assertThat(allowedForTransfer).hasSeconds(20);
     }
 
     @Test
