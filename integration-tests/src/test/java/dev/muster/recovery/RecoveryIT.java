@@ -99,8 +99,14 @@ class RecoveryIT {
                         2,
                         "cd " + cluster.dir() + " && head -c 900000 /dev/zero | tr '\\0' x >large"
                                 + " && { echo configs:; for i in $(seq 15); do echo \"  c$i: {file: ./large}\"; done; }"
-                                + " >large.yml && for i in 1 2 3; do muster stack deploy -c large.yml large-$i; done")
+                                + " >large.yml")
                 .ok();
+        for (String stack : List.of("large-1", "large-2", "large-3")) {
+            type(2, "muster stack deploy -c " + cluster.dir() + "/large.yml " + stack)
+                    .ok();
+        }
+        // The other two are a majority. The read waits until the survivor has caught up.
+        assertThat(swarm.configs(SURVIVOR)).contains("large-1_c1", "large-2_c7", "large-3_c15");
         load = cluster.outsideInBackground(
                 "while true; do if curl -sf -m 2 -o /dev/null http://" + cluster.address(WORKER)
                         + ":8080/; then echo y; else echo n; fi >>" + cluster.dir() + "/answers; sleep 0.2; done");
@@ -183,7 +189,7 @@ class RecoveryIT {
         Eventually.within(SOON, () -> assertThat(swarm.nodes(SURVIVOR)).contains("node-1 Ready Reachable"));
         type(1, "echo x | muster config create through-the-new-one -").ok();
         assertThat(swarm.configs(SURVIVOR)).contains("through-the-new-one", "before");
-        assertThat(swarm.configs(1)).contains("large-1_c1", "large-3_c15");
+        assertThat(swarm.configs(1)).contains("large-1_c1", "large-2_c7", "large-3_c15");
     }
 
     @Test
