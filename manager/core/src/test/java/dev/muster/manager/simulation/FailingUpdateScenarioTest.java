@@ -44,6 +44,18 @@ class FailingUpdateScenarioTest {
                 .allMatch(task -> task.getRevision() == 1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"PAUSE, PauseUpdate", "ROLLBACK, RollbackService"})
+    void theFailureActionIsAuditedOnceWithItsReason(UpdateConfig.FailureAction action, String act) {
+        web.create(3, Specs.update(1, Duration.ZERO).setFailureAction(action));
+        web.updateTo("bad");
+
+        assertThat(cluster.state().audit().values()).singleElement().satisfies(entry -> {
+            assertThat(entry.getAction()).isEqualTo(act);
+            assertThat(entry.getDetail()).contains("due to failure or early termination of task ");
+        });
+    }
+
     @Test
     void pausesOnTheFirstFailure() {
         web.create(3, Specs.update(1, Duration.ofSeconds(10)));

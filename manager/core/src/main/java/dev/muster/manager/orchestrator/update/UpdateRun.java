@@ -17,6 +17,7 @@ import dev.muster.manager.orchestrator.update.SlotProgress.Stage;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.Slot;
 import java.time.Duration;
 import java.time.Instant;
@@ -257,20 +258,27 @@ final class UpdateRun {
         if (obstacle.isPresent()) {
             return pause(failures, "update paused" + cause + ": cannot roll back service because " + obstacle.get());
         }
-        var back = SpecChange.abandoned(service, "update rolled back" + cause).orElseThrow();
-        return decided().and(Decision.propose(new ChangeSetBuilder(now, ORIGIN).update(back.service())));
+        var message = "update rolled back" + cause;
+        var back = SpecChange.abandoned(service, message).orElseThrow();
+        return act("RollbackService", back.service(), message);
     }
 
     private Decision pause(List<String> failures, String message) {
-        return write(
-                service.getUpdateStatus().toBuilder()
-                        .setState(rollback ? UpdateStatus.State.ROLLBACK_PAUSED : UpdateStatus.State.PAUSED)
-                        .setMessage(message)
-                        .build(),
-                service.getUpdateProgress().toBuilder()
-                        .clearFailedTasks()
-                        .addAllFailedTasks(failures)
-                        .build());
+        var paused = service.toBuilder();
+        paused.getUpdateStatusBuilder()
+                .setState(rollback ? UpdateStatus.State.ROLLBACK_PAUSED : UpdateStatus.State.PAUSED)
+                .setMessage(message);
+        paused.getUpdateProgressBuilder().clearFailedTasks().addAllFailedTasks(failures);
+        return act("PauseUpdate", paused.build(), message);
+    }
+
+    /** Like {@link #write}, with an audit entry if all managers know automatic acts. */
+    private Decision act(String action, Service changed, String reason) {
+        var change = new ChangeSetBuilder(now, ORIGIN).update(changed);
+        if (state.featureLevel() >= FeatureLevels.RELEASES) {
+            change.automatic(action, service, reason);
+        }
+        return decided().and(Decision.propose(change));
     }
 
     /** Ends the update once nothing of it needs to be watched any more. */
