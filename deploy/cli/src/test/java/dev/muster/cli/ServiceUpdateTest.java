@@ -272,6 +272,28 @@ class ServiceUpdateTest {
         assertThat(daemon.run("service " + command).err()).contains("; did you mean \"shop_redis\"?");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            scale -d web=5             | --autoscale 'max=9,cpu=1' web
+            scale -d web=0             | muster service stop web
+            update -d --replicas 5 web | --autoscale '' --replicas 5 web
+            """)
+    void onlyTheEndOfAutoscalingAllowsScaling(String command, String advice) {
+        var web = GetServiceResponse.newBuilder();
+        web.getServiceBuilder()
+                .setSpec(current())
+                .getSpecBuilder()
+                .getAnnotationsBuilder()
+                .putLabels("muster.autoscale", "max=9,cpu=1");
+        daemon.on(ControlCalls.getService(), web.build());
+        Run run = daemon.run("service " + command);
+        assertThat(run.status()).isOne();
+        assertThat(run.err()).contains("nothing was changed", advice);
+        daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
+        assertThat(daemon.run("service update -d --autoscale= --replicas 5 web"))
+                .isEqualTo(new Run(0, "web\n", ""));
+    }
+
     @Test
     void scaleGoesOnAfterAnError() {
         daemon.raw(ControlCalls.getService(), request -> switch (request.read(GetServiceRequest.parser())

@@ -43,10 +43,7 @@ final class ServiceScale {
             try {
                 Service service = ReadModifyWrite.make(() -> scale(invocation, name, value));
                 scaled.put(service.getId(), name);
-                invocation.print(
-                        AutoscaleSpec.LABEL.of(service.getSpec()).isPresent()
-                                ? name + " stays at " + Replicas.of(service.getSpec())
-                                : name + " scaled to " + value);
+                invocation.print(name + " scaled to " + value);
             } catch (CommandFailure failure) {
                 problems.add(name + ": " + failure.getMessage());
             } catch (DaemonFailure failure) {
@@ -73,11 +70,26 @@ final class ServiceScale {
         }
     }
 
+    /** The managers only warn, because they cannot tell a wish to scale from a count that a client sends back. */
+    static void refuseIfAutoscaled(ServiceSpec spec, long replicas) {
+        if (AutoscaleSpec.LABEL.of(spec).isEmpty()) {
+            return;
+        }
+        String name = spec.getAnnotations().getName();
+        String advice = replicas == 0
+                ? "To stop it: muster service stop " + name
+                : "To change its range, set min and max in: muster service update --autoscale '"
+                        + spec.getAnnotations().getLabelsOrThrow(AutoscaleSpec.LABEL.key()) + "' " + name;
+        throw new CommandFailure("replicas cannot be set with autoscaling, so nothing was changed.\n" + advice
+                + "\nTo end autoscaling: muster service update --autoscale '' --replicas " + replicas + " " + name);
+    }
+
     private static Service scale(Invocation invocation, String name, String value) {
         if (!value.matches("[0-9]{1,18}")) {
             throw new CommandFailure("invalid replicas value " + value + ": expected a whole number from 0 on");
         }
         Service service = ServiceCommands.named(invocation, name);
+        refuseIfAutoscaled(service.getSpec(), Long.parseLong(value));
         ServiceSpec.Builder spec = service.getSpec().toBuilder();
         if (Replicas.isReplicated(spec)) {
             spec.getReplicatedBuilder().setReplicas(Long.parseLong(value));

@@ -73,6 +73,9 @@ final class SpecUpdate {
         spec.setTask(task(current.getTask()));
         ServiceHooks.apply(flags, spec);
         ServiceRequirements.change(flags, spec);
+        if (flags.has("replicas")) {
+            ServiceScale.refuseIfAutoscaled(spec.build(), flags.number("replicas"));
+        }
         return spec.build();
     }
 
