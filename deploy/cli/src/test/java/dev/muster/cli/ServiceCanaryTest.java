@@ -92,6 +92,18 @@ class ServiceCanaryTest {
     }
 
     @Test
+    void psShowsTheOwnImageOfAHook() {
+        web("");
+        daemon.on(ControlCalls.listTasks(), message("""
+            tasks { service_id: 'sid' service_name: 'web' revision: 2 slot: 1 }
+            tasks { service_id: 'sid' service_name: 'web' revision: 2 slot: 1 purpose: PRE_START }
+            revisions { key: 'sid.2' value { task { container { image: 'web:2' hooks { pre_start { image: 'db:1' } } } } } }
+            """, ListTasksResponse.class));
+        assertThat(daemon.run("service ps --format {{.Name}},{{.Image}} web").out())
+                .isEqualTo("web.1,web:2\nweb.1 (pre_start),db:1\n");
+    }
+
+    @Test
     void psMarksCanariesAndComparesTheRevisions() {
         web(WAITING);
         Run run = daemon.run("service ps --format {{.Name}} web");

@@ -67,7 +67,7 @@ final class Convergence {
             return new View(List.of(), true, Optional.of(new View.End.Done("stopped: no task is started")));
         }
         changed |= now.service().getUpdateStatus().getState() == UpdateStatus.State.UPDATING;
-        Optional<View> hook = PreStartProgress.of(now.service(), changed);
+        Optional<View> hook = PreStartProgress.of(now, changed);
         if (hook.isPresent()) {
             return hook.get();
         }

@@ -2,7 +2,6 @@ package dev.muster.cli.progress;
 
 import dev.muster.api.Hooks;
 import dev.muster.api.PreStartStatus;
-import dev.muster.api.Service;
 import dev.muster.api.UpdateStatus;
 import java.util.List;
 import java.util.Optional;
@@ -16,16 +15,17 @@ final class PreStartProgress {
      *
      * @param changed whether a rollback is about the awaited change, and not about an earlier one
      */
-    static Optional<View> of(Service service, boolean changed) {
+    static Optional<View> of(Snapshot now, boolean changed) {
+        var service = now.service();
         var status = service.getPreStart();
         var name = service.getSpec().getAnnotations().getName();
         var update = service.getUpdateStatus().getState();
         return switch (status.getState()) {
-            case DUE -> update == UpdateStatus.State.PAUSED ? Optional.empty() : waiting(service);
+            case DUE -> update == UpdateStatus.State.PAUSED ? Optional.empty() : waiting(now);
             // The managers are about to pause the update or to roll it back, which decides the advice.
             case FAILED ->
                 update == UpdateStatus.State.UPDATING
-                        ? waiting(service)
+                        ? waiting(now)
                         : failed(status, "No new task starts. To try again: muster service update --force " + name);
             case ROLLED_BACK ->
                 changed && service.hasUpdateStatus() ? failed(status, "The update was rolled back.") : Optional.empty();
@@ -33,10 +33,18 @@ final class PreStartProgress {
         };
     }
 
-    private static Optional<View> waiting(Service service) {
+    private static Optional<View> waiting(Snapshot now) {
+        var service = now.service();
         var status = service.getPreStart();
+        var error = now.tasks().stream()
+                .filter(task -> task.getId().equals(status.getTaskId()))
+                .map(task -> task.getStatus().getErr())
+                .filter(err -> !err.isEmpty())
+                .findFirst()
+                .map(err -> ": " + err.replace('\n', ' '))
+                .orElse("");
         var text = Hooks.describe(Hooks.of(service.getSpec()), Hooks.PRE_START, status.getStep())
-                + (status.getTaskId().isEmpty() ? " has not begun" : " in task " + status.getTaskId());
+                + (status.getTaskId().isEmpty() ? " has not begun" : " in task " + status.getTaskId() + error);
         return Optional.of(new View(List.of(new View.Line("overall progress", text)), false, Optional.empty()));
     }
 

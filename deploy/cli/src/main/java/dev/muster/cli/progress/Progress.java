@@ -147,7 +147,7 @@ public final class Progress {
     private Snapshot snapshot(String serviceId, boolean onlyUpToDate) {
         Service service = service(serviceId);
         var tasks = ListTasksRequest.newBuilder().addFilters(Filters.filter("service", service.getId()));
-        if (onlyUpToDate && !Snapshot.isOnTrial(service)) {
+        if (onlyUpToDate && !Snapshot.needsAllTasks(service)) {
             tasks.addFilters(Filters.filter("_up-to-date", "true"));
         }
         var found = invocation.call(ControlCalls.listTasks(), tasks.build()).getTasksList();

@@ -83,7 +83,10 @@ final class ServiceProgress {
         awaited = now.awaited();
         stopped = now.service().hasStopped();
         idle = now.tasks().stream().noneMatch(TaskStates::active);
-        if (problem.isEmpty() && now.isUpdating() && (onTrial || !awaited.isEmpty())) {
+        if (Snapshot.isInPreStart(now.service())) {
+            // The view has the step's error. The other tasks are old, or wait for the step.
+            problem = "";
+        } else if (problem.isEmpty() && now.isUpdating() && (onTrial || !awaited.isEmpty())) {
             problem = now.service().getUpdateStatus().getMessage();
         }
         if (unchanged && !stopped && last.converged() && isSettled(now) && hasRunLong(now, clock)) {

@@ -3,6 +3,7 @@ package dev.muster.cli.progress;
 import dev.muster.api.Canaries;
 import dev.muster.api.Dependency;
 import dev.muster.api.LetterCase;
+import dev.muster.api.PreStartStatus;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The state of a service at one moment, as the daemon reports it.
  *
- * @param tasks the replicas of the service's current revision; all its tasks during a stop or a trial of canaries
+ * @param tasks the replicas of the service's current revision; all its tasks during a stop, pre_start or a trial
  * @param activeNodes ids of the tasks' nodes that are not down
  */
 record Snapshot(Service service, List<Task> tasks, Set<String> activeNodes) {
@@ -23,6 +24,18 @@ record Snapshot(Service service, List<Task> tasks, Set<String> activeNodes) {
 
     static boolean isOnTrial(Service service) {
         return Canaries.isOpen(service) && service.getUpdateStatus().getState() == UpdateStatus.State.UPDATING;
+    }
+
+    /** Whether tasks outside the slots tell the progress. A list of up-to-date tasks leaves them out. */
+    static boolean needsAllTasks(Service service) {
+        return isOnTrial(service) || isInPreStart(service);
+    }
+
+    /** Whether the service waits for the task of a pre_start step. */
+    static boolean isInPreStart(Service service) {
+        return service.getPreStart().getState() == PreStartStatus.State.DUE
+                && !service.getPreStart().getTaskId().isEmpty()
+                && service.getUpdateStatus().getState() != UpdateStatus.State.PAUSED;
     }
 
     /** Whether an update or a rollback is under way. */

@@ -104,8 +104,8 @@ public final class StackProgress {
         List<Task> all = new ArrayList<>();
         services.stream()
                 .collect(Collectors.groupingBy(
-                        Snapshot::isOnTrial, Collectors.mapping(Service::getId, Collectors.toList())))
-                .forEach((onTrial, ids) -> all.addAll(tasks(ids, !onTrial)));
+                        Snapshot::needsAllTasks, Collectors.mapping(Service::getId, Collectors.toList())))
+                .forEach((needsAll, ids) -> all.addAll(tasks(ids, !needsAll)));
         Set<String> active = Progress.activeNodes(invocation, all);
         Map<String, List<Task>> tasks = all.stream().collect(Collectors.groupingBy(Task::getServiceId));
         services.stream()

@@ -75,6 +75,15 @@ class StackProgressTest {
     }
 
     @Test
+    void showsOnlyTheErrorOfThePreStartStepWhileItWaitsForIt() {
+        String step = "id: 't' purpose: PRE_START status { state: TASK_PREPARING err: 'pull failed' }";
+        Snapshot now = snapshot("pre_start { state: DUE task_id: 't' }", FAILED, step);
+        assertThat(Snapshot.needsAllTasks(now.service())).isTrue();
+        observe(web, now, 0);
+        assertThat(lines()).first().isEqualTo("s_web: pre_start step 1 in task t: pull failed");
+    }
+
+    @Test
     void namesTheServicesWhoseUpdateStopped() {
         observe(web, snapshot("", RUNNING), 0);
         observe(api, snapshot("update_status { state: PAUSED message: \"m\" }", FAILED), 0);

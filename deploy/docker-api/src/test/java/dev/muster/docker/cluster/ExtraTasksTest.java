@@ -36,6 +36,22 @@ class ExtraTasksTest {
     }
 
     @Test
+    void aHookIsListedWithItsOwnImage() throws IOException {
+        cluster.nodes(1);
+        var web = Specs.replicated("web", 1);
+        web.getTaskBuilder()
+                .getContainerBuilder()
+                .getHooksBuilder()
+                .addPreStartBuilder()
+                .setImage("migrate");
+        cluster.create(web);
+        cluster.settle();
+        assertThat(tasks("").findValues("ContainerSpec"))
+                .extracting(spec -> spec.get("Image").asText())
+                .containsExactlyInAnyOrder("v1", "migrate");
+    }
+
+    @Test
     void aCanaryIsListedButNeitherAsProgressNorAsABackend() throws IOException {
         cluster.nodes(1);
         var web = Specs.replicated("web", 1);
