@@ -6,6 +6,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.revision.Dirtiness;
+import dev.muster.manager.revision.PreStarts;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.stack.label.CanarySpec;
 
@@ -23,19 +24,33 @@ final class JointRelease {
 
     static boolean holds(ClusterState state, Service service, Service dependency) {
         long passed = isPending(dependency) ? dependency.getPreviousRevision() : dependency.getRevision();
-        if (passed == 0 || passed >= dependency.getLatestRevision()) {
-            return false;
-        }
-        var stable = state.revision(dependency.getId(), passed).orElseThrow();
         long deploy = state.revision(service.getId(), service.getRevision())
                 .map(own -> own.getMeta().getVersion())
                 .orElse(0L);
+        var stable = state.revision(dependency.getId(), passed)
+                .map(found -> original(state, found, deploy))
+                .orElse(null);
+        if (stable == null || stable.getRevision() >= dependency.getLatestRevision()) {
+            return false;
+        }
         return state.revisions(dependency.getId()).values().stream()
-                        .filter(revision -> revision.getRevision() > passed
+                        .filter(revision -> revision.getRevision() > stable.getRevision()
                                 && revision.getMeta().getVersion() == deploy)
                         .anyMatch(revision ->
                                 mustPass(revision) && !revision.getTask().equals(stable.getTask()))
                 && !hasRun(state, service);
+    }
+
+    /** Looks past the revisions since the deploy that are no release: rollbacks, and those with the same containers. */
+    private static ServiceRevision original(ClusterState state, ServiceRevision revision, long deploy) {
+        if (revision.getMeta().getVersion() <= deploy) {
+            return revision;
+        }
+        var source = revision.getRestores() > 0
+                ? state.revision(revision.getServiceId(), revision.getRestores())
+                : state.revision(revision.getServiceId(), revision.getBasedOn())
+                        .filter(before -> PreStarts.runsTheSame(before.getTask(), revision.getTask()));
+        return source.map(earlier -> original(state, earlier, deploy)).orElse(revision);
     }
 
     private static boolean mustPass(ServiceRevision revision) {

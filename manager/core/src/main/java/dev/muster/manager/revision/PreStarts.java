@@ -93,7 +93,12 @@ public final class PreStarts {
     }
 
     private static boolean runsTheSame(TaskSpec task, Service service) {
-        return relevant(task).equals(relevant(service.getSpec().getTask()));
+        return runsTheSame(task, service.getSpec().getTask());
+    }
+
+    /** Whether the containers are the same, wherever they run and however often they were replaced by force. */
+    public static boolean runsTheSame(TaskSpec one, TaskSpec other) {
+        return relevant(one).equals(relevant(other));
     }
 
     private static TaskSpec relevant(TaskSpec task) {

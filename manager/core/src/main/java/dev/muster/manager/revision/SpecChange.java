@@ -154,13 +154,15 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
     public static SpecChange rolledBackTo(Service stored, long target, ServiceSpec spec, Instant now) {
         var change = withSpec(withoutTrial(RolledBackDigests.noted(stored, spec).build()), spec, now)
                 .map(next -> PreStarts.rolledBack(stored, next, target));
+        var copy = change.revision()
+                .map(created -> created.toBuilder().setRestores(target).build());
         return isJob(spec)
-                ? change
+                ? new SpecChange(change.service(), copy)
                 : new SpecChange(
                         change.service().toBuilder()
                                 .setUpdateStatus(manualRollback(now))
                                 .build(),
-                        change.revision());
+                        copy);
     }
 
     /** Rejected canaries must not be the target of the next rollback, which would give their revision to all tasks. */

@@ -12,6 +12,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import java.time.Duration;
@@ -272,6 +273,39 @@ class DependencyScenarioTest {
         assertThat(image("web")).isEqualTo("v1");
         cluster.run(A_WHILE);
         assertThat(image("web")).isEqualTo("v2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"api", "web"})
+    void neitherARollbackToARevisionNorARestartEndsTheWaitForARelease(String changed) {
+        cluster.create(Specs.replicated("api", 1));
+        cluster.create(waiting(Specs.replicated("web", 1), "api", Condition.HEALTHY));
+        cluster.run(A_WHILE);
+        cluster.updateAll(
+                spec -> spec.getDependenciesCount() > 0 ? Specs.image(spec, "v2") : gated(spec, "fails"), "api", "web");
+        cluster.run(A_WHILE);
+        request("api", UpdateServiceRequest.newBuilder().setRollback(true).setToRevision(1));
+        assertThat(cluster.service("api").getRevision()).isEqualTo(3);
+        request("api", forced("api"));
+        assertThat(image("web")).isEqualTo("v1");
+
+        var next = forced(changed);
+        Specs.image(next.getSpecBuilder(), "v2");
+        request(changed, next);
+        assertThat(image("web")).isEqualTo("v2");
+    }
+
+    private UpdateServiceRequest.Builder forced(String name) {
+        var request =
+                UpdateServiceRequest.newBuilder().setSpec(cluster.service(name).getSpec());
+        request.getSpecBuilder().getTaskBuilder().setForceUpdate(1);
+        return request;
+    }
+
+    private void request(String name, UpdateServiceRequest.Builder request) {
+        request.setId(name).setVersion(cluster.service(name).getMeta().getVersion());
+        cluster.control().services().update(request.build());
+        cluster.run(A_WHILE);
     }
 
     /** Gives the image to the service's canaries, or else to a pre_start step. */
