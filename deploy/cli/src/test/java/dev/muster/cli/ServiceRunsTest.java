@@ -41,6 +41,18 @@ class ServiceRunsTest {
     }
 
     @Test
+    void aSkippedRunIsNewerThanTheRunThatCausedIt() {
+        daemon.on(ControlCalls.getService(), Messages.message("""
+            service { job_status { schedule {
+              results { result: SKIPPED due_at { seconds: 120 } }
+              results { result: COMPLETE started_at { seconds: 60 } }
+              results { result: SKIPPED due_at { seconds: 240 } }
+              current { started_at { seconds: 180 } } } } }""", GetServiceResponse.class));
+        assertThat(daemon.run("service history --runs --format {{.Result}} job").out())
+                .isEqualTo("skipped\nrunning\nskipped\ncomplete\n");
+    }
+
+    @Test
     void anUpdateWaitsForNoRun() {
         assertThat(daemon.run("service update --force job").out()).isEqualTo("job\nnext run at 1970-01-01T01:00:00Z\n");
     }

@@ -1,7 +1,10 @@
 package dev.muster.api;
 
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads the runs of a job that has a schedule. Pure. */
 public final class JobRuns {
@@ -20,6 +23,18 @@ public final class JobRuns {
     public static Optional<Instant> next(Service service) {
         var status = service.getJobStatus().getSchedule();
         return status.hasNextAt() ? Optional.of(Timestamps.instant(status.getNextAt())) : Optional.empty();
+    }
+
+    /** The current run and the results. They are stored as they end, so a skipped run precedes the one that caused it. */
+    public static List<JobRun> newestFirst(Service service) {
+        var status = service.getJobStatus().getSchedule();
+        return Stream.concat(
+                        status.getResultsList().stream(),
+                        Stream.of(status.getCurrent()).filter(_ -> status.hasCurrent()))
+                .sorted(Comparator.comparing(
+                        run -> Timestamps.instant(run.hasStartedAt() ? run.getStartedAt() : run.getDueAt())))
+                .toList()
+                .reversed();
     }
 
     /** The last run that has completed or is a {@linkplain #isFailure failure}. */

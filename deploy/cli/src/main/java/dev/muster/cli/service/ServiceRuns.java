@@ -18,8 +18,6 @@ import dev.muster.cli.progress.Progress;
 import dev.muster.stack.grammar.GoDuration;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 
 /** {@code service run}, and the runs of a scheduled job as other commands show them. */
 final class ServiceRuns {
@@ -76,15 +74,12 @@ final class ServiceRuns {
         if (!JobRuns.isScheduled(job)) {
             throw new CommandFailure("only a job with a schedule keeps the results of its runs");
         }
-        var status = job.getJobStatus().getSchedule();
-        List<JobRun> runs = new ArrayList<>(status.getResultsList());
-        if (status.hasCurrent()) {
-            runs.add(status.getCurrent());
-        }
         LISTING.print(
                 invocation.console(),
                 invocation.text("format"),
-                runs.reversed().stream().map(run -> row(run, invocation.now())).toList());
+                JobRuns.newestFirst(job).stream()
+                        .map(run -> row(run, invocation.now()))
+                        .toList());
     }
 
     private static Row row(JobRun run, Instant now) {

@@ -7,7 +7,6 @@ import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A run of a scheduled job. Pure.
@@ -17,12 +16,7 @@ import java.util.stream.Stream;
 public record RunRow(Age at, Mark mark, String result, String duration, String by, String failedTask) {
     /** The newest first. */
     static List<RunRow> of(PageModel model, Service job) {
-        var schedule = job.getJobStatus().getSchedule();
-        return Stream.concat(
-                        Stream.of(schedule.getCurrent()).filter(_ -> schedule.hasCurrent()),
-                        schedule.getResultsList().reversed().stream())
-                .map(run -> row(model, run))
-                .toList();
+        return JobRuns.newestFirst(job).stream().map(run -> row(model, run)).toList();
     }
 
     private static RunRow row(PageModel model, JobRun run) {
