@@ -37,6 +37,24 @@ public final class AutoscaledCount {
                                 : "set min and max in the label " + AutoscaleSpec.LABEL.key()));
     }
 
+    /** A warning if no task can exceed the aim, which is then probably meant as percent. A larger node may still join. */
+    public static Optional<String> unreachableAim(ClusterState state, ServiceSpec spec) {
+        return AutoscaleSpec.LABEL
+                .of(spec)
+                .flatMap(AutoscaleSpec::cpu)
+                .filter(cores -> {
+                    long largest = state.nodes().values().stream()
+                            .mapToLong(
+                                    node -> node.getDescription().getResources().getNanoCpus())
+                            .max()
+                            .orElse(0);
+                    return largest > 0 && cores * 1e9 >= largest;
+                })
+                .map(_ -> "service " + spec.getAnnotations().getName()
+                        + " cannot grow by its CPU use: cpu in the label " + AutoscaleSpec.LABEL.key()
+                        + " counts cores, and no node has more. For 70% of a core, write cpu=0.7");
+    }
+
     /** With the count kept, a request to scale becomes the same spec, which would ask for another try of the hook. */
     static boolean wouldRepeatPreStart(Service stored, ServiceSpec requested, ServiceSpec kept) {
         return Hooks.hasFailed(stored)

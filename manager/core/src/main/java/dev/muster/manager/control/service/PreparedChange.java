@@ -134,6 +134,7 @@ public final class PreparedChange {
         warnings.addAll(ConstraintCheck.unsupported(state, spec));
         warnings.addAll(VolumePolicies.warnings(state, spec));
         warnings.addAll(UnknownLabels.warnings(spec));
+        AutoscaledCount.unreachableAim(state, spec).ifPresent(warnings::add);
         return warnings;
     }
 }

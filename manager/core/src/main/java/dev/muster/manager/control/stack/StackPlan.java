@@ -273,6 +273,7 @@ final class StackPlan {
             var references = References.to(state).before(newNetworks, versions.secrets(), versions.configs());
             var resolved = references.resolve(AutoscaledCount.kept(state, spec));
             AutoscaledCount.warning(state, spec).ifPresent(notes::add);
+            AutoscaledCount.unreachableAim(state, spec).ifPresent(notes::add);
             var stored = state.serviceNamed(name);
             new ServiceAdmission(state, staying.values(), references, hasIngress()).require(resolved, stored);
             if (stored.isEmpty()) {

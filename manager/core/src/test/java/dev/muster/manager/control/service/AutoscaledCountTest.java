@@ -98,6 +98,21 @@ class AutoscaledCountTest {
     }
 
     @Test
+    void warnsOfMoreCoresThanAnyNodeHas() {
+        var node = fixture.state().node(ControlFixture.WORKER).orElseThrow().toBuilder();
+        node.getDescriptionBuilder().getResourcesBuilder().setNanoCpus(2_000_000_000L);
+        fixture.change(changes -> changes.update(node.build()));
+        assertThat(deploy(spec("web:1", "max=2,cpu=1.5"), false).getWarningsList())
+                .isEmpty();
+        var percent = spec("web:1", "max=2,cpu=70");
+        assertThat(deploy(percent, true).getWarningsList())
+                .isEqualTo(update(UpdateServiceRequest.newBuilder().setSpec(percent)))
+                .singleElement()
+                .asString()
+                .contains("write cpu=0.7");
+    }
+
+    @Test
     void scalingDoesNotRepeatAFailedPreStart() {
         var spec = spec("web:1", RANGE);
         spec.getTaskBuilder()
