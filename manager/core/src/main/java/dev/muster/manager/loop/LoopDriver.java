@@ -26,6 +26,12 @@ public final class LoopDriver implements AutoCloseable {
     /** Up to this many consecutive rejections are normal: someone else wrote first. */
     private static final int ORDINARY_REJECTIONS = 3;
 
+    /**
+     * Several loops write a new service in turn, and another can lose to each of them. Only rejections that outlast
+     * three pauses, over a second in all, are worth a warning.
+     */
+    private static final int REJECTIONS_TO_WARN = ORDINARY_REJECTIONS + 3;
+
     private final ControlLoop loop;
     private final ClusterStates.Subscription updates;
     private final Proposer proposer;
@@ -162,7 +168,7 @@ public final class LoopDriver implements AutoCloseable {
         if (!conflictsOnly || rejections.failures() >= ORDINARY_REJECTIONS) {
             pauseFor(rejections);
         }
-        if (rejections.failures() == ORDINARY_REJECTIONS) {
+        if (rejections.failures() == REJECTIONS_TO_WARN) {
             LOG.log(
                     WARNING,
                     "loop {0}: {1} of {2} changes were not taken, {3} times in a row; first: {4}",

@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
@@ -181,6 +183,25 @@ class LoopDriverTest {
             assertThat(hints.getLast().everything()).isTrue();
             assertThat(driver.nextWakeup()).contains(Instant.MAX);
         }
+    }
+
+    @Test
+    void warnsOnceAndOnlyOfRejectionsThatLast() {
+        create("a");
+        var warnedInPass = new ArrayList<Integer>();
+        var thread = Thread.currentThread();
+        var logger = Logger.getLogger(LoopDriver.class.getName());
+        logger.setLevel(Level.WARNING);
+        logger.setFilter(_ -> thread.equals(Thread.currentThread()) && warnedInPass.add(hints.size()));
+        try (var driver = driver((_, now) -> Decision.propose(new ChangeSetBuilder(now, "test").create(config("a"))))) {
+            for (int pass = 0; pass < 10; pass++) {
+                driver.pass();
+            }
+        } finally {
+            logger.setFilter(null);
+            logger.setLevel(null);
+        }
+        assertThat(warnedInPass).containsExactly(6);
     }
 
     @Test
