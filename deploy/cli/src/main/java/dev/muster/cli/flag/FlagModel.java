@@ -17,7 +17,8 @@ public final class FlagModel {
 
     /** If flags are not interspersed, everything from the first other argument on belongs to the arguments. */
     public static CommandSpec of(Flags flags, boolean interspersed) {
-        CommandSpec spec = CommandSpec.create();
+        // Help texts and values are plain text: picocli must not expand % or ${…} in them.
+        CommandSpec spec = CommandSpec.create().interpolateVariables(false);
         for (Flag flag : flags.all()) {
             spec.addOption(option(flag));
         }

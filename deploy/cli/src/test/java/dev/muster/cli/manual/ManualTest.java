@@ -31,7 +31,7 @@ class ManualTest {
         assertThat(directory.resolve("muster-service-create.1"))
                 .content()
                 .startsWith(".TH \"MUSTER-SERVICE-CREATE\" 1")
-                .contains("muster service create [OPTIONS] IMAGE", ".TP\n\\fB\\-\\-replicas uint\\fR\n");
+                .contains("muster service create [OPTIONS] IMAGE", "traffic=5%,", ".TP\n\\fB\\-\\-replicas uint\\fR\n");
         assertThat(directory.resolve("muster-container-run.1")).content().contains("restart");
     }
 
