@@ -6,10 +6,12 @@ import dev.muster.api.Cluster;
 import dev.muster.api.FollowFailure;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.HostCertificate;
+import dev.muster.api.ManagerStatus;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.ReportedFailure;
 import dev.muster.api.RestartPolicy;
+import dev.muster.api.SavedState;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StorageFailure;
 import dev.muster.api.TaskState;
@@ -195,6 +197,46 @@ class NotifyReconcilerTest {
         expect("Resolved: Volume db on node1 was last backed up at 2026-01-01T00:02:00Z");
         change(stored -> stored.getBackupTargetBuilder().setStateSentAt(now));
         expect("Resolved: The backup target has got");
+    }
+
+    @Test
+    void reportsPruning() {
+        var now = Timestamps.of(cluster.now());
+        change(stored -> stored.getBackupTargetBuilder().setSetAt(now).setPruneFailure(FULL));
+        expect("The backup target could not be pruned: disk full");
+        change(stored -> stored.getBackupTargetBuilder().clearPruneFailure());
+        assertThat(messages()).isEmpty();
+        change(stored -> stored.getBackupTargetBuilder().setPrunedAt(now));
+        expect("Resolved: The backup target was pruned");
+    }
+
+    @Test
+    void reportsAManagerThatCannotSaveTheState() {
+        cluster.node("node1", node -> node.setManagerStatus(ManagerStatus.getDefaultInstance()));
+        var saved = SavedState.newBuilder().setManager("one");
+        change(stored -> stored.putSavedStates("node1", saved.setFailure(FULL).build()));
+        expect("Node one could not save the cluster's state: disk full");
+        change(stored -> stored.putSavedStates("node1", saved.clearFailure().build()));
+        expect("Resolved: Node one has saved the cluster's state");
+    }
+
+    @Test
+    void reportsATagThatCannotBeFollowedOnceWhateverTheError() {
+        var spec = Specs.replicated("web", 1);
+        spec.getAnnotationsBuilder().putLabels("muster.follow", "5m");
+        create(spec);
+        tagError("no answer");
+        expect("Service web cannot follow its tag: no answer");
+        tagError("no such tag");
+        assertThat(messages()).isEmpty();
+        tagError("");
+        expect("Resolved: Service web follows its tag again");
+    }
+
+    private void tagError(String error) {
+        var service = cluster.service("web").toBuilder();
+        service.getFollowBuilder().setError(error);
+        cluster.replace(service.build());
     }
 
     @Test
