@@ -1,6 +1,7 @@
 package dev.muster.manager.control.follow;
 
 import dev.muster.api.Actor;
+import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
 import dev.muster.api.AuditText;
@@ -85,7 +86,11 @@ record CommitDeploys(Transactions transactions, Stacks stacks, Git git, InstantS
     private void attempt(FollowedStack stack, String head) {
         try {
             var read = fetch(stack);
-            if (!read.commit().equals(stack.getDeployed().getCommit())) {
+            if (read.request()
+                    .filter(request -> repeats(stack.getDeployed(), request))
+                    .isPresent()) {
+                storeCommit(stack, read.commit());
+            } else if (!read.commit().equals(stack.getDeployed().getCommit())) {
                 var owner = Actor.newBuilder().setName(stack.getOwner()).build();
                 var warnings = CurrentActor.as(
                         owner,
@@ -101,6 +106,24 @@ record CommitDeploys(Transactions transactions, Stacks stacks, Git git, InstantS
             var detail = e instanceof ControlFailure refusal ? refusal.text() : e.toString();
             store(stack, failed(stack, head, "was not deployed").setDetail(shortened(detail)));
         }
+    }
+
+    /** Such a deploy could only undo a rollback or a change by hand, or run a failed migration again. */
+    private boolean repeats(DeployedCommit deployed, ApplyStackRequest request) {
+        var state = transactions.afterwards();
+        return StackDrift.sameStack(deployed, request.getStack())
+                && stacks.withImages(state, request).stream()
+                        .noneMatch(spec -> StackDrift.hasNewImage(state, deployed, spec));
+    }
+
+    private void storeCommit(FollowedStack read, String commit) {
+        transactions.commit(
+                "CheckRepository",
+                (state, changes) -> unchanged(state, read).map(stack -> {
+                    var next = stack.toBuilder().clearFailure();
+                    next.getDeployedBuilder().setCommit(commit).setAfterVersion(state.version());
+                    return changes.update(next.build());
+                }));
     }
 
     private FollowFailure.Builder failed(FollowedStack stack, String commit, String what) {
@@ -165,11 +188,10 @@ record CommitDeploys(Transactions transactions, Stacks stacks, Git git, InstantS
         var response = stacks.apply(request, (state, changes) -> {
             var stack = followed.decide(state, changes).toBuilder()
                     .clearFailure()
-                    .setDeployed(DeployedCommit.newBuilder()
+                    .setDeployed(StackDrift.baseline(state, changes, request.getStack())
                             .setCommit(read.commit())
                             .setAt(Timestamps.of(changes.at()))
-                            .setAfterVersion(state.version())
-                            .putAllSpecHashes(StackDrift.hashes(state, changes, request.getStack())))
+                            .setAfterVersion(state.version()))
                     .build();
             Owners.require(state, stack, changes.at());
             changes.require(Lookup.cluster(state));

@@ -1,11 +1,14 @@
 package dev.muster.manager.control.follow;
 
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Message;
+import dev.muster.api.DeployedCommit;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
 import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.stack.label.AutoscaleSpec;
@@ -14,12 +17,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Finds how the services of a followed stack differ from what its commit has deployed. Pure. */
+/** Finds how the services of a followed stack, or a later commit, differ from what was deployed. Pure. */
 public final class StackDrift {
     private StackDrift() {}
 
@@ -54,21 +56,43 @@ public final class StackDrift {
         };
     }
 
-    /** The hashes of a stack's services after its deploy, by name. */
-    static Map<String, String> hashes(ClusterState state, ChangeSetBuilder deploy, StackSpec stack) {
+    /** What later states and commits are compared with. */
+    static DeployedCommit.Builder baseline(ClusterState state, ChangeSetBuilder deploy, StackSpec stack) {
         var written = new HashMap<String, Service>();
         for (var change : deploy.build().getChangesList()) {
             var service = change.getObject().getService();
             written.put(service.getSpec().getAnnotations().getName(), service);
         }
-        var hashes = new TreeMap<String, String>();
+        var deployed = DeployedCommit.newBuilder().setStackHash(hashOfAll(stack));
         for (var spec : stack.getServicesList()) {
             var name = spec.getAnnotations().getName();
             Optional.ofNullable(written.get(name))
                     .or(() -> state.serviceNamed(name))
-                    .ifPresent(service -> hashes.put(name, hash(service.getSpec())));
+                    .map(Service::getSpec)
+                    .ifPresent(
+                            stored -> deployed.putSpecHashes(name, hash(stored)).putDigests(name, digest(stored)));
         }
-        return hashes;
+        return deployed;
+    }
+
+    static boolean sameStack(DeployedCommit deployed, StackSpec stack) {
+        return deployed.getStackHash().equals(hashOfAll(stack));
+    }
+
+    /** Whether the spec has a digest that neither the last deploy nor the service knows. */
+    static boolean hasNewImage(ClusterState state, DeployedCommit deployed, ServiceSpec resolved) {
+        var name = resolved.getAnnotations().getName();
+        var digest = digest(resolved);
+        return !digest.isEmpty()
+                && !digest.equals(deployed.getDigestsOrDefault(name, ""))
+                && state.serviceNamed(name)
+                        .filter(service -> digest.equals(digest(service.getSpec()))
+                                || service.getFollow().getRolledBackList().contains(digest))
+                        .isEmpty();
+    }
+
+    private static String digest(ServiceSpec spec) {
+        return FollowSpec.digest(spec).or(() -> ImagePins.id(spec)).orElse("");
     }
 
     /** Leaves out what a deploy keeps, and what the service's labels let the managers change. */
@@ -83,10 +107,10 @@ public final class StackDrift {
         if (AutoscaleSpec.LABEL.isIn(spec)) {
             own.clearReplicated();
         }
-        return UUID.nameUUIDFromBytes(withSortedMaps(own.build())).toString();
+        return hashOfAll(own.build());
     }
 
-    private static byte[] withSortedMaps(ServiceSpec spec) {
+    private static String hashOfAll(Message spec) {
         var bytes = new byte[spec.getSerializedSize()];
         var output = CodedOutputStream.newInstance(bytes);
         output.useDeterministicSerialization();
@@ -95,6 +119,6 @@ public final class StackDrift {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes;
+        return UUID.nameUUIDFromBytes(bytes).toString();
     }
 }

@@ -27,7 +27,7 @@ public final class Redaction {
     public static FollowedStack shown(FollowedStack stack) {
         var shown = stack.toBuilder().clearWebhookToken().clearOwnerFingerprint();
         shown.getSourceBuilder().clearVariables();
-        shown.getDeployedBuilder().clearSpecHashes();
+        shown.getDeployedBuilder().clearSpecHashes().clearStackHash();
         return shown.build();
     }
 

@@ -29,6 +29,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Redaction;
+import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.control.route.RouteAdmission;
@@ -36,6 +37,7 @@ import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
+import dev.muster.manager.state.FollowedStacks;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -322,9 +324,26 @@ public final class Services {
         transactions.commit("RemoveService", (state, changes) -> {
             var service = Lookup.service(state, request.getId());
             changes.update(service.toBuilder().setPendingDelete(true).build());
+            unfollowIfLast(state, changes, service);
             return service.getId();
         });
         return RemoveServiceResponse.getDefaultInstance();
+    }
+
+    /** Docker's client removes a stack service by service, and no commit may bring it back. */
+    private static void unfollowIfLast(ClusterState state, ChangeSetBuilder changes, Service removed) {
+        var stack = removed.getSpec().getAnnotations().getLabelsOrDefault(StackCheck.NAMESPACE_LABEL, "");
+        if (stack.isEmpty()) {
+            return;
+        }
+        // Requiring the other service keeps two removals at once from each counting on the other to stay.
+        FollowedStacks.named(state, stack)
+                .ifPresent(followed -> state.services().values().stream()
+                        .filter(other ->
+                                !other.getPendingDelete() && !other.getId().equals(removed.getId()))
+                        .filter(other -> StackCheck.in(stack, other.getSpec().getAnnotations()))
+                        .findFirst()
+                        .ifPresentOrElse(changes::require, () -> changes.delete(followed)));
     }
 
     public static ServiceSpec withAuth(ServiceSpec spec, String registryAuth) {

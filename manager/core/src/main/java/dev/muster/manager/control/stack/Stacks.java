@@ -6,6 +6,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.RemoveStackResponse;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
 import dev.muster.manager.control.network.Networks;
@@ -88,6 +89,11 @@ public final class Stacks {
             }
         }
         return response.build();
+    }
+
+    /** The services with the images that a deploy would give them. Asks the registries. */
+    public List<ServiceSpec> withImages(ClusterState state, ApplyStackRequest request) {
+        return images.decide(state, request).services();
     }
 
     private StackPlan plan(ClusterState state, ChangeSetBuilder changes, ApplyStackRequest request) {

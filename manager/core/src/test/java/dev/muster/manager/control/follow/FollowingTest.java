@@ -15,6 +15,7 @@ import dev.muster.api.GitSource;
 import dev.muster.api.ListFollowedStacksRequest;
 import dev.muster.api.ListFollowedStacksResponse;
 import dev.muster.api.RemoveSecretRequest;
+import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
@@ -34,6 +35,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AutoClose;
@@ -46,6 +48,7 @@ class FollowingTest {
 
     private final ControlFixture cluster = new ControlFixture();
     private final Following following = cluster.control.following();
+    private ImageResolver registry = (_, _) -> new ImageResolver.Unresolved("");
     private Follower leader = newLeader();
 
     @TempDir
@@ -69,7 +72,7 @@ class FollowingTest {
         return new Follower(
                 cluster.log,
                 cluster.log.states(),
-                (_, _) -> new ImageResolver.Unresolved(""),
+                (image, auth) -> registry.resolve(image, auth),
                 git,
                 new SecureRandom(),
                 _ -> Runnable::run);
@@ -116,6 +119,16 @@ class FollowingTest {
         return web().getSpec().getTask().getContainer();
     }
 
+    private void rollBack() {
+        cluster.control
+                .services()
+                .update(UpdateServiceRequest.newBuilder()
+                        .setId("shop_web")
+                        .setVersion(web().getMeta().getVersion())
+                        .setRollback(true)
+                        .build());
+    }
+
     @Test
     void deploysEachCommitOnceAndKeepsARollbackUntilTheNext() throws IOException {
         follow(source());
@@ -132,24 +145,80 @@ class FollowingTest {
                     .endsWith(FollowCalls.shortCommit(second) + " of " + server.url() + ", as root");
         });
 
-        cluster.control
-                .services()
-                .update(UpdateServiceRequest.newBuilder()
-                        .setId("shop_web")
-                        .setVersion(web().getMeta().getVersion())
-                        .setRollback(true)
-                        .build());
+        rollBack();
         int proposals = cluster.proposals();
         leader = newLeader();
         after(60);
         assertThat(cluster.proposals()).isEqualTo(proposals);
         assertThat(listed(UserRole.VIEWER).getDriftList()).containsExactly("shop_web rolled back");
 
-        server.commit();
+        commit("image: 'web:2', init: true");
         after(59);
         assertThat(container().getImage()).isEqualTo("web:1");
         after(1);
         assertThat(container().getImage()).isEqualTo("web:2");
+    }
+
+    @Test
+    void aCommitThatChangesNeitherStackNorDigestKeepsARollback() throws IOException {
+        follow(source());
+        registry = answering("a");
+        commit("image: 'web:2', pre_start: [{command: migrate}]");
+        after(60);
+        rollBack();
+        var rolledBack = web();
+
+        for (var answer : List.<ImageResolver>of((_, _) -> new ImageResolver.Unresolved(""), answering("a"))) {
+            registry = answer;
+            leader = newLeader();
+            var commit = server.commit("README", cluster.now.toString());
+            after(60);
+            assertThat(status().getDeployed().getCommit()).isEqualTo(commit);
+            assertThat(web()).isEqualTo(rolledBack);
+        }
+        assertThat(listed(UserRole.VIEWER).getDriftList()).containsExactly("shop_web rolled back");
+        assertThat(status().getDeployed().getStackHash()).isEmpty();
+
+        registry = answering("b");
+        server.commit();
+        after(60);
+        assertThat(container().getImage()).startsWith("web:2@sha256:bbb");
+    }
+
+    private static ImageResolver answering(String digit) {
+        return (image, _) -> new ImageResolver.Resolved(image + "@sha256:" + digit.repeat(64), List.of());
+    }
+
+    @Test
+    void aNewLeaderTakesOverADeployAndTheOldOneDoesNotRepeatIt() throws IOException {
+        follow(source());
+        var commit = commit("image: 'web:2'");
+        registry = (image, auth) -> {
+            registry = answering("b");
+            newLeader().pass(cluster.state());
+            return answering("a").resolve(image, auth);
+        };
+        after(60);
+
+        assertThat(container().getImage()).startsWith("web:2@sha256:bbb");
+        assertThat(web().getLatestRevision()).isEqualTo(2);
+        assertThat(status().getDeployed().getCommit()).isEqualTo(commit);
+        assertThat(status().hasFailure()).isFalse();
+    }
+
+    @Test
+    void removingTheLastServiceEndsFollowing() throws IOException {
+        cluster.service(ControlFixture.spec("plain", "plain"));
+        cluster.service(ControlFixture.spec("other", "other"));
+        server.commit(FILE, "services: {web: {image: web}, db: {image: db}}");
+        follow(source());
+        for (var name : List.of("plain", "shop_db", "shop_web")) {
+            assertThat(following.list().getEntriesList()).hasSize(1);
+            cluster.control
+                    .services()
+                    .remove(RemoveServiceRequest.newBuilder().setId(name).build());
+        }
+        assertThat(following.list().getEntriesList()).isEmpty();
     }
 
     @Test
