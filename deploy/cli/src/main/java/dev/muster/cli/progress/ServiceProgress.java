@@ -43,6 +43,7 @@ final class ServiceProgress {
     private boolean idle;
 
     private boolean stopped;
+    private boolean rolledBack;
 
     /**
      * Starts to track a service.
@@ -82,6 +83,10 @@ final class ServiceProgress {
                 .orElse("");
         awaited = now.awaited();
         stopped = now.service().hasStopped();
+        rolledBack = switch (now.service().getUpdateStatus().getState()) {
+            case ROLLBACK_STARTED, ROLLBACK_PAUSED, ROLLBACK_COMPLETED -> !unchanged;
+            default -> false;
+        };
         idle = now.tasks().stream().noneMatch(TaskStates::active);
         if (Snapshot.isInPreStart(now.service())) {
             // The view has the step's error. The other tasks are old, or wait for the step.
@@ -136,6 +141,16 @@ final class ServiceProgress {
                         ? Stream.of(other)
                         : other.blocker(all, seen).stream())
                 .findFirst();
+    }
+
+    /** What to do about a service that holds others up. After a rollback, a forced update restarts the old version. */
+    private String advice() {
+        if (stopped) {
+            return "To start it: muster service start " + name;
+        }
+        return rolledBack
+                ? "To try the new version of " + name + " again, repeat the deploy."
+                : "To run it again as it is: muster service update --force " + name;
     }
 
     /** Called when another service has come up: many services fail until a service that they need is running. */
@@ -197,10 +212,7 @@ final class ServiceProgress {
                     + (blocker.stopped ? ", which is stopped" : ", which has failed"));
         });
         blockers.values().stream()
-                .map(blocker -> (blocker.stopped
-                                ? "To start it: muster service start "
-                                : "To run it again as it is: muster service update --force ")
-                        + blocker.name)
+                .map(ServiceProgress::advice)
                 .distinct()
                 .sorted()
                 .forEach(failed::add);

@@ -85,6 +85,23 @@ class FailedDependencyTest {
         assertThat(migrate.done()).isTrue();
     }
 
+    @Test
+    void afterARollbackOnlyADeployTriesAgain() {
+        var migrate = migration(false);
+        var app = new ServiceProgress("app", false);
+        String status = "update_status { state: ROLLBACK_COMPLETED } pre_start { state: ROLLED_BACK }";
+        observe(app, APP, 0);
+        observe(migrate, snapshot("migrate", ONCE, status, ""), 0);
+
+        assertThat(ServiceProgress.together(List.of(app, migrate), _ -> "rolled back")
+                        .end())
+                .contains(new View.End.Failed("""
+                    migrate: rolled back
+                    app: waits for migrate, which has failed
+                    To try the new version of migrate again, repeat the deploy.\
+                    """, Optional.empty()));
+    }
+
     private static ServiceProgress stopped(String name, boolean unchanged) {
         var progress = new ServiceProgress(name, unchanged);
         var service = message(
