@@ -49,7 +49,8 @@ class DeadLeaderTest {
 
             var stop = Thread.ofPlatform().start(() -> managers.stop(first));
             await("n3 has given up its leader", () -> !third.raft().leader().equals(Optional.of("n1")));
-            toSecond.cut();
+            // Only those of n1. If n3 lost a handshake, gRPC's backoff would outlast its turns.
+            toSecond.cutMuted();
 
             await("n3 leads", third::leads);
             assertThat(third.states().current().config("c1")).isPresent();

@@ -77,6 +77,11 @@ final class StallingProxy implements AutoCloseable {
         dropping = false;
     }
 
+    /** Ends only the connections whose requests are dropped. */
+    void cutMuted() {
+        muted.forEach(StallingProxy::close);
+    }
+
     private void set(boolean value) {
         lock.lock();
         try {
