@@ -73,15 +73,13 @@ final class SpecUpdate {
         spec.setTask(task(current.getTask()));
         ServiceHooks.apply(flags, spec);
         ServiceRequirements.change(flags, spec);
-        if (flags.has("replicas")) {
-            ServiceScale.refuseIfAutoscaled(spec.build(), flags.number("replicas"));
-        }
         return spec.build();
     }
 
     private void mode(ServiceSpec.Builder spec) {
         if (flags.has("replicas")) {
             long replicas = flags.number("replicas");
+            ServiceScale.refuseIfAutoscaled(spec.build(), replicas);
             if (Replicas.isReplicated(spec)) {
                 spec.getReplicatedBuilder().setReplicas(replicas);
             } else if (spec.hasReplicatedJob()) {
