@@ -88,9 +88,7 @@ final class Help {
     }
 
     private String optionList(Flags flags) {
-        CommandLine line = new CommandLine(spec(flags, "", ""));
-        line.setInterpolateVariables(false);
-        return line.getHelp().optionList();
+        return new CommandLine(spec(flags, "", "")).getHelp().optionList();
     }
 
     private CommandSpec spec(Flags flags, String synopsis, String summary) {

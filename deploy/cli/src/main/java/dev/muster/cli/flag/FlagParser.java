@@ -21,7 +21,6 @@ public final class FlagParser {
     public static Arguments parse(Flags flags, boolean interspersed, List<String> words) {
         CommandLine parser = new CommandLine(FlagModel.of(flags, interspersed));
         parser.setExpandAtFiles(false);
-        parser.setInterpolateVariables(false);
         ParseResult result;
         try {
             result = parser.parseArgs(words.toArray(String[]::new));
