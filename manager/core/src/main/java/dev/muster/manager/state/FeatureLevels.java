@@ -74,6 +74,9 @@ public final class FeatureLevels {
     /** Hooks, schedules, canaries and the like: an older leader or agent would ignore them. */
     public static final int RELEASES = 10;
 
+    /** Shared images and signatures: an older manager cannot read them, and an older agent would ask a registry. */
+    public static final int IMAGES = 11;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */
@@ -85,6 +88,9 @@ public final class FeatureLevels {
     }
 
     private static int needed(Change change) {
+        if (change.getObject().hasSharedImage() || change.getObject().hasSharedName()) {
+            return IMAGES;
+        }
         var service = change.getObject().getService();
         if (service.hasCanary() || service.hasRebalance() || JobRuns.isScheduled(service)) {
             return RELEASES;

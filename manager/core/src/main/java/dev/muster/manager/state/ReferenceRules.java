@@ -126,6 +126,8 @@ final class ReferenceRules {
                     KIND_CERTIFICATE,
                     KIND_ISSUER,
                     KIND_FOLLOWED_STACK,
+                    KIND_SHARED_IMAGE,
+                    KIND_SHARED_NAME,
                     KIND_UNSPECIFIED,
                     UNRECOGNIZED -> {}
         }

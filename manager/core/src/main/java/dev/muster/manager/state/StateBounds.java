@@ -60,6 +60,8 @@ public final class StateBounds {
             Kind.KIND_REGISTRY,
             Kind.KIND_CLUSTER_VOLUME,
             Kind.KIND_FOLLOWED_STACK,
+            Kind.KIND_SHARED_IMAGE,
+            Kind.KIND_SHARED_NAME,
             Kind.KIND_STACK);
 
     private StateBounds() {}

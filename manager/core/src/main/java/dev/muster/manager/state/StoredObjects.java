@@ -16,6 +16,8 @@ import dev.muster.api.Node;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
+import dev.muster.api.SharedImage;
+import dev.muster.api.SharedName;
 import dev.muster.api.Stack;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StoredObject;
@@ -51,6 +53,8 @@ public final class StoredObjects {
             case CERTIFICATE -> stored.getCertificate();
             case ISSUER -> stored.getIssuer();
             case FOLLOWED_STACK -> stored.getFollowedStack();
+            case SHARED_IMAGE -> stored.getSharedImage();
+            case SHARED_NAME -> stored.getSharedName();
             case OBJECT_NOT_SET -> throw new IllegalArgumentException("a stored object of a kind unknown here");
         };
     }
@@ -77,6 +81,8 @@ public final class StoredObjects {
                 stored.setCertificate(certificate).build();
             case CertificateIssuer issuer -> stored.setIssuer(issuer).build();
             case FollowedStack stack -> stored.setFollowedStack(stack).build();
+            case SharedImage image -> stored.setSharedImage(image).build();
+            case SharedName name -> stored.setSharedName(name).build();
             default -> throw notStored(object);
         };
     }
@@ -101,6 +107,8 @@ public final class StoredObjects {
             case HostCertificate certificate -> new ObjectKey(Kind.KIND_CERTIFICATE, certificate.getId());
             case CertificateIssuer issuer -> new ObjectKey(Kind.KIND_ISSUER, issuer.getId());
             case FollowedStack stack -> new ObjectKey(Kind.KIND_FOLLOWED_STACK, stack.getId());
+            case SharedImage image -> new ObjectKey(Kind.KIND_SHARED_IMAGE, image.getId());
+            case SharedName name -> new ObjectKey(Kind.KIND_SHARED_NAME, name.getId());
             default -> throw notStored(object);
         };
     }
@@ -125,6 +133,8 @@ public final class StoredObjects {
             case HostCertificate certificate -> certificate.getMeta();
             case CertificateIssuer issuer -> issuer.getMeta();
             case FollowedStack stack -> stack.getMeta();
+            case SharedImage image -> image.getMeta();
+            case SharedName name -> name.getMeta();
             default -> throw notStored(object);
         };
     }
@@ -151,6 +161,8 @@ public final class StoredObjects {
                 certificate.toBuilder().setMeta(meta).build();
             case CertificateIssuer issuer -> issuer.toBuilder().setMeta(meta).build();
             case FollowedStack stack -> stack.toBuilder().setMeta(meta).build();
+            case SharedImage image -> image.toBuilder().setMeta(meta).build();
+            case SharedName name -> name.toBuilder().setMeta(meta).build();
             default -> throw notStored(object);
         };
     }

@@ -1,0 +1,65 @@
+package dev.muster.manager.state;
+
+import dev.muster.api.ContainerSpec;
+import dev.muster.api.Hook;
+import dev.muster.api.ImageReference;
+import dev.muster.api.Kind;
+import dev.muster.api.SharedImage;
+import dev.muster.api.SharedName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the images that the cluster stores itself, and their names. Pure. */
+public final class SharedImages {
+    private SharedImages() {}
+
+    /** The id of a {@link SharedName}, which is the same for all spellings of the name. */
+    public static String key(ImageReference name) {
+        return name.name() + ":" + name.tag().orElse("latest");
+    }
+
+    public static List<SharedImage> all(ClusterState state) {
+        return state.objects(Kind.KIND_SHARED_IMAGE).values().stream()
+                .map(SharedImage.class::cast)
+                .toList();
+    }
+
+    public static List<SharedName> names(ClusterState state) {
+        return state.objects(Kind.KIND_SHARED_NAME).values().stream()
+                .map(SharedName.class::cast)
+                .toList();
+    }
+
+    public static Optional<SharedImage> withDigest(ClusterState state, String digest) {
+        return state.object(new ObjectKey(Kind.KIND_SHARED_IMAGE, digest)).map(SharedImage.class::cast);
+    }
+
+    /** A digest in the reference is ignored. */
+    public static Optional<SharedName> named(ClusterState state, ImageReference name) {
+        return state.object(new ObjectKey(Kind.KIND_SHARED_NAME, key(name))).map(SharedName.class::cast);
+    }
+
+    /** The image with the reference's digest or, if it has none, with its name. */
+    public static Optional<SharedImage> find(ClusterState state, ImageReference reference) {
+        return reference
+                .digest()
+                .or(() -> named(state, reference).map(SharedName::getDigest))
+                .flatMap(digest -> withDigest(state, digest));
+    }
+
+    /** The shared images to which a container and its hooks are pinned. */
+    public static List<SharedImage> usedBy(ClusterState state, ContainerSpec container) {
+        if (state.objects(Kind.KIND_SHARED_IMAGE).isEmpty()) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Stream.of(container.getImage()),
+                        container.getHooks().getPreStartList().stream().map(Hook::getImage))
+                .filter(image -> image.contains("@"))
+                .map(image -> image.substring(image.indexOf('@') + 1))
+                .distinct()
+                .flatMap(digest -> withDigest(state, digest).stream())
+                .toList();
+    }
+}
