@@ -170,6 +170,7 @@ class ArchitectureTest {
                 "dev.muster.http..",
                 "dev.muster.rpc..",
                 "dev.muster.metrics..",
+                "dev.muster.blob..",
                 "dev.muster.containerd..")) {
             forbid(proto, outside);
             forbid(proto, "dev.muster.net..", "dev.muster.stack..");

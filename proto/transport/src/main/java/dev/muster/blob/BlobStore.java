@@ -1,0 +1,108 @@
+package dev.muster.blob;
+
+import dev.muster.api.Blob;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A directory of files that are named by their digests. A blob appears only when it is complete and checked. Thread-safe. */
+public final class BlobStore {
+    private static final String SHA256 = "sha256:";
+    private static final Pattern DIGEST = Pattern.compile(SHA256 + "[0-9a-f]{64}");
+    private static final long MIB = 1 << 20;
+
+    private final Path complete;
+    private final Path partial;
+    private final long reserveBytes;
+
+    // Guarded by this.
+    private final Map<String, BlobWriter> writers = new HashMap<>();
+
+    /**
+     * The directory is created with the first blob.
+     *
+     * @param reserveBytes how much of the disk must stay free
+     */
+    public BlobStore(Path directory, long reserveBytes) {
+        this.complete = directory.resolve("sha256");
+        this.partial = directory.resolve("partial");
+        this.reserveBytes = reserveBytes;
+    }
+
+    public static boolean isDigest(String text) {
+        return DIGEST.matcher(text).matches();
+    }
+
+    public Optional<Path> find(String digest) {
+        return isDigest(digest) ? Optional.of(file(complete, digest)).filter(Files::isRegularFile) : Optional.empty();
+    }
+
+    /** Begins a blob, or goes on where an earlier writer was closed. Its space is reserved until the writer is closed. */
+    public synchronized BlobWriter write(Blob blob) throws IOException {
+        var digest = blob.getDigest();
+        if (!isDigest(digest) || blob.getSize() < 0) {
+            throw new BlobFailure(BlobFailure.Reason.DAMAGED, "a blob needs a SHA-256 digest and a size");
+        }
+        if (writers.containsKey(digest)) {
+            throw new BlobFailure(BlobFailure.Reason.BUSY, digest + " is being received already");
+        }
+        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+        Files.createDirectories(complete, ownerOnly);
+        Files.createDirectories(partial, ownerOnly);
+        var part = file(partial, digest);
+        requireSpace(blob.getSize() - (Files.exists(part) ? Files.size(part) : 0));
+        var writer = new BlobWriter(blob, part, file(complete, digest), this::release);
+        writers.put(digest, writer);
+        return writer;
+    }
+
+    private synchronized void release(BlobWriter writer) {
+        writers.values().remove(writer);
+    }
+
+    private void requireSpace(long bytes) throws IOException {
+        long free = Files.getFileStore(partial).getUsableSpace()
+                - writers.values().stream().mapToLong(BlobWriter::remaining).sum();
+        if (bytes > free - reserveBytes) {
+            throw new BlobFailure(
+                    BlobFailure.Reason.NO_SPACE,
+                    "no space for " + Math.ceilDiv(bytes, MIB) + " MiB: the disk has " + Math.max(0, free) / MIB
+                            + " MiB free, and " + reserveBytes / MIB + " MiB must stay free");
+        }
+    }
+
+    public synchronized void remove(String digest) throws IOException {
+        if (isDigest(digest)) {
+            Files.deleteIfExists(file(complete, digest));
+        }
+    }
+
+    /** Removes the blobs and parts that were last written before a time, except the digests to keep. */
+    public synchronized void sweep(Instant before, Predicate<String> keep) throws IOException {
+        for (var directory :
+                Stream.of(complete, partial).filter(Files::isDirectory).toList()) {
+            try (var files = Files.newDirectoryStream(directory)) {
+                for (var file : files) {
+                    var digest = SHA256 + file.getFileName();
+                    if (!keep.test(digest)
+                            && !writers.containsKey(digest)
+                            && Files.getLastModifiedTime(file).toInstant().isBefore(before)) {
+                        Files.delete(file);
+                    }
+                }
+            }
+        }
+    }
+
+    private static Path file(Path directory, String digest) {
+        return directory.resolve(digest.substring(SHA256.length()));
+    }
+}
