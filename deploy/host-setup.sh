@@ -29,7 +29,7 @@ wanted_by_tests=(docker.io:docker patchelf:patchelf busybox-static:busybox appar
     rsyslog:rsyslogd rsyslog-openssl:/usr/share/doc/rsyslog-openssl systemd:journalctl iptables:iptables dnsperf:dnsperf
     ufw:ufw firewalld:firewalld ethtool:ethtool libusrsctp-examples:/usr/share/doc/libusrsctp-examples
     restic:restic rsync:rsync rclone:rclone fuse3:fusermount3 xfsprogs:mkfs.xfs btrfs-progs:mkfs.btrfs e2fsprogs:mke2fs sqlite3:sqlite3
-    haproxy:haproxy pebble:pebble lego:lego nghttp2-client:h2load
+    haproxy:haproxy pebble:pebble lego:lego nghttp2-client:h2load buildah:buildah
     gcc-x86-64-linux-gnu:x86_64-linux-gnu-gcc gcc-aarch64-linux-gnu:aarch64-linux-gnu-gcc libc6-dev-amd64-cross:/usr/x86_64-linux-gnu/include/sys
     libc6-dev-arm64-cross:/usr/aarch64-linux-gnu/include/sys libseccomp-dev:/usr/share/doc/libseccomp-dev libnftables-dev:/usr/include/nftables
     binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip binutils-x86-64-linux-gnu:x86_64-linux-gnu-strip)
@@ -37,7 +37,7 @@ wanted_by_vm=(binutils:strip qemu-system-x86:qemu-system-x86_64 mmdebstrap:mmdeb
     binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip qemu-system-arm:qemu-system-aarch64 qemu-user-static:qemu-aarch64-static arch-test:arch-test)
 # Programs that Debian lacks, or has in an old version only. CondaPackage in the tests knows their folder too.
 conda_folder=/opt/muster-tests
-conda_for_tests=(docker-compose=5.5.1)
+conda_for_tests=(docker-compose=5.5.1 cosign=3.0.4)
 conda_for_long_tests=(traefik=3.7.1 opentofu=1.11.5 terraform-provider-docker=4.2.0)
 micromamba=${MAMBA_EXE:-micromamba}
 
