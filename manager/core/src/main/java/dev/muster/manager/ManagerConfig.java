@@ -59,6 +59,16 @@ public record ManagerConfig(
                 directory, listen, advertise, raftListen, raftAdvertise, timings, snapshotEntries, level);
     }
 
+    /** Where the blobs of shared images are. They outlive a lost log, so they are not in its directory. */
+    public Path imagesDirectory() {
+        return imagesBeside(directory);
+    }
+
+    /** The {@link #imagesDirectory} of the manager that has this directory. */
+    public static Path imagesBeside(Path directory) {
+        return directory.resolveSibling("shared-images");
+    }
+
     /** Whether the directory holds no manager's files. It may exist all the same, as the mount point of a disk. */
     public boolean unused() {
         String[] names = directory.toFile().list();

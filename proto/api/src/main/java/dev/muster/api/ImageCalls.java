@@ -44,6 +44,15 @@ public final class ImageCalls {
                 UnshareImageResponse.parser());
     }
 
+    public static Call<PruneSharedImagesRequest, PruneSharedImagesResponse> pruneSharedImages() {
+        return ControlCalls.call(
+                "PruneSharedImages",
+                UserRole.OPERATOR,
+                ObjectType.IMAGE,
+                PruneSharedImagesRequest.parser(),
+                PruneSharedImagesResponse.parser());
+    }
+
     public static Call<ListSharedImagesRequest, ListSharedImagesResponse> listSharedImages() {
         return ControlCalls.call(
                 "ListSharedImages",

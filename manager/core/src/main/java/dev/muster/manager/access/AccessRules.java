@@ -1,5 +1,6 @@
 package dev.muster.manager.access;
 
+import dev.muster.api.BlobsGrpc;
 import dev.muster.api.ControlGrpc;
 import dev.muster.api.DispatcherGrpc;
 import dev.muster.api.ExecGrpc;
@@ -77,7 +78,7 @@ public final class AccessRules {
         put(rules, Rule.MANAGERS, NodeChannelGrpc.getOpenMethod(), ExecGrpc.getAskMethod());
         put(rules, Rule.ANY_NODE, NodeChannelGrpc.getListenMethod(), NodeChannelGrpc.getAcceptMethod());
         put(rules, Rule.ANY_NODE, ExecGrpc.getServeMethod());
-        put(rules, Rule.ANY_NODE, TransferGrpc.getReadMethod());
+        put(rules, Rule.ANY_NODE, TransferGrpc.getReadMethod(), BlobsGrpc.getReadMethod());
         return Map.copyOf(rules);
     }
 

@@ -12,6 +12,7 @@ import dev.muster.manager.control.container.PortProbes;
 import dev.muster.manager.control.container.TaskDetails;
 import dev.muster.manager.control.container.Volumes;
 import dev.muster.manager.control.follow.Following;
+import dev.muster.manager.control.image.ImageCatalog;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.Logs;
 import dev.muster.manager.control.network.Networks;
@@ -65,6 +66,7 @@ public record Control(
         Secrets secrets,
         Configs configs,
         RegistryLogins registries,
+        ImageCatalog images,
         Networks networks,
         Routes routes,
         Volumes volumes,
@@ -145,6 +147,7 @@ public record Control(
                 new Secrets(transactions, clock, random),
                 new Configs(transactions, clock, random),
                 new RegistryLogins(transactions, new LoginCheck(images.access(), clock)),
+                new ImageCatalog(transactions),
                 new Networks(transactions, random),
                 new Routes(transactions, traffic, clock),
                 new Volumes(transactions, nodes),

@@ -10,6 +10,7 @@ import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.FollowCalls;
+import dev.muster.api.ImageCalls;
 import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RouteCalls;
 import dev.muster.api.ServiceLogsRequest;
@@ -94,6 +95,9 @@ public record Calls(Control control, HttpCaller caller) {
         on(
                 ControlCalls.removeRegistryLogin(),
                 (control, q) -> control.registries().remove(q));
+        on(ImageCalls.listSharedImages(), (control, q) -> control.images().list(q));
+        on(ImageCalls.unshareImage(), (control, q) -> control.images().unshare(q));
+        on(ImageCalls.pruneSharedImages(), (control, q) -> control.images().prune(q));
         on(ControlCalls.createNetwork(), (control, q) -> control.networks().create(q));
         on(ControlCalls.removeNetwork(), (control, q) -> control.networks().remove(q));
         on(ControlCalls.listVolumes(), (control, q) -> control.volumes().list(q));

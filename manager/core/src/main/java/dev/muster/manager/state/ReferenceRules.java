@@ -8,6 +8,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -114,6 +115,9 @@ final class ReferenceRules {
                         .filter(task -> !TaskStates.ended(task))
                         .findFirst()
                         .ifPresent(task -> reject.accept(new Rejection.InUse(key, ObjectKey.task(task.getId()))));
+            case KIND_SHARED_IMAGE ->
+                Optional.ofNullable(SharedImages.referrers(draft).get(id))
+                        .ifPresent(user -> reject.accept(new Rejection.InUse(key, user)));
             case KIND_TASK,
                     KIND_CLUSTER,
                     KIND_VOLUME,
@@ -126,7 +130,6 @@ final class ReferenceRules {
                     KIND_CERTIFICATE,
                     KIND_ISSUER,
                     KIND_FOLLOWED_STACK,
-                    KIND_SHARED_IMAGE,
                     KIND_SHARED_NAME,
                     KIND_UNSPECIFIED,
                     UNRECOGNIZED -> {}

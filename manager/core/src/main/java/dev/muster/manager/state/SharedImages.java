@@ -4,9 +4,13 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.Hook;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
+import dev.muster.api.Reachability;
 import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
+import dev.muster.api.TaskStates;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -53,13 +57,48 @@ public final class SharedImages {
         if (state.objects(Kind.KIND_SHARED_IMAGE).isEmpty()) {
             return List.of();
         }
+        return pinned(container)
+                .flatMap(digest -> withDigest(state, digest).stream())
+                .toList();
+    }
+
+    /** The shared images that a node may read: those of its tasks, and those that it pulls ahead of an update. */
+    public static List<SharedImage> neededOn(ClusterState state, String nodeId) {
+        return state.tasksByNode(nodeId).values().stream()
+                .filter(task -> !TaskStates.ended(task))
+                .flatMap(task -> Stream.concat(
+                        Stream.of(state.revision(task)),
+                        state.revision(task.getServiceId(), task.getNextRevision()).stream()))
+                .flatMap(revision -> pinned(revision.getTask().getContainer()))
+                .distinct()
+                .flatMap(digest -> withDigest(state, digest).stream())
+                .toList();
+    }
+
+    /** For each digest in use, a name that refers to it, or else a kept revision. */
+    public static Map<String, ObjectKey> referrers(ClusterState state) {
+        var referrers = new HashMap<String, ObjectKey>();
+        for (var revision : state.revisions().values()) {
+            pinned(revision.getTask().getContainer())
+                    .forEach(digest -> referrers.put(digest, ObjectKey.revision(revision.getId())));
+        }
+        names(state).forEach(name -> referrers.put(name.getDigest(), StoredObjects.key(name)));
+        return referrers;
+    }
+
+    /** Whether the node is a manager that the leader reaches. */
+    public static boolean isUp(ClusterState state, String nodeId) {
+        return state.node(nodeId)
+                .filter(node -> node.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE)
+                .isPresent();
+    }
+
+    private static Stream<String> pinned(ContainerSpec container) {
         return Stream.concat(
                         Stream.of(container.getImage()),
                         container.getHooks().getPreStartList().stream().map(Hook::getImage))
                 .filter(image -> image.contains("@"))
                 .map(image -> image.substring(image.indexOf('@') + 1))
-                .distinct()
-                .flatMap(digest -> withDigest(state, digest).stream())
-                .toList();
+                .distinct();
     }
 }

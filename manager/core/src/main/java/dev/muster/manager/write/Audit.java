@@ -9,10 +9,13 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.FollowedStack;
+import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
+import dev.muster.api.SharedImage;
+import dev.muster.api.SharedName;
 import dev.muster.api.Stack;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
@@ -45,6 +48,7 @@ final class Audit {
         var changes = changeSet.getChangesList().stream()
                 .filter(change -> !CONSEQUENCES.contains(key(change).kind())
                         || changeSet.getOrigin().equals("ReplaceTask"))
+                .filter(change -> !change.getObject().hasSharedImage())
                 .limit(MAX_SUBJECTS)
                 .toList();
         var details = new ArrayList<String>();
@@ -113,6 +117,8 @@ final class Audit {
                         id -> state.node(id)
                                 .map(node -> node.getDescription().getHostname())
                                 .orElse(id));
+            case SharedName shared -> ImageReference.familiar(shared.getId());
+            case SharedImage image -> image.getId();
             case ClusterLogin login -> login.getId();
             default -> StoredObjects.uniqueName(object);
         };

@@ -10,6 +10,7 @@ import dev.muster.api.FollowedStack;
 import dev.muster.api.Node;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
+import dev.muster.api.SharedName;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.User;
 import dev.muster.manager.difference.Differences;
@@ -33,6 +34,9 @@ final class ChangeDetail {
         if (after instanceof ClusterLogin login) {
             return List.of(
                     login.getHelper().isEmpty() ? "user: " + login.getUsername() : "helper: " + login.getHelper());
+        }
+        if (after instanceof SharedName name) {
+            return List.of("digest: " + name.getDigest());
         }
         if (after instanceof FollowedStack stack) {
             return List.of("follows " + stack.getSource().getUrl());

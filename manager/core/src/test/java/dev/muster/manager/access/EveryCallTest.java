@@ -94,6 +94,7 @@ class EveryCallTest {
                         "muster.v1.NodeChannel/Listen",
                         "muster.v1.NodeChannel/Accept",
                         "muster.v1.Transfer/Read",
+                        "muster.v1.Blobs/Read",
                         "muster.v1.Exec/Serve",
                         "muster.v1.Membership/Epoch");
     }

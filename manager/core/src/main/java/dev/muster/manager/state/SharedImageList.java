@@ -1,0 +1,64 @@
+package dev.muster.manager.state;
+
+import dev.muster.api.ListSharedImagesResponse;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.TaskStates;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Lists the shared images with their names, their services and their copies. Pure. */
+public final class SharedImageList {
+    private SharedImageList() {}
+
+    /** In the order of the digests. */
+    public static ListSharedImagesResponse of(ClusterState state) {
+        var entries = new TreeMap<String, ListSharedImagesResponse.Entry.Builder>();
+        for (var image : SharedImages.all(state)) {
+            long copies = image.getHoldersList().stream()
+                    .filter(id -> SharedImages.isUp(state, id))
+                    .count();
+            entries.put(
+                    image.getId(),
+                    ListSharedImagesResponse.Entry.newBuilder().setImage(image).setCopies((int) copies));
+        }
+        for (var name : SharedImages.names(state)) {
+            entries.computeIfPresent(name.getDigest(), (_, entry) -> entry.addNames(name));
+        }
+        if (!entries.isEmpty()) {
+            state.services().values().stream()
+                    .sorted(Comparator.comparing(SharedImageList::name))
+                    .forEach(service -> add(state, service, entries));
+        }
+        var list = ListSharedImagesResponse.newBuilder()
+                .setManagers(state.managers().size());
+        entries.values().forEach(list::addEntries);
+        return list.build();
+    }
+
+    private static void add(
+            ClusterState state, Service service, Map<String, ListSharedImagesResponse.Entry.Builder> entries) {
+        var running = new HashMap<String, Boolean>();
+        for (var revision : state.revisions(service.getId()).values()) {
+            for (var image : SharedImages.usedBy(state, revision.getTask().getContainer())) {
+                running.merge(image.getId(), runs(state, service, revision), Boolean::logicalOr);
+            }
+        }
+        running.forEach((digest, runs) -> entries.computeIfPresent(
+                digest, (_, entry) -> runs ? entry.addServices(name(service)) : entry.addKeptFor(name(service))));
+    }
+
+    private static boolean runs(ClusterState state, Service service, ServiceRevision revision) {
+        return revision.getRevision() == service.getRevision()
+                || (state.taskQueries().tasksOfRevision(revision.getId()) > 0
+                        && state.tasksByService(service.getId()).stream()
+                                .anyMatch(task ->
+                                        task.getRevision() == revision.getRevision() && !TaskStates.ended(task)));
+    }
+
+    private static String name(Service service) {
+        return service.getSpec().getAnnotations().getName();
+    }
+}
