@@ -67,7 +67,11 @@ public final class Muster {
         add(groups, "image", "Manage images of this node", ImageCommands::commands);
         add(groups, "network", "Manage networks", NetworkCommands::commands);
         add(groups, "node", "Manage nodes", Muster::nodeCommands);
-        add(groups, "registry", "Manage the cluster's logins to registries", RegistryCommands::commands);
+        add(
+                groups,
+                "registry",
+                "Manage the cluster's logins to registries, and its trust rules",
+                RegistryCommands::commands);
         add(groups, "route", "Show routes (HTTPS by host name)", RouteCommands::commands);
         add(groups, "secret", "Manage secrets", PayloadCommands::secrets);
         add(groups, "service", "Manage services", ServiceCommands::commands);

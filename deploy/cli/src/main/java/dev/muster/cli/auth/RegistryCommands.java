@@ -52,7 +52,9 @@ public final class RegistryCommands {
                                 "List the cluster's logins, and the result of their last check",
                                 () -> new Flags().format().quiet("Show registries only"),
                                 RegistryCommands::list)
-                        .alias("list"));
+                        .alias("list"),
+                TrustCommands.trust(),
+                TrustCommands.untrust());
     }
 
     private static Flags loginFlags() {

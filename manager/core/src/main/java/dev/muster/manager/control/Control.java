@@ -21,6 +21,7 @@ import dev.muster.manager.control.node.Nodes;
 import dev.muster.manager.control.payload.Configs;
 import dev.muster.manager.control.payload.Secrets;
 import dev.muster.manager.control.registry.RegistryLogins;
+import dev.muster.manager.control.registry.RegistryTrust;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.route.Routes;
@@ -67,6 +68,7 @@ public record Control(
         Configs configs,
         RegistryLogins registries,
         ImageCatalog images,
+        RegistryTrust trust,
         Networks networks,
         Routes routes,
         Volumes volumes,
@@ -148,6 +150,7 @@ public record Control(
                 new Configs(transactions, clock, random),
                 new RegistryLogins(transactions, new LoginCheck(images.access(), clock)),
                 new ImageCatalog(transactions),
+                new RegistryTrust(transactions),
                 new Networks(transactions, random),
                 new Routes(transactions, traffic, clock),
                 new Volumes(transactions, nodes),

@@ -29,6 +29,7 @@ final class SessionMessages {
         state.cluster().ifPresent(cluster -> {
             message.setRootCaPem(cluster.getRootCa().getCertificatePem());
             message.setDataPathPort(ClusterSettings.dataPathPort(cluster));
+            message.addAllTrustRules(cluster.getTrustRulesList());
             if (cluster.getSpec().hasLogDriver()) {
                 message.setDefaultLogDriver(cluster.getSpec().getLogDriver());
             }

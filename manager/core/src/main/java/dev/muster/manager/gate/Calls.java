@@ -19,6 +19,7 @@ import dev.muster.api.StorageCalls;
 import dev.muster.api.TaskFile;
 import dev.muster.api.TaskFileRequest;
 import dev.muster.api.TaskHealth;
+import dev.muster.api.TrustCalls;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Route;
@@ -98,6 +99,9 @@ public record Calls(Control control, HttpCaller caller) {
         on(ImageCalls.listSharedImages(), (control, q) -> control.images().list(q));
         on(ImageCalls.unshareImage(), (control, q) -> control.images().unshare(q));
         on(ImageCalls.pruneSharedImages(), (control, q) -> control.images().prune(q));
+        on(TrustCalls.set(), (control, q) -> control.trust().set(q));
+        on(TrustCalls.list(), (control, q) -> control.trust().list(q));
+        on(TrustCalls.remove(), (control, q) -> control.trust().remove(q));
         on(ControlCalls.createNetwork(), (control, q) -> control.networks().create(q));
         on(ControlCalls.removeNetwork(), (control, q) -> control.networks().remove(q));
         on(ControlCalls.listVolumes(), (control, q) -> control.volumes().list(q));

@@ -88,7 +88,9 @@ public final class FeatureLevels {
     }
 
     private static int needed(Change change) {
-        if (change.getObject().hasSharedImage() || change.getObject().hasSharedName()) {
+        if (change.getObject().hasSharedImage()
+                || change.getObject().hasSharedName()
+                || change.getObject().getCluster().getTrustRulesCount() > 0) {
             return IMAGES;
         }
         var service = change.getObject().getService();

@@ -1,5 +1,5 @@
 /**
- * The calls for the cluster's logins to registries.
+ * The calls for the cluster's logins to registries, and for its trust rules.
  *
  * <p>May depend on {@code control.request}, {@code state}, {@code write} and {@code registry}. Start reading at
  * {@code RegistryLogins}.
