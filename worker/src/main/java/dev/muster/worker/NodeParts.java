@@ -110,6 +110,8 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
                 daemon.connect(),
                 new RegistryClient(new RegistryHosts(config.registries()), sources.nanoTime()),
                 work,
+                config.dataDir(),
+                daemon.config().blobs(),
                 Architectures.ofThisMachine(),
                 sources.clock(),
                 sources.secureRandom());

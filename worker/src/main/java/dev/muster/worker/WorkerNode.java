@@ -119,6 +119,7 @@ public final class WorkerNode implements AutoCloseable {
         this.containers = new Containers(services, this::controllers, Optional.of(standalones));
         this.containerApi = api.apply(containers);
         this.storage = new NodeStorage(containers, config.runDir());
+        storage.transfers().serve(images.cache());
         services.proxy().watch(standalones::hostPorts);
         this.agent = newAgent();
         BackupWorks.addTo(storage, order -> agent.exec(order), config.dataDir(), host.getHostname(), sources.clock());
@@ -227,6 +228,7 @@ public final class WorkerNode implements AutoCloseable {
             destroyNetworks();
         }
         services.journal().clear();
+        images.cache().clear();
         tls = Optional.empty();
         agent = newAgent();
         if (needsNetwork) {

@@ -160,6 +160,7 @@ public final class Agent implements AutoCloseable {
                     node.networks().attachments(),
                     storage,
                     node.csi(),
+                    node.images().shared(),
                     node.proxy(),
                     node.journal(),
                     this::describe,

@@ -66,6 +66,7 @@ final class AgentSession {
     }
 
     private final ManagerLink link;
+    private final ManagerLinks links;
     private final Owner owner;
     private final ManagerConnection.Parts parts;
     private final UsageReport usage;
@@ -74,8 +75,9 @@ final class AgentSession {
     private final List<Thread> threads = new ArrayList<>();
     private volatile Duration period = DEFAULT_PERIOD;
 
-    AgentSession(ManagerLink link, Owner owner, ManagerConnection.Parts parts) {
+    AgentSession(ManagerLink link, ManagerLinks links, Owner owner, ManagerConnection.Parts parts) {
         this.link = link;
+        this.links = links;
         this.owner = owner;
         this.parts = parts;
         this.usage = new UsageReport(parts.usage());
@@ -103,6 +105,7 @@ final class AgentSession {
             loop("attachments", () -> sendAttachments(sessionId, first.getNode()));
             loop("storage", () -> sendStorageReports(sessionId));
             loop("csi", () -> parts.csi().report(report -> link.reportCsiWork(sessionId, report, CALL_TIMEOUT)));
+            loop("layers", () -> parts.images().follow(new LayerCalls(link, links, sessionId)));
             loop("calls", () -> followCalls(sessionId));
             loop("subscriptions", () -> followSubscriptions(sessionId));
             over.await();

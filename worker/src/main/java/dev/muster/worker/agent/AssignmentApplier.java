@@ -270,6 +270,7 @@ final class AssignmentApplier implements AutoCloseable {
     }
 
     private void handOver(AssignmentSet set, Driver logDriver) {
+        controllers.sharedImages().assign(set.sharedImages());
         var next = new HashMap<String, AssignedTask>();
         boolean any = false;
         for (var id : set.tasks().keySet()) {

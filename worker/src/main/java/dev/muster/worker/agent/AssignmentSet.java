@@ -4,6 +4,7 @@ import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
+import dev.muster.api.Blob;
 import dev.muster.api.Config;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.CsiWork;
@@ -46,6 +47,7 @@ import java.util.function.Function;
  * @param csiWorks likewise
  * @param proxy at most one, with an empty key
  * @param virtualHosts by name; they hold keys, and are not in the journal
+ * @param sharedImages the manifest or index of each, by digest
  */
 record AssignmentSet(
         Map<String, Task> tasks,
@@ -60,10 +62,11 @@ record AssignmentSet(
         Map<String, StorageWork> works,
         Map<String, CsiWork> csiWorks,
         Map<String, ProxySettings> proxy,
-        Map<String, VirtualHost> virtualHosts) {
+        Map<String, VirtualHost> virtualHosts,
+        Map<String, Blob> sharedImages) {
     static final AssignmentSet EMPTY = new AssignmentSet(
             Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(),
-            Map.of(), Map.of(), Map.of());
+            Map.of(), Map.of(), Map.of(), Map.of());
 
     /** The set after a change that came in one or more messages, in order; the first message gives the type. */
     AssignmentSet apply(List<AssignmentsMessage> messages) {
@@ -140,6 +143,7 @@ record AssignmentSet(
                 && revisions.equals(other.revisions)
                 && secrets.equals(other.secrets)
                 && configs.equals(other.configs)
+                && sharedImages.equals(other.sharedImages)
                 && networks.equals(other.networks);
     }
 
@@ -151,12 +155,13 @@ record AssignmentSet(
                 && services.equals(other.services);
     }
 
-    /** Tasks, revisions and configs as a message, for the journal. */
+    /** Tasks, revisions, configs and shared images as a message, for the journal. */
     AssignmentsMessage.Builder taskPart() {
         var message = AssignmentsMessage.newBuilder();
         add(message, tasks, Assignment.newBuilder()::setTask);
         add(message, revisions, Assignment.newBuilder()::setRevision);
         add(message, configs, Assignment.newBuilder()::setConfig);
+        add(message, sharedImages, Assignment.newBuilder()::setSharedImage);
         return message;
     }
 
@@ -215,6 +220,7 @@ record AssignmentSet(
         private final Part<CsiWork> csiWorks;
         private final Part<ProxySettings> proxy;
         private final Part<VirtualHost> virtualHosts;
+        private final Part<Blob> sharedImages;
 
         Draft(AssignmentSet start) {
             tasks = new Part<>(start.tasks);
@@ -230,6 +236,7 @@ record AssignmentSet(
             csiWorks = new Part<>(start.csiWorks);
             proxy = new Part<>(start.proxy);
             virtualHosts = new Part<>(start.virtualHosts);
+            sharedImages = new Part<>(start.sharedImages);
         }
 
         void apply(AssignmentChange change) {
@@ -264,6 +271,7 @@ record AssignmentSet(
                 }
                 case STORAGE_WORK -> works.put(item.getStorageWork().getId(), item.getStorageWork());
                 case CSI_WORK -> csiWorks.put(item.getCsiWork().getId(), item.getCsiWork());
+                case SHARED_IMAGE -> sharedImages.put(item.getSharedImage().getDigest(), item.getSharedImage());
                 case PROXY -> proxy.put("", item.getProxy());
                 case VIRTUAL_HOST -> virtualHosts.put(item.getVirtualHost().getName(), item.getVirtualHost());
                 // An item from a newer manager. This version does not know it and ignores it.
@@ -284,6 +292,7 @@ record AssignmentSet(
                 case NETWORK_SERVICE -> services;
                 case STORAGE_WORK -> works;
                 case CSI_WORK -> csiWorks;
+                case SHARED_IMAGE -> sharedImages;
                 case PROXY -> proxy;
                 case VIRTUAL_HOST -> virtualHosts;
                 case UNRECOGNIZED -> new Part<>(Map.of());
@@ -304,7 +313,8 @@ record AssignmentSet(
                     works.finish(),
                     csiWorks.finish(),
                     proxy.finish(),
-                    virtualHosts.finish());
+                    virtualHosts.finish(),
+                    sharedImages.finish());
         }
     }
 

@@ -10,6 +10,7 @@ import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.worker.agent.AssignmentApplier.NetworkSettings;
 import dev.muster.worker.csi.CsiNode;
+import dev.muster.worker.image.ClusterImages;
 import dev.muster.worker.journal.Journal;
 import dev.muster.worker.journal.JournalFailure;
 import dev.muster.worker.route.RouteProxy;
@@ -51,6 +52,7 @@ final class ManagerConnection implements AgentSession.Owner {
             RequiredAttachments attachments,
             StorageExecutor storage,
             CsiNode csi,
+            ClusterImages images,
             RouteProxy proxy,
             Journal journal,
             Supplier<NodeDescription> description,
@@ -100,7 +102,7 @@ final class ManagerConnection implements AgentSession.Owner {
     private Duration attempt() throws InterruptedException {
         try {
             address = search.next();
-            var session = new AgentSession(links.open(address), this, parts);
+            var session = new AgentSession(links.open(address), links, this, parts);
             session.run(SessionRequest.newBuilder()
                     .setDescription(parts.description().get())
                     .setDataPathAddress(config.dataPathAddress())

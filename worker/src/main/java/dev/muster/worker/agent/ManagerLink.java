@@ -12,6 +12,8 @@ import dev.muster.api.DispatcherGrpc;
 import dev.muster.api.ExecGrpc;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOutput;
+import dev.muster.api.FindSourceRequest;
+import dev.muster.api.FindSourceResponse;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.HeartbeatResponse;
 import dev.muster.api.ListenRequest;
@@ -20,6 +22,7 @@ import dev.muster.api.NodeChannelGrpc;
 import dev.muster.api.PublishRequest;
 import dev.muster.api.PublishResponse;
 import dev.muster.api.ReportCsiWorkRequest;
+import dev.muster.api.ReportLayersRequest;
 import dev.muster.api.ReportStorageWorkRequest;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
@@ -90,6 +93,14 @@ final class ManagerLink implements AutoCloseable {
     void reportCsiWork(String sessionId, CsiReport report, Duration timeout) {
         var request = ReportCsiWorkRequest.newBuilder().setSessionId(sessionId).setReport(report);
         call(() -> dispatcher(timeout).reportCsiWork(request.build()));
+    }
+
+    FindSourceResponse findSource(FindSourceRequest request, Duration timeout) {
+        return call(() -> dispatcher(timeout).findSource(request));
+    }
+
+    void reportLayers(ReportLayersRequest request, Duration timeout) {
+        call(() -> dispatcher(timeout).reportLayers(request));
     }
 
     void updateNodeDescription(UpdateNodeDescriptionRequest request, Duration timeout) {

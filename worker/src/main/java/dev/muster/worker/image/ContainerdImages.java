@@ -1,6 +1,7 @@
 package dev.muster.worker.image;
 
 import dev.muster.api.ImageReference;
+import dev.muster.blob.BlobStore;
 import dev.muster.containerd.images.Image;
 import dev.muster.worker.image.ImageDocuments.Configuration;
 import dev.muster.worker.image.ImageFailure.Kind;
@@ -42,16 +43,21 @@ public final class ContainerdImages implements ImageService {
     private final KeyedLocks pulls = new KeyedLocks();
     private final ClusterLogins logins = new ClusterLogins();
     private final PullWatch watch;
+    private final SharedSource.Parts shared;
 
     /**
      * @param client closed with this object, like {@code registries}
      * @param workDir a directory in which mount points can be created
+     * @param dataDir the daemon's, which has the manager's shared images and the cache of their layers
+     * @param containerdBlobs where containerd may have its blobs
      * @param architecture this node's architecture: amd64, arm64
      */
     public ContainerdImages(
             ContainerdClient client,
             RegistryClient registries,
             Path workDir,
+            Path dataDir,
+            Path containerdBlobs,
             String architecture,
             InstantSource clock,
             Random random) {
@@ -65,6 +71,16 @@ public final class ContainerdImages implements ImageService {
         this.intake = new ImageIntake(store, layers, node, registries.settings().downloads());
         this.architecture = architecture;
         this.watch = new PullWatch(registries.nanos(), Duration.ofSeconds(5));
+        var cluster = new ClusterImages();
+        var cache = new LayerCache(
+                dataDir.resolve("layer-cache"),
+                containerdBlobs,
+                cluster,
+                dataDir.toFile()::getUsableSpace,
+                registries.nanos(),
+                random);
+        this.shared = new SharedSource.Parts(
+                store, new BlobStore(dataDir.resolve("shared-images"), 0), cache, cluster, registries.nanos());
     }
 
     /** The collector that removes unused images. */
@@ -80,7 +96,7 @@ public final class ContainerdImages implements ImageService {
      */
     public UserImages forUsers(Path uploads, Supplier<Set<String>> inUse) {
         Upload.clear(uploads);
-        var parts = new ImageParts(client, registries, store, records, intake, node, known);
+        var parts = new ImageParts(client, registries, store, records, intake, node, known, shared);
         return new UserImages(
                 this,
                 parts,
@@ -118,12 +134,15 @@ public final class ContainerdImages implements ImageService {
                             Kind.NOT_FOUND,
                             "image " + ref.familiar() + " is not on this node: `muster load` brings it here"));
         }
+        if (ref.digest().flatMap(shared.cluster()::assigned).isPresent()) {
+            return fetch(sharedSource(ref, true), progress);
+        }
         if (ref.digest().isPresent()) {
-            return logins.ask(ref, registryAuth, auth -> fetch(source(ref, auth), progress));
+            return logins.ask(ref, registryAuth, auth -> fetch(source(ref, auth, RegistryPurpose.TASK), progress));
         }
         Source source;
         try {
-            source = logins.ask(ref, registryAuth, auth -> source(ref, auth));
+            source = logins.ask(ref, registryAuth, auth -> source(ref, auth, RegistryPurpose.TASK));
         } catch (ImageFailure e) {
             // If the registry is down or no longer has the tag, use the local image.
             return withoutRegistry(ref).orElseThrow(() -> e);
@@ -131,18 +150,49 @@ public final class ContainerdImages implements ImageService {
         return fetch(source, progress);
     }
 
-    private record Source(ImageReference pinned, RegistryRepository registry) {}
+    /** Stores an image, and creates the record for its digest. */
+    @FunctionalInterface
+    private interface Transfer {
+        StoredImage run(String lease, PullProgress progress) throws IOException, InterruptedException;
+    }
 
-    private Source source(ImageReference ref, String auth) throws InterruptedException {
-        RegistryRepository registry = registries.open(ref, auth, RegistryPurpose.TASK);
-        return new Source(ref.digest().isPresent() ? ref : ref.withDigest(registry.digest(ref.reference())), registry);
+    /** @param origin where the image comes from, for messages */
+    private record Source(ImageReference pinned, String origin, Transfer transfer) {}
+
+    private Source source(ImageReference ref, String auth, RegistryPurpose purpose) throws InterruptedException {
+        RegistryRepository registry = registries.open(ref, auth, purpose);
+        ImageReference pinned = ref.digest().isPresent() ? ref : ref.withDigest(registry.digest(ref.reference()));
+        return new Source(pinned, "the registry", (lease, progress) -> {
+            Document top = registry.manifest(pinned.reference());
+            boolean whole = purpose != RegistryPurpose.TASK;
+            var taken =
+                    intake.take(pinned.familiar(), top, new RegistrySource(store, registry), whole, lease, progress);
+            records.create(pinned.name() + "@" + top.digest(), taken.target());
+            return taken;
+        });
+    }
+
+    private Source sharedSource(ImageReference pinned, boolean forTask) {
+        return new Source(pinned, "the cluster's leader", (lease, progress) -> {
+            try (var source = new SharedSource(shared, pinned.reference(), forTask)) {
+                var taken = intake.take(pinned.familiar(), source.top(), source, !forTask, lease, progress);
+                records.createShared(pinned.name() + "@" + pinned.reference(), taken.target());
+                return taken;
+            }
+        });
     }
 
     private ImageHandle fetch(Source source, PullProgress progress) throws InterruptedException {
-        return watch.run(
-                shortName(source.pinned()),
-                progress,
-                watched -> findOrPull(source.pinned(), source.registry(), watched));
+        return watch.run(shortName(source.pinned()), source.origin(), progress, watched -> findOrPull(source, watched));
+    }
+
+    public LayerCache cache() {
+        return shared.cache();
+    }
+
+    @Override
+    public ClusterImages shared() {
+        return shared.cluster();
     }
 
     @Override
@@ -154,11 +204,11 @@ public final class ContainerdImages implements ImageService {
         return pinned.familiarName() + "@" + pinned.reference();
     }
 
-    private ImageHandle findOrPull(ImageReference pinned, RegistryRepository registry, PullProgress progress)
-            throws InterruptedException {
+    private ImageHandle findOrPull(Source source, PullProgress progress) throws InterruptedException {
+        ImageReference pinned = source.pinned();
         try (var _ = pulls.lock(pinned.name() + "@" + pinned.reference())) {
             Optional<ImageHandle> present = find(pinned);
-            ImageHandle handle = present.isPresent() ? present.get() : pull(pinned, registry, false, progress);
+            ImageHandle handle = present.isPresent() ? present.get() : pull(source, progress);
             records.name(handle.name(), handle.digest());
             pinned.tag().ifPresent(tag -> records.name(pinned.name() + ":" + tag, handle.digest()));
             return handle;
@@ -219,16 +269,25 @@ public final class ContainerdImages implements ImageService {
                 ref.name() + "@" + digest, digest, Digests.chainId(diffIds, diffIds.size()), configuration.config());
     }
 
-    private ImageHandle pull(ImageReference ref, RegistryRepository registry, boolean whole, PullProgress progress)
-            throws InterruptedException {
+    /** The cache gives way to a pull that needs its space. */
+    private StoredImage transfer(Source source, String lease, PullProgress progress)
+            throws IOException, InterruptedException {
+        try {
+            return source.transfer().run(lease, progress);
+        } catch (RuntimeFailure e) {
+            if (String.valueOf(e.getMessage()).contains("no space left on device") && cache().clear()) {
+                return source.transfer().run(lease, progress);
+            }
+            throw e;
+        }
+    }
+
+    private ImageHandle pull(Source source, PullProgress progress) throws InterruptedException {
+        ImageReference ref = source.pinned();
         String lease = records.openLease();
         try {
-            Document named = registry.manifest(ref.reference());
-            var source = new RegistrySource(store, registry);
-            StoredImage taken = intake.take(ref.familiar(), named, source, whole, lease, progress);
-            ImageHandle handle = handle(ref, named.digest(), taken.configuration());
-            records.create(handle.name(), taken.target());
-            return handle;
+            StoredImage taken = transfer(source, lease, progress);
+            return handle(ref, taken.top().digest(), taken.configuration());
         } catch (IOException e) {
             throw new ImageFailure(Kind.LOCAL, "image " + ref.familiar() + " cannot be stored: " + e.getMessage(), e);
         } catch (ImageFailure e) {
@@ -247,13 +306,22 @@ public final class ContainerdImages implements ImageService {
      */
     PulledImage pullForUser(ImageReference ref, String registryAuth, PullProgress progress)
             throws InterruptedException {
-        RegistryRepository registry = registries.open(ref, registryAuth, RegistryPurpose.PULL);
-        ImageReference pinned = ref.digest().isPresent() ? ref : ref.withDigest(registry.digest(ref.reference()));
+        return pullAndHold(ref, source(ref, registryAuth, RegistryPurpose.PULL), progress);
+    }
+
+    PulledImage pullSharedForUser(ImageReference ref, String digest, PullProgress progress)
+            throws InterruptedException {
+        return pullAndHold(ref, sharedSource(ref.withDigest(digest), false), progress);
+    }
+
+    private PulledImage pullAndHold(ImageReference ref, Source source, PullProgress progress)
+            throws InterruptedException {
+        ImageReference pinned = source.pinned();
         String name = ref.digest().isPresent() ? ref.name() + "@" + ref.digest().get() : ref.toString();
-        return watch.run(shortName(pinned), progress, watched -> {
+        return watch.run(shortName(pinned), source.origin(), progress, watched -> {
             try (var _ = pulls.lock(pinned.name() + "@" + pinned.reference())) {
                 Optional<String> before = records.digestOf(name);
-                ImageHandle handle = pull(pinned, registry, true, watched);
+                ImageHandle handle = pull(source, watched);
                 records.get(handle.name()).ifPresent(image -> records.hold(name, image.getTarget(), false));
                 return new PulledImage(handle.digest(), !before.equals(Optional.of(handle.digest())));
             }
@@ -267,6 +335,7 @@ public final class ContainerdImages implements ImageService {
 
     @Override
     public void close() {
+        cache().clear();
         registries.close();
         client.close();
     }

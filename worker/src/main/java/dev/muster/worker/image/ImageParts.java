@@ -17,7 +17,8 @@ record ImageParts(
         ImageRecords records,
         ImageIntake intake,
         NodePlatform node,
-        KnownImages known) {
+        KnownImages known,
+        SharedSource.Parts shared) {
 
     /** Reads a local image by its digest; empty if some of its documents are missing. */
     Optional<StoredImage> read(String digest) {
@@ -32,8 +33,19 @@ record ImageParts(
     void complete(StoredImage image, String registryAuth, String lease, PullProgress progress)
             throws InterruptedException {
         String digest = image.top().digest();
+        List<Image> all = records.all();
+        if (all.stream()
+                .anyMatch(each -> ImageRecords.shared(each)
+                        && each.getTarget().getDigest().equals(digest))) {
+            try (var source = new SharedSource(shared, digest, false)) {
+                intake.complete(image, source, lease, progress);
+                return;
+            } catch (IOException e) {
+                throw new ImageFailure(Kind.LOCAL, String.valueOf(e.getMessage()), e);
+            }
+        }
         Optional<ImageFailure> problem = Optional.empty();
-        for (ImageReference ref : repositories(records.all(), digest)) {
+        for (ImageReference ref : repositories(all, digest)) {
             try {
                 var source = new RegistrySource(store, registries.open(ref, registryAuth, RegistryPurpose.PULL));
                 intake.complete(image, source, lease, progress);

@@ -41,6 +41,9 @@ final class ImageRecords {
     /** The label on names by which a task has found an image that no registry gave it. */
     private static final String NEEDED = "dev.muster.needed";
 
+    /** The label on images that came from the cluster, and that no registry is asked for. */
+    private static final String SHARED = "dev.muster.shared";
+
     /** A pull that takes longer, or whose process was killed, loses its protection. */
     private static final Duration LEASE = Duration.ofHours(24);
 
@@ -151,6 +154,14 @@ final class ImageRecords {
 
     static boolean needed(Image image) {
         return image.containsLabels(NEEDED);
+    }
+
+    void createShared(String name, Descriptor target) {
+        put(name, target, Map.of(SHARED, "true"));
+    }
+
+    static boolean shared(Image image) {
+        return image.containsLabels(SHARED);
     }
 
     void markPushed(String name) {

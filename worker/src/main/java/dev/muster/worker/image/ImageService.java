@@ -32,6 +32,9 @@ public interface ImageService extends AutoCloseable {
     /** The logins that {@link #ensure} tries before the service's own credentials. */
     ClusterLogins logins();
 
+    /** The images that {@link #ensure} gets from other nodes, without asking a registry. */
+    ClusterImages shared();
+
     /** The image if it is present and unpacked, without asking any registry. */
     Optional<ImageHandle> find(ImageReference ref);
 

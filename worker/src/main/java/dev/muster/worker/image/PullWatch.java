@@ -33,8 +33,12 @@ final class PullWatch {
         T run(PullProgress progress) throws InterruptedException;
     }
 
-    /** Runs the work on a thread of its own, and returns when that has ended. */
-    <T> T run(String image, PullProgress listener, Work<T> work) throws InterruptedException {
+    /**
+     * Runs the work on a thread of its own, and returns when that has ended.
+     *
+     * @param origin what the user should check after a stall, such as "the registry"
+     */
+    <T> T run(String image, String origin, PullProgress listener, Work<T> work) throws InterruptedException {
         try (var pull = begin(image, listener);
                 var thread = Executors.newVirtualThreadPerTaskExecutor()) {
             var result = thread.submit(() -> work.run(pull));
@@ -46,7 +50,7 @@ final class PullWatch {
                         if (isStalled(pull)) {
                             throw new ImageFailure(
                                     Kind.UNREACHABLE,
-                                    "image " + image + ": no data arrives; check the registry and this node's"
+                                    "image " + image + ": no data arrives; check " + origin + " and this node's"
                                             + " connection to it");
                         }
                     }

@@ -133,6 +133,12 @@ public final class UserImages {
         return images.pullForUser(ref, registryAuth, progress);
     }
 
+    /** Like {@link #pull}, for a shared image that this host's manager stores. */
+    public PulledImage pullShared(ImageReference name, String digest, PullProgress progress)
+            throws InterruptedException {
+        return images.pullSharedForUser(name, digest, progress);
+    }
+
     /** All tags that the registry has in a repository. */
     public List<ImageReference> tagsAtRegistry(ImageReference repository, String registryAuth)
             throws InterruptedException {

@@ -149,7 +149,7 @@ public final class Journal {
                 case REVISION ->
                     kept.addChanges(AssignmentChange.newBuilder()
                             .setSet(Assignment.newBuilder().setRevision(withoutCredentials(item.getRevision()))));
-                case TASK, CONFIG, NETWORK, PEER, ENDPOINT, SERVICE -> kept.addChanges(change);
+                case TASK, CONFIG, NETWORK, PEER, ENDPOINT, SERVICE, SHARED_IMAGE -> kept.addChanges(change);
                 case ITEM_NOT_SET -> throw new IllegalArgumentException("a change sets no item: " + change);
             }
         }

@@ -3,6 +3,7 @@ package dev.muster.worker.storage;
 import dev.muster.pki.Caller;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
+import dev.muster.worker.image.LayerCache;
 import dev.muster.worker.lock.StateLock;
 import io.grpc.BindableService;
 import io.grpc.Context;
@@ -22,6 +23,7 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * This node's end of transfers. A manager's server has the port, and gets {@link #service}. On a worker this class
  * listens, and only while there is something to send. Thread-safe.
  */
-public final class TransferServer {
+public final class TransferServer implements LayerCache.Port {
     private static final Logger LOG = System.getLogger(TransferServer.class.getName());
     private static final int MAX_CALLS_PER_CONNECTION = 16;
     private static final long KEEPALIVE_SECONDS = 20;
@@ -51,6 +53,7 @@ public final class TransferServer {
 
     // Guarded by this.
     private @Nullable Server server;
+    private Optional<BindableService> layers = Optional.empty();
     private int works;
     private boolean yielded;
 
@@ -66,6 +69,16 @@ public final class TransferServer {
     /** Call before the agent connects. */
     public void configure(Settings next) {
         settings = next;
+    }
+
+    /** Also serves the cache's layers while this node is a worker. Call before the agent connects. */
+    public synchronized void serve(LayerCache cache) {
+        layers = Optional.of(cache.serveOn(this));
+    }
+
+    @Override
+    public synchronized boolean isAvailable() {
+        return settings != null && !yielded;
     }
 
     /** 0 outside a cluster. */
@@ -89,7 +102,8 @@ public final class TransferServer {
     }
 
     /** Makes the service reachable until the result is closed. */
-    synchronized StateLock.Held open() {
+    @Override
+    public synchronized StateLock.Held open() {
         works++;
         try {
             update();
@@ -133,6 +147,8 @@ public final class TransferServer {
                     .sslContext(on.tls().server())
                     .intercept(new NodesOnly())
                     .addService(service)
+                    .addServices(
+                            layers.stream().map(BindableService::bindService).toList())
                     .flowControlWindow(ManagerChannel.FLOW_WINDOW_BYTES)
                     .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
                     .permitKeepAliveTime(MIN_KEEPALIVE_SECONDS, TimeUnit.SECONDS)
@@ -141,7 +157,7 @@ public final class TransferServer {
                     .build()
                     .start();
         } catch (IOException e) {
-            throw new WorkFailure("cannot listen on port " + on.listen().getPort() + " to send volumes: "
+            throw new WorkFailure("cannot listen on port " + on.listen().getPort() + " to send volumes and layers: "
                     + Objects.requireNonNullElse(e.getCause(), e).getMessage()
                     + ". Stop what uses the port, or join with another --listen-addr");
         }

@@ -9,6 +9,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.worker.health.HealthWatch;
 import dev.muster.worker.health.ProbeRecord;
+import dev.muster.worker.image.ClusterImages;
 import dev.muster.worker.image.ClusterLogins;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.runtime.ContainerSummary;
@@ -102,6 +103,10 @@ public final class TaskControllers implements AutoCloseable {
     /** The cluster's logins, with which the images of tasks are pulled. */
     public ClusterLogins logins() {
         return node.images().logins();
+    }
+
+    public ClusterImages sharedImages() {
+        return node.images().shared();
     }
 
     /** Pulls the images of these containers in the background, because updates will need them here soon. */

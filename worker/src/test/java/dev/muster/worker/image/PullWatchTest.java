@@ -29,7 +29,7 @@ class PullWatchTest {
 
     @Test
     void aStalledPullIsInterruptedAndFails() {
-        assertThatThrownBy(() -> watch.run("app", PullProgress.ignored(), _ -> {
+        assertThatThrownBy(() -> watch.run("app", "the registry", PullProgress.ignored(), _ -> {
                     theLimitPasses();
                     new CountDownLatch(1).await();
                     return "pulled";

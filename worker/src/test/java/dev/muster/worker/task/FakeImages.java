@@ -1,6 +1,7 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.ImageReference;
+import dev.muster.worker.image.ClusterImages;
 import dev.muster.worker.image.ClusterLogins;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageService;
@@ -24,6 +25,7 @@ public final class FakeImages implements ImageService {
     private final Map<String, ImageConfig> present = new ConcurrentHashMap<>();
     private final Map<String, ImageFailure> failing = new ConcurrentHashMap<>();
     private final ClusterLogins logins = new ClusterLogins();
+    private final ClusterImages shared = new ClusterImages();
     private final CountDownLatch never = new CountDownLatch(1);
     final List<String> auths = new CopyOnWriteArrayList<>();
     final CountDownLatch hanging = new CountDownLatch(1);
@@ -74,6 +76,11 @@ public final class FakeImages implements ImageService {
             throw failure;
         }
         return find(ref).orElseThrow(() -> new ImageFailure(ImageFailure.Kind.NOT_FOUND, "No such image: " + name));
+    }
+
+    @Override
+    public ClusterImages shared() {
+        return shared;
     }
 
     @Override

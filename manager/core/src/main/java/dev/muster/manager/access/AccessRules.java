@@ -58,6 +58,8 @@ public final class AccessRules {
                 DispatcherGrpc.getAttachContainersMethod(),
                 DispatcherGrpc.getReportStorageWorkMethod(),
                 DispatcherGrpc.getReportCsiWorkMethod(),
+                DispatcherGrpc.getFindSourceMethod(),
+                DispatcherGrpc.getReportLayersMethod(),
                 DispatcherGrpc.getAssignmentsMethod(),
                 DispatcherGrpc.getUpdateTaskStatusMethod(),
                 DispatcherGrpc.getUpdateNodeDescriptionMethod());

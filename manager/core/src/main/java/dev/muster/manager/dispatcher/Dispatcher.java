@@ -73,6 +73,7 @@ final class Dispatcher implements AutoCloseable {
     private final NodePresence presence;
     private final RegistrationLimit registrations;
     private final RegistrationLimit descriptions;
+    private final LayerSources layers;
     private final StopOrder stops = new StopOrder();
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -116,6 +117,7 @@ final class Dispatcher implements AutoCloseable {
         this.nodeReports = new NodeReports(states, proposer, clock);
         this.taskReports = new TaskReports(states, proposer, clock);
         this.presence = new NodePresence(seen, nodeReports, nanoTime);
+        this.layers = new LayerSources(states::current, nanoTime);
         this.registrations = new RegistrationLimit(nanoTime);
         this.descriptions = new RegistrationLimit(nanoTime);
     }
@@ -272,6 +274,11 @@ final class Dispatcher implements AutoCloseable {
     void reportWork(String nodeId, String sessionId, CsiReport report) {
         session(nodeId, sessionId);
         nodeReports.worked(nodeId, report).ifPresent(this::require);
+    }
+
+    LayerSources layers(String nodeId, String sessionId) {
+        session(nodeId, sessionId);
+        return layers;
     }
 
     void announceRestart(String nodeId) {

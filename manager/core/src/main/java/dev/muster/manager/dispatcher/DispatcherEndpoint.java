@@ -10,9 +10,13 @@ import dev.muster.api.AttachContainersRequest;
 import dev.muster.api.AttachContainersResponse;
 import dev.muster.api.DispatcherGrpc;
 import dev.muster.api.Durations;
+import dev.muster.api.FindSourceRequest;
+import dev.muster.api.FindSourceResponse;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.HeartbeatResponse;
 import dev.muster.api.ReportCsiWorkRequest;
+import dev.muster.api.ReportLayersRequest;
+import dev.muster.api.ReportLayersResponse;
 import dev.muster.api.ReportStorageWorkRequest;
 import dev.muster.api.ReportStorageWorkResponse;
 import dev.muster.api.SessionMessage;
@@ -158,6 +162,23 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
         answer("ReportCsiWork", observer, (dispatcher, nodeId) -> {
             dispatcher.reportWork(nodeId, request.getSessionId(), request.getReport());
             return ReportStorageWorkResponse.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void findSource(FindSourceRequest request, StreamObserver<FindSourceResponse> observer) {
+        answer(
+                "FindSource",
+                observer,
+                (dispatcher, nodeId) ->
+                        dispatcher.layers(nodeId, request.getSessionId()).find(nodeId, request, LayerSources.MAX_WAIT));
+    }
+
+    @Override
+    public void reportLayers(ReportLayersRequest request, StreamObserver<ReportLayersResponse> observer) {
+        answer("ReportLayers", observer, (dispatcher, nodeId) -> {
+            dispatcher.layers(nodeId, request.getSessionId()).report(nodeId, request.getLayersList());
+            return ReportLayersResponse.getDefaultInstance();
         });
     }
 

@@ -31,6 +31,10 @@ record ItemKey(AssignmentKey.Type type, String id) implements Comparable<ItemKey
         return new ItemKey(AssignmentKey.Type.LOGIN, registry);
     }
 
+    static ItemKey sharedImage(String digest) {
+        return new ItemKey(AssignmentKey.Type.SHARED_IMAGE, digest);
+    }
+
     static ItemKey work(String id) {
         return new ItemKey(AssignmentKey.Type.STORAGE_WORK, id);
     }
@@ -62,6 +66,7 @@ record ItemKey(AssignmentKey.Type type, String id) implements Comparable<ItemKey
             case STORAGE_WORK -> work(item.getStorageWork().getId());
             case CSI_WORK ->
                 new ItemKey(AssignmentKey.Type.CSI_WORK, item.getCsiWork().getId());
+            case SHARED_IMAGE -> sharedImage(item.getSharedImage().getDigest());
             case PROXY -> PROXY;
             case VIRTUAL_HOST -> virtualHost(item.getVirtualHost().getName());
             case NETWORK -> network(item.getNetwork().getNetwork().getId());

@@ -11,6 +11,7 @@ import dev.muster.manager.csi.CsiWorks;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.SharedImages;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -37,6 +38,11 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                 case KIND_REGISTRY -> {
                     if (!NodeItems.login(before, id).equals(NodeItems.login(after, id))) {
                         tasksUsing(after, key).forEach(changes::add);
+                    }
+                }
+                case KIND_SHARED_IMAGE -> {
+                    if (before.object(key).isEmpty()) {
+                        tasksPinnedTo(after, id).forEach(changes::add);
                     }
                 }
                 case KIND_NODE -> {
@@ -110,7 +116,21 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
     }
 
     private static Stream<Task> tasksUsing(ClusterState state, ObjectKey used) {
-        return state.revisionsUsing(used).values().stream()
+        return tasksOf(state, state.revisionsUsing(used).values().stream());
+    }
+
+    private static Stream<Task> tasksPinnedTo(ClusterState state, String digest) {
+        return tasksOf(
+                state,
+                state.revisions().values().stream()
+                        .filter(revision -> SharedImages.usedBy(
+                                        state, revision.getTask().getContainer())
+                                .stream()
+                                .anyMatch(image -> image.getId().equals(digest))));
+    }
+
+    private static Stream<Task> tasksOf(ClusterState state, Stream<ServiceRevision> revisions) {
+        return revisions
                 .map(ServiceRevision::getServiceId)
                 .distinct()
                 .flatMap(serviceId -> state.tasksByService(serviceId).stream());

@@ -11,16 +11,20 @@ import dev.muster.api.NetworkDriver;
 import dev.muster.api.Node;
 import dev.muster.api.Secret;
 import dev.muster.api.ServiceRevision;
+import dev.muster.api.SharedImage;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.csi.CsiWorks;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
+import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.storage.Works;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The items that are sent to one node only: its tasks, the objects that they are made from, and its own addresses. A
@@ -40,6 +44,12 @@ final class NodeItems {
             addFiles(state, revision, items);
             addLogin(state, revision, items);
             addMacvlans(state, task, items);
+            sharedImages(state, task)
+                    .forEach(image -> items.put(
+                            ItemKey.sharedImage(image.getId()),
+                            Assignment.newBuilder()
+                                    .setSharedImage(image.getBlobs(0))
+                                    .build()));
             nextRevision(state, task).ifPresent(next -> {
                 addRevision(next, items);
                 addLogin(state, next, items);
@@ -97,11 +107,27 @@ final class NodeItems {
                 .build();
     }
 
+    /** The shared images that a task runs, or gets next. */
+    static Stream<SharedImage> sharedImages(ClusterState state, Task task) {
+        return Stream.concat(Stream.of(state.revision(task)), nextRevision(state, task).stream())
+                .flatMap(revision ->
+                        SharedImages.usedBy(state, revision.getTask().getContainer()).stream());
+    }
+
+    /** An older agent would ask a registry for a shared image. */
+    private static boolean canPull(ClusterState state, String nodeId, ServiceRevision revision) {
+        return SharedImages.usedBy(state, revision.getTask().getContainer()).isEmpty()
+                || state.node(nodeId)
+                        .filter(node -> node.getDescription().getFeatureLevel() >= FeatureLevels.IMAGES)
+                        .isPresent();
+    }
+
     /** The revision whose image the node may pull while the update is busy with other slots. */
     private static Optional<ServiceRevision> nextRevision(ClusterState state, Task task) {
         return task.getNextRevision() == 0
                 ? Optional.empty()
-                : state.revision(task.getServiceId(), task.getNextRevision());
+                : state.revision(task.getServiceId(), task.getNextRevision())
+                        .filter(next -> canPull(state, task.getNodeId(), next));
     }
 
     /** A node has no address of its own in these networks, so they come with its tasks. */

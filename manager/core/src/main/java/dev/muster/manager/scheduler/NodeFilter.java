@@ -15,6 +15,7 @@ import dev.muster.manager.placement.Platforms;
 import dev.muster.manager.placement.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;
+import dev.muster.manager.state.SharedImages;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -86,6 +87,10 @@ record NodeFilter(
         }
         if (group.runsHooks()) {
             filters.add(version(FeatureLevels.RELEASES, "a hook"));
+        }
+        if (!SharedImages.usedBy(state, group.revision().getTask().getContainer())
+                .isEmpty()) {
+            filters.add(version(FeatureLevels.IMAGES, "a shared image"));
         }
         if (PortAddresses.anyIn(group.ports())) {
             // An older node would open a port in host mode on all of its addresses.

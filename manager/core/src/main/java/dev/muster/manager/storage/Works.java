@@ -101,16 +101,20 @@ public final class Works {
         return operation.getId() + "-" + part;
     }
 
-    private static ReceiveWork receive(ClusterState state, StorageOperation operation, ReceiveWork.Mode mode) {
-        var peer = state.node(operation.getFrom()).orElse(Node.getDefaultInstance());
+    /** HOST:PORT, where other nodes get volumes and layers from this one. */
+    public static String address(Node peer) {
         var host = peer.getStatus().getAddress();
         int port = peer.getDescription().getListenPort();
-        var address = peer.hasManagerStatus()
+        return peer.hasManagerStatus()
                 ? peer.getManagerStatus().getAddress()
                 : (host.contains(":") ? "[" + host + "]" : host) + ":" + (port == 0 ? DEFAULT_PORT : port);
+    }
+
+    private static ReceiveWork receive(ClusterState state, StorageOperation operation, ReceiveWork.Mode mode) {
+        var peer = state.node(operation.getFrom()).orElse(Node.getDefaultInstance());
         return ReceiveWork.newBuilder()
                 .setPeerId(operation.getFrom())
-                .setPeerAddress(address)
+                .setPeerAddress(address(peer))
                 .setMode(mode)
                 .build();
     }

@@ -83,6 +83,11 @@ public record ContainerdConfig(
         return dataDir.resolve("containerd");
     }
 
+    /** Where a private containerd has its blobs, each named by its SHA-256. */
+    public Path blobs() {
+        return root().resolve("io.containerd.content.v1.content/blobs/sha256");
+    }
+
     Path state() {
         return runDir.resolve("containerd");
     }

@@ -98,6 +98,8 @@ public final class RealContainerd implements AutoCloseable {
                 daemon.connect(),
                 new RegistryClient(new RegistryHosts(hosts), System::nanoTime),
                 work,
+                directory,
+                config().blobs(),
                 Architectures.ofThisMachine(),
                 InstantSource.system(),
                 RANDOM);
