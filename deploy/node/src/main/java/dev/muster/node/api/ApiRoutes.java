@@ -1,6 +1,7 @@
 package dev.muster.node.api;
 
 import dev.muster.api.ClusterLogin;
+import dev.muster.api.ImageReference;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeRole;
@@ -27,6 +28,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.gate.CallAudit;
 import dev.muster.manager.gate.ControlRoutes;
 import dev.muster.manager.gate.Gate;
+import dev.muster.manager.state.SharedImages;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.metrics.CountedAccess;
@@ -34,6 +36,7 @@ import dev.muster.node.metrics.MetricsRoutes;
 import dev.muster.rpc.RpcCode;
 import dev.muster.worker.WorkerNode;
 import dev.muster.worker.image.ClusterLogins;
+import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.ResolvedImage;
 import java.util.Optional;
 import java.util.Set;
@@ -118,9 +121,24 @@ final class ApiRoutes {
 
     /** Docker's clients pin a service's image themselves, so a manager asks for them with the cluster's login. */
     private static ResolvedImage distribution(Host host, ClusterPart part, String image, String auth) {
+        var shared = shared(part, ImageService.reference(image));
+        if (shared.isPresent()) {
+            return shared.get();
+        }
         var login = part.manager().flatMap(manager -> manager.states().current().loginFor(image));
         return ClusterLogins.ask(
                 login.map(ClusterLogin::getAuth), auth, each -> host.images().find(image, each));
+    }
+
+    /** Empty on a worker, which does not know the shared names. */
+    private static Optional<ResolvedImage> shared(ClusterPart part, ImageReference name) {
+        return part.manager()
+                .flatMap(manager -> SharedImages.find(manager.states().current(), name))
+                .map(image -> new ResolvedImage(
+                        name.withDigest(image.getId()),
+                        image.getBlobs(0).getMediaType(),
+                        image.getBlobs(0).getSize(),
+                        image.getPlatformsList()));
     }
 
     private static Optional<Set<String>> imagesOfServices(ClusterPart part) {

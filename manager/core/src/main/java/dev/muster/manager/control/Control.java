@@ -29,6 +29,7 @@ import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.control.service.LoginResolver;
 import dev.muster.manager.control.service.Services;
+import dev.muster.manager.control.service.SharedResolver;
 import dev.muster.manager.control.service.Tasks;
 import dev.muster.manager.control.stack.Stacks;
 import dev.muster.manager.control.storage.ClusterVolumeRequests;
@@ -136,7 +137,7 @@ public record Control(
             RandomGenerator random,
             SecureRandom secureRandom) {
         var transactions = new Transactions(proposer, states, clock);
-        var pins = new ImagePins(new LoginResolver(images, states, proposer, clock));
+        var pins = new ImagePins(new SharedResolver(new LoginResolver(images, states, proposer, clock), states, clock));
         var users = new Users(transactions, new Passwords(secureRandom), clock, random, secureRandom);
         var stacks = new Stacks(transactions, pins, clock, random);
         return new Control(

@@ -9,6 +9,7 @@ import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.control.service.LoginResolver;
 import dev.muster.manager.control.service.Services;
+import dev.muster.manager.control.service.SharedResolver;
 import dev.muster.manager.control.stack.Stacks;
 import dev.muster.manager.git.Git;
 import dev.muster.manager.loop.LeaderTerm;
@@ -75,7 +76,7 @@ public final class Follower {
             IntFunction<Executor> threads) {
         var clock = git.clock();
         var transactions = new Transactions(proposer, states, clock);
-        var registries = new LoginResolver(images, states, proposer, clock);
+        var registries = new SharedResolver(new LoginResolver(images, states, proposer, clock), states, clock);
         var pins = new ImagePins(registries);
         this.tags = new TagUpdates(transactions, new Services(transactions, pins, clock, random), registries);
         this.commits = new CommitDeploys(transactions, new Stacks(transactions, pins, clock, random), git, clock);

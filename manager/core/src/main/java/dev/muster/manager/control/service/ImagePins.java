@@ -1,5 +1,6 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.Hooks;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Platform;
 import dev.muster.api.ServiceSpec;
@@ -8,8 +9,10 @@ import dev.muster.manager.control.service.ImageResolver.Missing;
 import dev.muster.manager.control.service.ImageResolver.Refused;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.control.service.ImageResolver.Unresolved;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Pins a service's image to the digest its tag stands for, so that all replicas run the same bytes. */
 public final class ImagePins {
@@ -50,6 +53,25 @@ public final class ImagePins {
      * changes it.
      */
     Pinned decide(ServiceSpec spec, Optional<ServiceSpec> before, boolean resolve, String registryAuth) {
+        var pinned = decideImage(spec, before, resolve, registryAuth);
+        if (!resolve && before.map(Hooks::of).equals(Optional.of(Hooks.of(spec)))) {
+            return pinned;
+        }
+        var notes = new LinkedHashSet<>(pinned.warning().stream().toList());
+        var whole = pinHooks(pinned.spec(), notes::add);
+        return new Pinned(whole, notes.stream().reduce((first, next) -> first + "\n" + next), pinned.missing());
+    }
+
+    /** Pins the shared images that hooks name, since nodes fetch them by digest only. */
+    public ServiceSpec pinHooks(ServiceSpec spec, Consumer<String> notes) {
+        return HookImages.replace(spec, image -> {
+            var shared = resolver.shared(image);
+            shared.map(ImageResolver.Shared::note).ifPresent(notes);
+            return shared.map(found -> found.resolved().pinned()).orElse(image);
+        });
+    }
+
+    private Pinned decideImage(ServiceSpec spec, Optional<ServiceSpec> before, boolean resolve, String registryAuth) {
         var sameImage = before.filter(old -> image(old).equals(image(spec)));
         if (!resolve
                 && sameImage
@@ -63,11 +85,17 @@ public final class ImagePins {
                         : Pinned.quietly(withId(spec, sameImage.flatMap(ImagePins::id))));
     }
 
-    /** The spec for an image that has its name on this host from tag, load or import; empty for other images. */
+    /** The spec for an image that is shared, or has its name on this host from tag, load or import; else empty. */
     public Optional<Pinned> local(ServiceSpec spec) {
         var image = image(spec);
+        var shared = resolver.shared(image);
+        if (shared.isPresent()) {
+            return shared.map(found -> new Pinned(
+                    withImage(withId(spec, Optional.empty()), found.resolved()), Optional.of(found.note()), false));
+        }
         var note = "image " + image + " has its name from tag, load or import on this manager, so no registry was"
-                + " asked. Each node uses its own image of that name, if it has one. `muster pull " + image
+                + " asked. Each node uses its own image of that name, if it has one. `muster image share " + image
+                + "` gives all nodes this one; `muster pull " + image
                 + "` returns to the registry's image.";
         return resolver.localId(image).map(id -> new Pinned(withId(spec, Optional.of(id)), Optional.of(note), false));
     }
@@ -105,11 +133,7 @@ public final class ImagePins {
             return Pinned.quietly(resolution instanceof Resolved found ? withPlatforms(spec, found.platforms()) : spec);
         }
         return switch (resolution) {
-            case Resolved resolved -> {
-                var pinned = spec.toBuilder();
-                pinned.getTaskBuilder().getContainerBuilder().setImage(resolved.pinned());
-                yield Pinned.quietly(withPlatforms(pinned.build(), resolved.platforms()));
-            }
+            case Resolved resolved -> Pinned.quietly(withImage(spec, resolved));
             case Missing missing ->
                 new Pinned(
                         spec,
@@ -119,6 +143,12 @@ public final class ImagePins {
             case Refused refused -> new Pinned(spec, Optional.of(warning(image, refused.reason())), false);
             case Unresolved unresolved -> new Pinned(spec, Optional.of(warning(image, unresolved.reason())), false);
         };
+    }
+
+    private static ServiceSpec withImage(ServiceSpec spec, Resolved image) {
+        var pinned = spec.toBuilder();
+        pinned.getTaskBuilder().getContainerBuilder().setImage(image.pinned());
+        return withPlatforms(pinned.build(), image.platforms());
     }
 
     /** Platforms that the spec names stay as they are. */

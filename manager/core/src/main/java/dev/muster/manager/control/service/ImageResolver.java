@@ -29,10 +29,18 @@ public interface ImageResolver {
         return Optional.empty();
     }
 
+    /** The cluster's own image with this name or digest. */
+    default Optional<Shared> shared(String image) {
+        return Optional.empty();
+    }
+
     /** How logins are checked at the same registries. */
     default RegistryAccess access() {
         return RegistryAccess.NONE;
     }
+
+    /** A shared image, and the sentence that tells the user about it. */
+    record Shared(Resolved resolved, String note) {}
 
     sealed interface Resolution {}
 

@@ -7,6 +7,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.service.HookImages;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.RpcCode;
@@ -53,8 +54,9 @@ final class PlanIds {
     private static String hash(
             ClusterState state, String stack, List<StackAction> actions, List<ServiceSpec> services) {
         var text = new StringBuilder(new KeptStack(state, stack).version());
-        services.forEach(
-                spec -> text.append(spec.getTask().getContainer().getImage()).append(ImagePins.id(spec)));
+        services.forEach(spec -> text.append(spec.getTask().getContainer().getImage())
+                .append(ImagePins.id(spec))
+                .append(String.join("", HookImages.of(spec).toList())));
         for (var action : actions) {
             // The ids in the actions are new in each run for what is created.
             var id = state.idNamed(action.getKind(), action.getName()).orElse("");

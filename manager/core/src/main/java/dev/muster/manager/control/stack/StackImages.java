@@ -7,12 +7,14 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.control.service.HookImages;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.Services;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,7 +51,7 @@ public final class StackImages {
     public Decided decide(ClusterState state, ApplyStackRequest request) {
         var services = new ArrayList<ServiceSpec>();
         var answers = new LinkedHashMap<Lookup, Future<ImagePins.Pinned>>();
-        var warnings = new ArrayList<String>();
+        var warnings = new LinkedHashSet<String>();
         var local = new HashMap<Integer, ImagePins.Pinned>();
         try (var registries = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var spec : request.getStack().getServicesList()) {
@@ -69,18 +71,14 @@ public final class StackImages {
                 var deployed = state.serviceNamed(spec.getAnnotations().getName());
                 if (local.containsKey(i)) {
                     services.set(i, local.get(i).spec());
-                    local.get(i)
-                            .warning()
-                            .filter(note -> !warnings.contains(note))
-                            .ifPresent(warnings::add);
+                    local.get(i).warning().ifPresent(warnings::add);
+
                 } else if (asks(request.getResolveImage(), spec, deployed)) {
                     var pinned = answer(Objects.requireNonNull(answers.get(lookup(spec))));
                     if (deployed.filter(service -> sameImage(spec, service)).isEmpty()) {
                         StackCheck.within("service " + spec.getAnnotations().getName(), pinned::present);
                     }
-                    pinned.warning()
-                            .filter(warning -> !warnings.contains(warning))
-                            .ifPresent(warnings::add);
+                    pinned.warning().ifPresent(warnings::add);
                     services.set(
                             i, answered(pinned, spec) ? withImage(spec, pinned.spec()) : asDeployed(spec, deployed));
                 } else if (request.getResolveImage() == ResolveImage.CHANGED) {
@@ -88,9 +86,13 @@ public final class StackImages {
                 } else {
                     services.set(i, withDeployedId(spec, deployed));
                 }
+                var decided = services.get(i);
+                var kept = deployed.filter(_ -> request.getResolveImage() == ResolveImage.CHANGED)
+                        .map(service -> HookImages.pinnedAs(decided, service.getSpec()));
+                services.set(i, pins.pinHooks(kept.orElse(decided), warnings::add));
             }
         }
-        return new Decided(services, warnings);
+        return new Decided(services, List.copyOf(warnings));
     }
 
     /** All services with this image share the answer, so it must hold nothing of one of them. */
