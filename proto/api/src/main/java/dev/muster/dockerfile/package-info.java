@@ -1,0 +1,5 @@
+/** Finds the images that a Dockerfile needs. Depends on {@code api} only. Start reading at {@code Dockerfile}. */
+@NullMarked
+package dev.muster.dockerfile;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,44 @@
+package dev.muster.dockerfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DockerfileTest {
+    private static final String STAGES = """
+        ARG V=1 REGISTRY
+        ARG BASE="${REGISTRY:+$REGISTRY/}go:${V}"
+        from --platform=$BUILDPLATFORM $BASE as Build
+        RUN --mount=type=bind,from=tools,target=/t echo --from=none
+        FROM ${LINT:-lint} AS lint
+        FROM scratch
+        COPY --from=build /a /a
+        COPY --from=0 /b /b
+        COPY --chown=1 --from=nginx:1 /c /c
+        """;
+
+    @Test
+    void listsTheImagesThatTheTargetNeeds() {
+        assertThat(new Dockerfile(STAGES, Map.of(), "").images()).containsExactly("go:1", "tools", "nginx:1");
+        assertThat(new Dockerfile(STAGES, Map.of("V", "2", "REGISTRY", "r.test"), "build").images())
+                .containsExactly("r.test/go:2", "tools");
+        assertThat(new Dockerfile(STAGES, Map.of(), "lint").images()).containsExactly("lint");
+        assertThat(new Dockerfile("", Map.of(), "").images()).isEmpty();
+    }
+
+    @Test
+    void replacesOnlyTheNamesOfImages() {
+        assertThat(new Dockerfile(STAGES, Map.of(), "").withImages(Map.of("go:1", "a", "tools", "b", "build", "c")))
+                .isEqualTo(STAGES.replace("$BASE", "a").replace("tools", "b"));
+    }
+
+    @Test
+    void readsContinuedLinesAndSkipsHereDocuments() {
+        var file = new Dockerfile(
+                "# escape=`\r\nFROM `\r\n# why\r\n py AS py\nRUN python <<E\n from a import b\nE", Map.of(), "");
+        assertThat(file.images()).containsExactly("py");
+        assertThat(file.withImages(Map.of("py", "x")))
+                .isEqualTo("# escape=`\nFROM  x AS py\nRUN python <<E\n from a import b\nE\n");
+    }
+}
