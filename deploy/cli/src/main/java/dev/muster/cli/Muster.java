@@ -64,7 +64,7 @@ public final class Muster {
         add(groups, "config", "Manage configs", PayloadCommands::configs);
         add(groups, "container", "Manage containers", ContainerCommands::commands);
         add(groups, "context", "Manage contexts (named daemons)", ContextCommands::commands);
-        add(groups, "image", "Manage images of this node", ImageCommands::commands);
+        add(groups, "image", "Manage images of this node, and shared images", ImageCommands::commands);
         add(groups, "network", "Manage networks", NetworkCommands::commands);
         add(groups, "node", "Manage nodes", Muster::nodeCommands);
         add(

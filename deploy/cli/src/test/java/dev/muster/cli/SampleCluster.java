@@ -24,6 +24,7 @@ import dev.muster.api.GetNodeResponse;
 import dev.muster.api.GetSecretResponse;
 import dev.muster.api.GetServiceResponse;
 import dev.muster.api.GetUnlockKeyResponse;
+import dev.muster.api.ImageCalls;
 import dev.muster.api.InitResponse;
 import dev.muster.api.JoinResponse;
 import dev.muster.api.LeaveResponse;
@@ -35,6 +36,7 @@ import dev.muster.api.ListRegistryLoginsResponse;
 import dev.muster.api.ListRoutesResponse;
 import dev.muster.api.ListSecretsResponse;
 import dev.muster.api.ListServicesResponse;
+import dev.muster.api.ListSharedImagesResponse;
 import dev.muster.api.ListStorageResponse;
 import dev.muster.api.ListTasksResponse;
 import dev.muster.api.ListUsersResponse;
@@ -44,6 +46,7 @@ import dev.muster.api.NodeContents;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.PrunePlan;
+import dev.muster.api.PruneSharedImagesResponse;
 import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RemoveBackupTargetResponse;
 import dev.muster.api.RemoveNodeResponse;
@@ -172,6 +175,8 @@ final class SampleCluster {
                 .json("/images/prune", "{\"ImagesDeleted\":[{\"Deleted\":\"sha256:a\"}],\"SpaceReclaimed\":1200}")
                 .json("/images/create", "{\"status\":\"Digest: sha256:a\"}")
                 .json("/images/load", "{\"stream\":\"Loaded image: nginx:1\"}")
+                .on(ImageCalls.listSharedImages(), ListSharedImagesResponse.getDefaultInstance())
+                .on(ImageCalls.pruneSharedImages(), PruneSharedImagesResponse.getDefaultInstance())
                 .json("/images/get", "a tar archive")
                 .json("/images/docker.io/library/nginx/push", "{\"status\":\"Pushed\",\"id\":\"a\"}")
                 .json("/system/df", "{\"LayersSize\":10,\"Images\":[" + image + "],\"Containers\":[],\"Volumes\":[]}")

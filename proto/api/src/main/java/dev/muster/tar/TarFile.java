@@ -43,7 +43,11 @@ public final class TarFile implements AutoCloseable {
      * @throws TarFailure if the file is not a valid archive
      */
     public static TarFile open(Path file, int maxEntries) throws IOException {
-        FileChannel channel = FileChannel.open(file);
+        return open(FileChannel.open(file), maxEntries);
+    }
+
+    /** As {@link #open(Path, int)}, for a file that is open at its start. Takes over closing it. */
+    public static TarFile open(FileChannel channel, int maxEntries) throws IOException {
         try {
             Map<String, Range> files = new HashMap<>();
             Map<String, String> links = new HashMap<>();

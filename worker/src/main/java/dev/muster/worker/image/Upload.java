@@ -1,17 +1,16 @@
 package dev.muster.worker.image;
 
+import dev.muster.tar.Compression;
 import dev.muster.tar.TarFailure;
 import dev.muster.tar.TarFile;
 import dev.muster.worker.image.ImageFailure.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PushbackInputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.zip.GZIPInputStream;
 
 /** An archive that a client has sent. It is kept uncompressed on disk until it is closed. */
 final class Upload implements AutoCloseable {
@@ -84,27 +83,11 @@ final class Upload implements AutoCloseable {
     }
 
     private static InputStream uncompressed(InputStream sent) throws IOException {
-        PushbackInputStream in = new PushbackInputStream(sent, Compression.MAX_MAGIC) {
-            // The gzip reader calls this to see whether another member follows. Only reading can tell.
-            @Override
-            public int available() {
-                return 1;
-            }
-        };
-        byte[] start = in.readNBytes(Compression.MAX_MAGIC);
-        in.unread(start);
-        return switch (Compression.of(start)) {
-            case NONE -> in;
-            case GZIP -> new GZIPInputStream(in, 1 << 16);
-            case ZSTD, XZ, BZIP2 ->
-                throw new ImageFailure(
-                        Kind.CORRUPT,
-                        "the archive is compressed with "
-                                + Compression.of(start).program()
-                                + ": unpack it first, as in `"
-                                + Compression.of(start).program()
-                                + " -dc FILE | muster image load`");
-        };
+        try {
+            return Compression.uncompressed(sent, "muster image load");
+        } catch (TarFailure e) {
+            throw new ImageFailure(Kind.CORRUPT, String.valueOf(e.getMessage()), e);
+        }
     }
 
     Path file() {

@@ -1,7 +1,6 @@
 package dev.muster.cli.auth;
 
 import dev.muster.cli.command.CommandFailure;
-import dev.muster.cli.console.CallerText;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.json.Json;
 import java.io.IOException;
@@ -79,13 +78,7 @@ final class CredentialProgram {
         try {
             ProcessBuilder builder =
                     new ProcessBuilder(find(program), verb).redirectError(ProcessBuilder.Redirect.INHERIT);
-            // Inherited values keep their bytes, even if they are not text.
-            builder.environment().keySet().retainAll(console.environment().keySet());
-            console.environment().forEach((variable, value) -> {
-                if (CallerText.isValid(value)) {
-                    builder.environment().put(variable, value);
-                }
-            });
+            console.passEnvironment(builder);
             return output(builder.start(), input);
         } catch (IOException failure) {
             throw new CommandFailure("error getting credentials: " + program + ": " + failure.getMessage());

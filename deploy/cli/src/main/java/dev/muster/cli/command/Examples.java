@@ -10,6 +10,12 @@ public final class Examples {
     private static final String ALL = """
         muster backup target s3:https://s3.example.com/muster --credentials s3_keys
         muster exec shop_db psql -U postgres
+        muster image ls --shared
+        muster image share app:1
+        muster image share --from podman app:1 worker:1
+        muster image share --input app.tar.gz
+        muster image share --input - app:1
+        muster image unshare app:1
         muster network create --driver overlay --attachable back
         muster node add root@10.0.0.12 root@10.0.0.13 --role manager
         muster node add --package ./packages --label zone=b --advertise-addr 10.0.0.0/24 admin@web-1 admin@web-2:2222

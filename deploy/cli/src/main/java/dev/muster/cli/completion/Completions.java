@@ -40,7 +40,8 @@ public final class Completions {
             Map.entry("driver", List.of("overlay")),
             Map.entry("format", List.of("table", "json")));
 
-    private static final Set<String> FILE_FLAGS = Set.of("acme-root", "compose-file", "env-file", "token-file");
+    private static final Set<String> FILE_FLAGS =
+            Set.of("acme-root", "compose-file", "env-file", "input", "token-file");
 
     /** Flags whose values are object names, with the kind of object. */
     private static final Map<String, String> OBJECTS = Map.of(
@@ -124,13 +125,13 @@ public final class Completions {
         Flags flags = command.flags().get();
         Optional<Flag> open = before.isEmpty() ? Optional.empty() : open(before.getLast(), flags);
         if (open.isPresent()) {
-            return values(open.get());
+            return values(command, open.get());
         }
         int equals = current.indexOf('=');
         if (current.startsWith("--") && equals > 0) {
             String prefix = current.substring(0, equals + 1);
             return flags.named(current.substring(2, equals)).stream()
-                    .flatMap(this::values)
+                    .flatMap(flag -> values(command, flag))
                     .map(value -> value.equals(FILES) ? FILES : prefix + value);
         }
         if (current.startsWith("-")) {
@@ -169,7 +170,10 @@ public final class Completions {
         return Stream.concat(names, Stream.of("--help"));
     }
 
-    private Stream<String> values(Flag flag) {
+    private Stream<String> values(Command command, Flag flag) {
+        if (command.isCalled("share") && flag.name().equals("from")) {
+            return Stream.of("docker", "podman", "buildah", "node");
+        }
         if (FILE_FLAGS.contains(flag.name())) {
             return Stream.of(FILES);
         }
@@ -189,8 +193,9 @@ public final class Completions {
             case "service run", "service rebalance", "service history" ->
                 given.isEmpty() ? names.of("service").stream() : Stream.empty();
             case "service scale" -> names.of("service").stream().map(name -> name + "=");
-            case "rmi rmi", "save save", "image save" ->
+            case "rmi rmi", "save save", "image save", "image share" ->
                 names.of("image").stream().filter(name -> !given.contains(name));
+            case "image unshare" -> names.of("shared image").stream().filter(name -> !given.contains(name));
             case "push push", "tag tag", "history history", "image push", "image tag", "image history" ->
                 given.isEmpty() ? names.of("image").stream() : Stream.empty();
             case "import import", "image import" -> given.isEmpty() ? Stream.of(FILES) : Stream.empty();

@@ -3,6 +3,8 @@ package dev.muster.cli.completion;
 import dev.muster.api.ApiClient;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ControlCalls;
+import dev.muster.api.ImageCalls;
+import dev.muster.api.ImageReference;
 import dev.muster.api.ListClientsRequest;
 import dev.muster.api.ListConfigsRequest;
 import dev.muster.api.ListNetworksRequest;
@@ -10,6 +12,7 @@ import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListRegistryLoginsRequest;
 import dev.muster.api.ListSecretsRequest;
 import dev.muster.api.ListServicesRequest;
+import dev.muster.api.ListSharedImagesRequest;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.Service;
 import dev.muster.api.User;
@@ -92,6 +95,7 @@ final class ObjectNames {
                     JsonValue.parse(daemon.json("/images/json")).items().stream()
                             .flatMap(image -> image.texts("RepoTags").stream())
                             .toList();
+                case "shared image" -> sharedImages();
                 case "volume" ->
                     JsonValue.parse(daemon.json("/volumes")).items("Volumes").stream()
                             .map(volume -> volume.text("Name"))
@@ -101,6 +105,16 @@ final class ObjectNames {
         } catch (DaemonFailure | UnreachableFailure _) {
             return List.of();
         }
+    }
+
+    private List<String> sharedImages() {
+        return daemon
+                .call(ImageCalls.listSharedImages(), ListSharedImagesRequest.getDefaultInstance())
+                .getEntriesList()
+                .stream()
+                .flatMap(entry -> entry.getNamesList().stream())
+                .map(name -> ImageReference.familiar(name.getId()))
+                .toList();
     }
 
     private List<Service> services() {

@@ -39,6 +39,17 @@ public record Console(
         return environment.getOrDefault(name, "");
     }
 
+    /** Gives a program the caller's variables. */
+    public void passEnvironment(ProcessBuilder program) {
+        // Inherited values keep their bytes, even if they are not text.
+        program.environment().keySet().retainAll(environment.keySet());
+        environment.forEach((variable, value) -> {
+            if (CallerText.isValid(value)) {
+                program.environment().put(variable, value);
+            }
+        });
+    }
+
     /** Whether to use colours and cursor movement: only on a terminal, and only if the user has not turned them off. */
     public boolean colours() {
         return terminal.out()

@@ -4,6 +4,7 @@ import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Subprocess;
 import dev.muster.cli.host.Packages.Deb;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonAddress;

@@ -8,6 +8,7 @@ import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.output.Prune;
+import dev.muster.cli.share.ShareCommands;
 import dev.muster.cli.transport.Route;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,7 +45,9 @@ public final class ImageCommands {
                 ImageTransfers.push(),
                 remove("rm").alias("remove"),
                 ImageTransfers.save(),
-                tag());
+                ShareCommands.share(),
+                tag(),
+                ShareCommands.unshare());
     }
 
     /** The top-level short forms by name, in the order of help. They are the same commands as in the group. */
@@ -102,10 +105,15 @@ public final class ImageCommands {
     }
 
     private static Flags pruneFlags() {
-        return Prune.flags(new Flags().bool("all", 'a', "Also remove images that have a name"));
+        return Prune.flags(new Flags()
+                .bool("all", 'a', "Also remove images that have a name")
+                .bool("shared", "Remove the cluster's unused shared images instead, without waiting a day"));
     }
 
     private static int prune(Invocation invocation) {
+        if (invocation.is("shared")) {
+            return ShareCommands.prune(invocation);
+        }
         boolean all = invocation.is("all");
         Prune.confirm(
                 invocation, "image", " all images of this node " + (all ? "that no task uses." : "without a name."));

@@ -12,6 +12,7 @@ import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Words;
 import dev.muster.cli.settings.ClientSettings;
+import dev.muster.cli.share.SharedList;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,10 +35,14 @@ final class ImageList {
                 .filter()
                 .format()
                 .bool("no-trunc", "Do not truncate the output")
-                .quiet("Show ids only");
+                .quiet("Show ids only; with --shared, names")
+                .bool("shared", "List the images that the cluster stores, instead of this node's");
     }
 
     private static int run(Invocation invocation) {
+        if (invocation.is("shared")) {
+            return SharedList.run(invocation);
+        }
         var texts = new ArrayList<>(invocation.list("filter"));
         invocation.operands().forEach(name -> texts.add("reference=" + name));
         var route = ImageCommands.IMAGES

@@ -45,6 +45,11 @@ final class Connections implements AutoCloseable {
         };
     }
 
+    /** Whether a kept connection has been idle for half of its time. */
+    boolean expiresSoon() {
+        return idle != null && nanos.getAsLong() - idleSince > MAX_IDLE.toNanos() / 2;
+    }
+
     /** Takes back a connection whose response has been read completely. */
     void keep(Connection connection) {
         idle = connection;

@@ -83,6 +83,17 @@ public final class Daemon implements AutoCloseable {
         return new String(exchange(method, route.toString(), type, bytes), StandardCharsets.UTF_8);
     }
 
+    /** Call this every second between calls that are far apart, so that ssh need not log in again. */
+    public void keepAlive() {
+        if (connections.expiresSoon()) {
+            try {
+                json("/_ping");
+            } catch (DaemonFailure | UnreachableFailure _) {
+                // The next call connects again, and reports what is wrong.
+            }
+        }
+    }
+
     /** The Docker-compatible routes with streamed bodies. */
     public DockerStreams streams() {
         return new DockerStreams(() -> connections.open(address()), Daemon::refusal, this::broken);

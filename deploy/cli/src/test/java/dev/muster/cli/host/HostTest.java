@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.cli.Run;
+import dev.muster.cli.command.Subprocess;
 import dev.muster.cli.console.Console.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
-package dev.muster.cli.host;
+package dev.muster.cli.command;
 
-import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.CallerText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** A program that has run to its end. */
-record Subprocess(int status, String out, String err) {
+public record Subprocess(int status, String out, String err) {
 
     private static final int MAX_BYTES = 256 << 10;
 
@@ -26,8 +25,14 @@ record Subprocess(int status, String out, String err) {
      * @param input files for its standard input
      * @param what the step, for the message about the time limit
      */
-    static Subprocess run(List<String> line, List<Path> input, Duration limit, String what) {
-        Process process = start(line);
+    public static Subprocess run(List<String> line, List<Path> input, Duration limit, String what) {
+        var builder = new ProcessBuilder(line);
+        CallerText.restoreLocale(builder.environment());
+        return run(builder, input, limit, what);
+    }
+
+    public static Subprocess run(ProcessBuilder builder, List<Path> input, Duration limit, String what) {
+        Process process = start(builder);
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
         Thread.ofPlatform().daemon().start(() -> send(input, process.getOutputStream()));
@@ -48,10 +53,9 @@ record Subprocess(int status, String out, String err) {
         }
     }
 
-    private static Process start(List<String> line) {
+    private static Process start(ProcessBuilder builder) {
+        List<String> line = builder.command();
         try {
-            var builder = new ProcessBuilder(line);
-            CallerText.restoreLocale(builder.environment());
             return builder.start();
         } catch (IOException failure) {
             String hint = line.getFirst().equals("ssh") ? " (package openssh-client)" : "";
