@@ -318,7 +318,7 @@ public final class ControlCalls {
         return call(method, Rule.of(role, method, type), requests, responses);
     }
 
-    private static <Q extends MessageLite, R extends MessageLite> Call<Q, R> call(
+    static <Q extends MessageLite, R extends MessageLite> Call<Q, R> call(
             String method, Rule rule, Parser<Q> requests, Parser<R> responses) {
         return new Call<>("muster.v1.Control/" + method, rule, requests, responses);
     }

@@ -2,6 +2,8 @@ package dev.muster.api;
 
 import dev.muster.rpc.Call;
 import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Recorded;
+import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
 
 /** The calls of the control API about shared images. */
@@ -20,8 +22,7 @@ public final class ImageCalls {
     public static Call<UploadLayerRequest, UploadLayerResponse> uploadLayer() {
         return ControlCalls.call(
                 "UploadLayer",
-                UserRole.OPERATOR,
-                ObjectType.IMAGE,
+                Rule.of(UserRole.OPERATOR, "UploadLayer", ObjectType.IMAGE).recording(Recorded.NOTHING),
                 UploadLayerRequest.parser(),
                 UploadLayerResponse.parser());
     }

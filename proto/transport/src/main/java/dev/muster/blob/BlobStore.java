@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,6 +25,7 @@ public final class BlobStore {
     private final Path complete;
     private final Path partial;
     private final long reserveBytes;
+    private final LongSupplier freeBytes;
 
     // Guarded by this.
     private final Map<String, BlobWriter> writers = new HashMap<>();
@@ -32,6 +36,11 @@ public final class BlobStore {
      * @param reserveBytes how much of the disk must stay free
      */
     public BlobStore(Path directory, long reserveBytes) {
+        this(directory, reserveBytes, directory.toFile()::getUsableSpace);
+    }
+
+    public BlobStore(Path directory, long reserveBytes, LongSupplier freeBytes) {
+        this.freeBytes = freeBytes;
         this.complete = directory.resolve("sha256");
         this.partial = directory.resolve("partial");
         this.reserveBytes = reserveBytes;
@@ -39,6 +48,11 @@ public final class BlobStore {
 
     public static boolean isDigest(String text) {
         return DIGEST.matcher(text).matches();
+    }
+
+    /** Whether anything was ever written. */
+    public boolean exists() {
+        return Files.isDirectory(complete);
     }
 
     public Optional<Path> find(String digest) {
@@ -54,34 +68,65 @@ public final class BlobStore {
         if (writers.containsKey(digest)) {
             throw new BlobFailure(BlobFailure.Reason.BUSY, digest + " is being received already");
         }
-        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
-        Files.createDirectories(complete, ownerOnly);
-        Files.createDirectories(partial, ownerOnly);
-        var part = file(partial, digest);
-        requireSpace(blob.getSize() - (Files.exists(part) ? Files.size(part) : 0));
-        var writer = new BlobWriter(blob, part, file(complete, digest), this::release);
+        requireSpace(List.of(blob));
+        var writer = new BlobWriter(blob, file(partial, digest), file(complete, digest), this);
         writers.put(digest, writer);
         return writer;
     }
 
-    private synchronized void release(BlobWriter writer) {
-        writers.values().remove(writer);
-    }
-
-    private void requireSpace(long bytes) throws IOException {
-        long free = Files.getFileStore(partial).getUsableSpace()
-                - writers.values().stream().mapToLong(BlobWriter::remaining).sum();
-        if (bytes > free - reserveBytes) {
-            throw new BlobFailure(
-                    BlobFailure.Reason.NO_SPACE,
-                    "no space for " + Math.ceilDiv(bytes, MIB) + " MiB: the disk has " + Math.max(0, free) / MIB
-                            + " MiB free, and " + reserveBytes / MIB + " MiB must stay free");
+    /** Waits until the blob's present writer is closed, or until the timeout. */
+    public void awaitWriter(String digest, Duration timeout) throws InterruptedException {
+        BlobWriter other;
+        synchronized (this) {
+            other = writers.get(digest);
+        }
+        if (other != null) {
+            other.awaitClose(timeout);
         }
     }
 
+    synchronized void release(BlobWriter writer) {
+        writers.values().remove(writer);
+    }
+
+    /** Throws unless the reserve stays free with these blobs and those that are being written. */
+    public synchronized void requireSpace(List<Blob> blobs) throws IOException {
+        createDirectories();
+        long bytes = writers.values().stream().mapToLong(BlobWriter::remaining).sum();
+        for (var blob : blobs) {
+            if (!writers.containsKey(blob.getDigest())) {
+                bytes += Math.max(
+                        0,
+                        blob.getSize()
+                                - file(partial, blob.getDigest()).toFile().length());
+            }
+        }
+        long free = freeBytes.getAsLong();
+        if (bytes > free - reserveBytes) {
+            throw new BlobFailure(
+                    BlobFailure.Reason.NO_SPACE,
+                    "no space for " + Math.ceilDiv(bytes, MIB) + " MiB: the disk has " + free / MIB + " MiB free, and "
+                            + reserveBytes / MIB + " MiB must stay free");
+        }
+    }
+
+    private void createDirectories() throws IOException {
+        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+        Files.createDirectories(partial, ownerOnly);
+        if (!exists()) {
+            Files.createDirectories(complete, ownerOnly);
+            BlobWriter.force(complete.resolve(".."));
+            BlobWriter.force(complete.resolve("../.."));
+        }
+    }
+
+    /** Removes a blob, and a part of it that nobody is writing. */
     public synchronized void remove(String digest) throws IOException {
         if (isDigest(digest)) {
             Files.deleteIfExists(file(complete, digest));
+            if (!writers.containsKey(digest)) {
+                Files.deleteIfExists(file(partial, digest));
+            }
         }
     }
 

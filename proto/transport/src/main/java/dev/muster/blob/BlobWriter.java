@@ -9,31 +9,31 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
-import java.util.function.Consumer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** Writes one blob of a {@link BlobStore}. Closing it early keeps the part for the next writer. One thread at a time. */
 public final class BlobWriter implements AutoCloseable {
+    /** Others fill the disk too, so the free space is checked again after so many bytes. */
+    private static final long SPACE_CHECK_BYTES = 4 << 20;
+
     private final Blob blob;
     private final Path part;
     private final Path target;
-    private final Consumer<BlobWriter> onClose;
+    private final BlobStore store;
+    private final CountDownLatch closed = new CountDownLatch(1);
     private final FileChannel file;
-    private final MessageDigest hash;
+    private final MessageDigest hash = BlobDigests.begin();
     private long hashed;
     private volatile long offset;
 
-    BlobWriter(Blob blob, Path part, Path target, Consumer<BlobWriter> onClose) throws IOException {
+    BlobWriter(Blob blob, Path part, Path target, BlobStore store) throws IOException {
         this.blob = blob;
         this.part = part;
         this.target = target;
-        this.onClose = onClose;
-        try {
-            this.hash = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        this.store = store;
         this.file =
                 FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         this.offset = file.truncate(blob.getSize()).size();
@@ -56,6 +56,14 @@ public final class BlobWriter implements AutoCloseable {
         if (bytes.remaining() > remaining()) {
             throw damaged("it is longer than " + blob.getSize() + " bytes");
         }
+        if (offset / SPACE_CHECK_BYTES != (offset + bytes.remaining()) / SPACE_CHECK_BYTES) {
+            try {
+                store.requireSpace(List.of());
+            } catch (BlobFailure e) {
+                discard();
+                throw e;
+            }
+        }
         hashEarlierPart();
         hash.update(bytes.duplicate());
         while (bytes.hasRemaining()) {
@@ -71,7 +79,7 @@ public final class BlobWriter implements AutoCloseable {
      */
     public Path commit(boolean durable) throws IOException {
         hashEarlierPart();
-        var digest = "sha256:" + HexFormat.of().formatHex(hash.digest());
+        var digest = BlobDigests.end(hash);
         if (remaining() > 0 || !digest.equals(blob.getDigest())) {
             throw damaged("its " + offset + " bytes have the digest " + digest);
         }
@@ -80,11 +88,24 @@ public final class BlobWriter implements AutoCloseable {
         }
         Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
         if (durable) {
-            try (var directory = FileChannel.open(target.resolveSibling("."))) {
-                directory.force(true);
-            }
+            force(target.resolveSibling("."));
         }
         return target;
+    }
+
+    static void force(Path directory) throws IOException {
+        try (var channel = FileChannel.open(directory)) {
+            channel.force(true);
+        }
+    }
+
+    /** The file that grows, until the commit. */
+    public Path part() {
+        return part;
+    }
+
+    void awaitClose(Duration timeout) throws InterruptedException {
+        var _ = closed.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** Removes what was written. */
@@ -113,7 +134,8 @@ public final class BlobWriter implements AutoCloseable {
         try {
             file.close();
         } finally {
-            onClose.accept(this);
+            store.release(this);
+            closed.countDown();
         }
     }
 }

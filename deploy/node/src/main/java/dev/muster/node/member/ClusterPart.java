@@ -214,6 +214,7 @@ public final class ClusterPart implements AutoCloseable {
         host.worker().leave();
         files.delete();
         LocalManager.erase(host);
+        LocalManager.eraseImages(host);
         opened = Optional.empty();
         status.set(LocalNodeState.LOCAL_INACTIVE);
     }

@@ -21,19 +21,14 @@ import dev.muster.pki.IdentitySeal;
 import dev.muster.pki.TlsContexts;
 import dev.muster.pki.UnlockKey;
 import dev.muster.worker.storage.TransferServer;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,25 +107,14 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
         return ManagerKeys.exist(directory(host));
     }
 
-    /** Deletes the manager's log and keys from this host. The directory stays if it is a separate disk. */
+    /** Deletes the manager's shared images from this host. */
+    static void eraseImages(Host host) {
+        MemberFiles.erase(host, ManagerConfig.imagesBeside(directory(host)));
+    }
+
+    /** Deletes the manager's log and keys from this host. */
     static void erase(Host host) {
-        Path directory = directory(host);
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> tree = Files.walk(directory)) {
-            List<Path> inside = tree.filter(path -> !path.equals(directory))
-                    .sorted(Comparator.reverseOrder())
-                    .toList();
-            for (Path path : inside) {
-                Files.delete(path);
-            }
-            if (Files.getFileStore(directory).equals(Files.getFileStore(host.options().dataDir))) {
-                Files.delete(directory);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot delete " + directory + ": " + e.getMessage(), e);
-        }
+        MemberFiles.erase(host, directory(host));
     }
 
     Optional<ManagerNode> node() {
@@ -197,7 +181,9 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
                     LOG_READ_TIMEOUT);
             node().orElseThrow().awaitLeading();
         } catch (RuntimeException e) {
-            end();
+            // The shared images stay for the next attempt.
+            close();
+            erase();
             throw e;
         }
     }
@@ -340,6 +326,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     public void end() {
         close();
         erase();
+        eraseImages(host);
         superseded = null;
         failure = "";
     }

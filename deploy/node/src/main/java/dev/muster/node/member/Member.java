@@ -132,8 +132,11 @@ public final class Member implements AutoCloseable {
                 && manager().map(node -> node.awaitMember(timeout)).orElse(false);
     }
 
-    /** Gives up the manager role gracefully, if possible: see {@link SelfDemotion}. */
+    /** Gives up the manager role gracefully, if possible: see {@link SelfDemotion}. Refuses to lose a shared image. */
     void resign() {
+        manager()
+                .ifPresent(manager ->
+                        manager.control().images().checkLeave(identity().nodeId()));
         if (!contacts.others().isEmpty()) {
             manager()
                     .ifPresent(manager ->

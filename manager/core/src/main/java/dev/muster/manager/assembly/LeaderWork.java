@@ -10,6 +10,7 @@ import dev.muster.manager.control.follow.Follower;
 import dev.muster.manager.csi.CsiReconciler;
 import dev.muster.manager.dispatcher.DispatcherEndpoint;
 import dev.muster.manager.git.Git;
+import dev.muster.manager.images.ImageReconciler;
 import dev.muster.manager.logs.LogBroker;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.membership.DataKeyRotator;
@@ -56,6 +57,7 @@ record LeaderWork(
                         StorageLoops.loops(),
                         List.of(
                                 new CsiReconciler(),
+                                new ImageReconciler(),
                                 new RootRotationLoop(),
                                 new NotifyReconciler(),
                                 new CanaryReconciler(usages.countCanaries()::of)))

@@ -1,16 +1,22 @@
 package dev.muster.manager.assembly;
 
 import dev.muster.api.JoinRaftRequest;
+import dev.muster.blob.BlobStore;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerKeys;
+import dev.muster.manager.images.ImageStore;
 import dev.muster.manager.raft.KeyRing;
 import dev.muster.manager.raft.MemberFile;
 import dev.muster.manager.raft.MemberId;
+import dev.muster.manager.raft.RaftConfig;
 import dev.muster.manager.raft.RaftException;
 import dev.muster.manager.raft.Seed;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.Proposer;
+import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
 import java.time.Duration;
 import java.util.List;
@@ -103,5 +109,31 @@ public record ManagerFactory(ManagerConfig config, TlsContexts tls, ManagerConte
         } catch (RaftException e) {
             throw new ManagerFailure(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    static RaftConfig raftConfig(
+            ManagerConfig config, TlsContexts tls, MemberFile.Contents stored, ManagerContext context) {
+        return new RaftConfig(
+                config.directory(),
+                stored.member(),
+                tls.identity().clusterId(),
+                stored.epoch(),
+                config.raftListen(),
+                config.raftAdvertise(),
+                tls,
+                config.timings(),
+                config.snapshotEntries(),
+                context.meters());
+    }
+
+    static ImageStore imageStore(
+            ManagerConfig config, TlsContexts tls, ManagerContext context, Proposer proposer, ClusterStates states) {
+        return new ImageStore(
+                tls.identity().nodeId(),
+                new BlobStore(config.imagesDirectory(), ImageStore.RESERVE_BYTES),
+                proposer,
+                states,
+                address -> ManagerChannel.open(address, tls.client(), context.loops()),
+                context.sources().clock());
     }
 }

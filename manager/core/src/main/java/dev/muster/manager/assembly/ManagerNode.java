@@ -17,6 +17,7 @@ import dev.muster.manager.control.Control;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.LogsEndpoint;
 import dev.muster.manager.dispatcher.DispatcherEndpoint;
+import dev.muster.manager.images.ImageStore;
 import dev.muster.manager.logs.LogBroker;
 import dev.muster.manager.logs.LogBrokerEndpoint;
 import dev.muster.manager.loop.LeaderTerm;
@@ -36,7 +37,6 @@ import dev.muster.manager.peer.UsageLink;
 import dev.muster.manager.raft.BackupFile;
 import dev.muster.manager.raft.KeyRing;
 import dev.muster.manager.raft.MemberFile;
-import dev.muster.manager.raft.RaftConfig;
 import dev.muster.manager.raft.RaftException;
 import dev.muster.manager.raft.RaftNode;
 import dev.muster.manager.recovery.SavedStates;
@@ -90,6 +90,7 @@ public final class ManagerNode implements AutoCloseable {
     private final Readiness readiness;
     private final LinearizableReads reads;
     private final Proposer proposer;
+    private final ImageStore images;
     private final Control control;
     private final ClusterUsage usage;
     private final UsageCopier usageCopier;
@@ -104,7 +105,7 @@ public final class ManagerNode implements AutoCloseable {
         this.sources = context.sources();
         this.context = context;
         var nodeId = tls.identity().nodeId();
-        var raftConfig = raftConfig(config, tls, stored, context);
+        var raftConfig = ManagerFactory.raftConfig(config, tls, stored, context);
         var raft = new RaftNode(raftConfig, keys, states, cause -> failed(context, cause), sources.secureRandom());
         this.raft = raft;
         this.members = new RaftMembers(raft);
@@ -130,16 +131,14 @@ public final class ManagerNode implements AutoCloseable {
         this.readiness = new Readiness(peers, known::all, raftConfig.member().nodeId(), raft, reads, clock);
         this.proposer = new ProposalGate(
                 new LeaderProposer(raft, reads, states, link, log, sources.nanoTime(), sources.secureRandom()), states);
-        this.saved = new SavedStates(
-                config.directory(),
-                states::current,
-                this::backup,
-                config.directory().toFile()::getUsableSpace);
+        var directory = config.directory();
+        this.saved = new SavedStates(directory, states::current, this::backup, directory.toFile()::getUsableSpace);
         this.lockWatch = new LockWatch(keys, saved, states, context.identitySeal());
         var legacy = new LegacyExecEndpoint(logs::announce, states, sources.nanoTime(), sources.secureRandom());
         var calls =
                 new ChannelEndpoint(dispatcher::isCurrent, legacy, states, sources.nanoTime(), sources.secureRandom());
         var nodes = new CallRouter(link::channel, calls);
+        this.images = ManagerFactory.imageStore(config, tls, context, proposer, states);
         this.control = control(throughLeader(new LeaderLogs(link), logs), nodes);
         var writer = new Writer(proposer, states, clock);
         var admission = new NodeAdmission(writer, clock, new Signers(externalCa(), sources.secureRandom(), clock));
@@ -158,6 +157,7 @@ public final class ManagerNode implements AutoCloseable {
                                         new ProposalsEndpoint(log),
                                         new ReadsEndpoint(log, reads),
                                         new LogsEndpoint(own),
+                                        images.service(),
                                         new UsageEndpoint(usages, dispatcher::serves),
                                         dispatcher,
                                         new LogBrokerEndpoint(logs, dispatcher::isCurrent),
@@ -166,27 +166,13 @@ public final class ManagerNode implements AutoCloseable {
                         .toList());
     }
 
-    private static RaftConfig raftConfig(
-            ManagerConfig config, TlsContexts tls, MemberFile.Contents stored, ManagerContext context) {
-        return new RaftConfig(
-                config.directory(),
-                stored.member(),
-                tls.identity().clusterId(),
-                stored.epoch(),
-                config.raftListen(),
-                config.raftAdvertise(),
-                tls,
-                config.timings(),
-                config.snapshotEntries(),
-                context.meters());
-    }
-
     /** Starts the Raft member, and then the server. If that fails, no part of the manager runs. */
     void start() {
         raft.start(terms);
         readiness.start();
         lockWatch.start();
         usageCopier.start();
+        images.start();
         try {
             server.start();
         } catch (RuntimeException e) {
@@ -219,6 +205,7 @@ public final class ManagerNode implements AutoCloseable {
                 nodes,
                 externalCa(),
                 context.repositories(),
+                Optional.of(images),
                 context.outbound().environment(),
                 () -> usage.latest().traffic(),
                 sources.clock(),
@@ -385,6 +372,7 @@ public final class ManagerNode implements AutoCloseable {
         readiness.close();
         lockWatch.close();
         usageCopier.close();
+        images.close();
         raft.close();
     }
 }

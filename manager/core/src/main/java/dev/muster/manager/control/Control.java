@@ -13,6 +13,7 @@ import dev.muster.manager.control.container.TaskDetails;
 import dev.muster.manager.control.container.Volumes;
 import dev.muster.manager.control.follow.Following;
 import dev.muster.manager.control.image.ImageCatalog;
+import dev.muster.manager.control.image.ImageShares;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.Logs;
 import dev.muster.manager.control.network.Networks;
@@ -40,6 +41,7 @@ import dev.muster.manager.control.user.Invitations;
 import dev.muster.manager.control.user.SharedDashboard;
 import dev.muster.manager.control.user.Users;
 import dev.muster.manager.git.Git;
+import dev.muster.manager.images.ImageStore;
 import dev.muster.manager.login.Passwords;
 import dev.muster.manager.registry.LoginCheck;
 import dev.muster.manager.state.ClusterStates;
@@ -50,6 +52,7 @@ import dev.muster.manager.trust.RootUpdate;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -69,6 +72,7 @@ public record Control(
         Configs configs,
         RegistryLogins registries,
         ImageCatalog images,
+        ImageShares shares,
         RegistryTrust trust,
         Networks networks,
         Routes routes,
@@ -88,7 +92,7 @@ public record Control(
         Users users,
         Invitations invitations,
         SharedDashboard dashboard) {
-    /** Creates an API that cannot reach a backup target, and knows no traffic. */
+    /** Creates an API that cannot reach a backup target, stores no images, and knows no traffic. */
     public static Control of(
             Proposer proposer,
             ClusterStates states,
@@ -107,6 +111,7 @@ public record Control(
                 nodes,
                 outside,
                 Repositories.NONE,
+                Optional.empty(),
                 Map.of(),
                 Map::of,
                 clock,
@@ -131,6 +136,7 @@ public record Control(
             NodeChannel nodes,
             ExternalAuthority outside,
             Repositories repositories,
+            Optional<ImageStore> store,
             Map<String, String> environment,
             Supplier<Map<String, ServiceTraffic>> traffic,
             InstantSource clock,
@@ -151,6 +157,7 @@ public record Control(
                 new Configs(transactions, clock, random),
                 new RegistryLogins(transactions, new LoginCheck(images.access(), clock)),
                 new ImageCatalog(transactions),
+                new ImageShares(transactions, store),
                 new RegistryTrust(transactions),
                 new Networks(transactions, random),
                 new Routes(transactions, traffic, clock),

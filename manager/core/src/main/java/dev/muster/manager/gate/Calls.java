@@ -98,7 +98,10 @@ public record Calls(Control control, HttpCaller caller) {
                 (control, q) -> control.registries().remove(q));
         on(ImageCalls.listSharedImages(), (control, q) -> control.images().list(q));
         on(ImageCalls.unshareImage(), (control, q) -> control.images().unshare(q));
-        on(ImageCalls.pruneSharedImages(), (control, q) -> control.images().prune(q));
+        on(ImageCalls.pruneSharedImages(), (control, q) -> control.shares().prune(q));
+        on(ImageCalls.findLayers(), (control, q) -> control.shares().find(q));
+        on(ImageCalls.uploadLayer(), (control, q) -> control.shares().upload(q));
+        on(ImageCalls.shareImage(), (control, q) -> control.shares().share(q));
         on(TrustCalls.set(), (control, q) -> control.trust().set(q));
         on(TrustCalls.list(), (control, q) -> control.trust().list(q));
         on(TrustCalls.remove(), (control, q) -> control.trust().remove(q));

@@ -9,13 +9,18 @@ import java.util.Optional;
  * written.
  */
 public final class CurrentActor {
-    private static final ScopedValue<Actor> CURRENT = ScopedValue.newInstance();
+    private static final ScopedValue<Optional<Actor>> CURRENT = ScopedValue.newInstance();
 
     private CurrentActor() {}
 
     /** Does the work in the name of somebody. */
     public static <T, X extends Throwable> T as(Actor actor, ScopedValue.CallableOp<T, X> work) throws X {
-        return ScopedValue.where(CURRENT, actor).call(work);
+        return ScopedValue.where(CURRENT, Optional.of(actor)).call(work);
+    }
+
+    /** Does a step of a request in nobody's name, so that it gets no audit entry. */
+    public static void asCluster(Runnable work) {
+        ScopedValue.where(CURRENT, Optional.empty()).run(work);
     }
 
     /**
@@ -24,7 +29,7 @@ public final class CurrentActor {
      */
     public static Optional<Actor> current() {
         return CURRENT.isBound()
-                ? Optional.of(CURRENT.get())
+                ? CURRENT.get()
                 : Caller.known().filter(caller -> caller.identity().isEmpty()).map(CurrentActor::newNode);
     }
 

@@ -4,7 +4,6 @@ import dev.muster.api.Blob;
 import dev.muster.api.ImageReference;
 import dev.muster.api.ListSharedImagesRequest;
 import dev.muster.api.ListSharedImagesResponse;
-import dev.muster.api.PruneSharedImagesRequest;
 import dev.muster.api.PruneSharedImagesResponse;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UnshareImageRequest;
@@ -47,11 +46,21 @@ public final class ImageCatalog {
         });
     }
 
-    public PruneSharedImagesResponse prune(PruneSharedImagesRequest request) {
-        return transactions.commit("PruneSharedImages", ImageCatalog::removeUnused);
+    /** Refuses if a manager would take the last copy of an image with it. Without a quorum, it may always leave. */
+    public void checkLeave(String nodeId) {
+        if (SharedImages.all(transactions.afterwards()).isEmpty()) {
+            return;
+        }
+        ClusterState state;
+        try {
+            state = transactions.read();
+        } catch (ControlFailure _) {
+            return;
+        }
+        var _ = Copies.requireOthers(state, nodeId);
     }
 
-    private static PruneSharedImagesResponse removeUnused(ClusterState state, ChangeSetBuilder changes) {
+    static PruneSharedImagesResponse removeUnused(ClusterState state, ChangeSetBuilder changes) {
         var response = PruneSharedImagesResponse.newBuilder();
         var used = SharedImages.referrers(state).keySet();
         var freed = new HashSet<Blob>();

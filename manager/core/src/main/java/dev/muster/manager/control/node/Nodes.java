@@ -19,6 +19,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.api.UpdateNodeResponse;
+import dev.muster.manager.control.image.Copies;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
@@ -92,6 +93,9 @@ public final class Nodes {
             if (request.getSpec().getRole() != node.getSpec().getRole()) {
                 ManagerQuorum.requireChange(state, node, request.getSpec().getRole())
                         .forEach(changes::require);
+                if (request.getSpec().getRole() == NodeRole.ROLE_WORKER) {
+                    Copies.requireOthers(state, node.getId()).forEach(changes::require);
+                }
             }
             var changed = node.toBuilder()
                     .setSpec(request.getSpec())
