@@ -62,17 +62,20 @@ public final class ClusterImages {
         }
         try {
             while (true) {
-                next.report(awaitReports());
+                next.report(awaitReports(next));
             }
         } finally {
             lock.update(() -> leader = leader.filter(current -> !current.equals(next)));
         }
     }
 
-    private List<LayerReport> awaitReports() throws InterruptedException {
+    private List<LayerReport> awaitReports(Leader receiver) throws InterruptedException {
         try (var _ = lock.holdInterruptibly()) {
             do {
                 lock.await(() -> !unsent.isEmpty(), RENEWAL);
+                if (!leader.equals(Optional.of(receiver))) {
+                    throw new InterruptedException("a newer session reports the layers");
+                }
                 layers.values().stream()
                         .filter(LayerReport::hasSource)
                         .forEach(layer -> unsent.put(layer.getDigest(), layer));

@@ -115,6 +115,7 @@ final class PeerDownloads implements AutoCloseable {
                 timeout,
                 nanos)) {
             if (target.take(in)) {
+                unreachable.remove(source.getNodeId());
                 return Optional.empty();
             }
         } catch (EOFException e) {

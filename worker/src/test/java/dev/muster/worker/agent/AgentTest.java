@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
+import dev.muster.api.Blob;
 import dev.muster.api.ContainerIds;
 import dev.muster.api.Listening;
 import dev.muster.api.NodeProblem;
@@ -32,6 +33,7 @@ import dev.muster.worker.task.TaskLab;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +87,27 @@ class AgentTest {
         assertThat(told.getUsage().getMemoryKib()).isPositive();
         assertThat(told.getUsage().getDiskSizeMib())
                 .isGreaterThanOrEqualTo(told.getUsage().getDiskMib());
+    }
+
+    @Test
+    void knowsWhichImagesAreSharedAfterARestartWithoutManagers() throws Exception {
+        var image = Blob.newBuilder()
+                .setDigest("sha256:" + "a".repeat(64))
+                .setSize(7)
+                .build();
+        var manager = node.manager();
+        node.connect(manager.address());
+        awaitSession(manager);
+        manager.assign(complete(1, 1, AgentLab.set(Assignment.newBuilder().setSharedImage(image)))
+                .build());
+        await("acknowledged", () -> manager.acknowledged.contains(generation(1, 1)));
+        node.agent.close();
+        node.agent.controllers().sharedImages().assign(Map.of());
+
+        node.newAgent();
+
+        assertThat(node.agent.controllers().sharedImages().assigned(image.getDigest()))
+                .contains(image);
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.muster.api.FindSourceRequest;
 import dev.muster.api.FindSourceResponse;
 import dev.muster.api.LayerReport;
 import dev.muster.api.SharedImage;
-import dev.muster.api.TaskStates;
 import dev.muster.blob.BlobTickets;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
@@ -56,9 +55,7 @@ final class LayerSources {
 
     FindSourceResponse find(String nodeId, FindSourceRequest request, Duration maxWait) {
         var state = states.get();
-        var image = state.tasksByNode(nodeId).values().stream()
-                .filter(task -> !TaskStates.ended(task))
-                .flatMap(task -> NodeItems.sharedImages(state, task))
+        var image = SharedImages.neededOn(state, nodeId).stream()
                 .filter(used -> used.getId().equals(request.getImage()))
                 .findFirst()
                 .orElseThrow(LayerSources::denied);

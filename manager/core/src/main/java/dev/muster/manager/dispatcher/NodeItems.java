@@ -108,7 +108,7 @@ final class NodeItems {
     }
 
     /** The shared images that a task runs, or gets next. */
-    static Stream<SharedImage> sharedImages(ClusterState state, Task task) {
+    private static Stream<SharedImage> sharedImages(ClusterState state, Task task) {
         return Stream.concat(Stream.of(state.revision(task)), nextRevision(state, task).stream())
                 .flatMap(revision ->
                         SharedImages.usedBy(state, revision.getTask().getContainer()).stream());

@@ -7,6 +7,7 @@ import dev.muster.api.NetworkFeatures;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.SharedImage;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.manager.simulation.Specs;
@@ -70,6 +71,16 @@ class OlderNodesTest {
                 .isEqualTo(
                         "no suitable node (version too old on 1 node): a port on one address needs a newer Muster: upgrade the nodes");
         assertThat(scheduledWith("new", 3).getNodeId()).isEqualTo("new");
+    }
+
+    @Test
+    void aNodeThatWouldAskARegistryGetsNoTaskOfASharedImage() {
+        var digest = "sha256:" + "a".repeat(64);
+        state.put(SharedImage.newBuilder().setId(digest).build());
+        spec.getTaskBuilder().getContainerBuilder().setImage("app:1@" + digest);
+
+        assertThat(scheduledWith("old", 10).getStatus().getErr()).contains("a shared image needs a newer Muster");
+        assertThat(scheduledWith("new", 11).getNodeId()).isEqualTo("new");
     }
 
     /** Adds a node, and returns the task after a pass of the scheduler. */
