@@ -2,6 +2,7 @@ package dev.muster.stack;
 
 import dev.muster.api.StackInputs;
 import dev.muster.api.StackSpec;
+import dev.muster.stack.convert.Builds;
 import dev.muster.stack.convert.ManagerRules;
 import dev.muster.stack.convert.Namespace;
 import dev.muster.stack.convert.Places;
@@ -109,6 +110,7 @@ public record StackFiles(
                         specs.get(),
                         context.warnings(),
                         new Places(new Namespace(stack), merged.get()),
+                        new Builds(new Namespace(stack), merged.get(), context),
                         byValue.getOrDefault(true, List.of()),
                         byValue.getOrDefault(false, List.of()))
                 : new StackResult.Invalid(context.problems().all());

@@ -1,6 +1,7 @@
 package dev.muster.stack;
 
 import dev.muster.api.StackSpec;
+import dev.muster.stack.convert.Builds;
 import dev.muster.stack.convert.Places;
 import dev.muster.stack.document.Problem;
 import java.util.List;
@@ -16,7 +17,8 @@ public sealed interface StackResult {
      * @param places finds the position in the files for the cluster's messages about the specs
      * @param set,unset the variables that the files use: those with a value that is not empty, and the others
      */
-    record Parsed(StackSpec specs, List<String> warnings, Places places, List<String> set, List<String> unset)
+    record Parsed(
+            StackSpec specs, List<String> warnings, Places places, Builds builds, List<String> set, List<String> unset)
             implements StackResult {
         public Parsed {
             warnings = List.copyOf(warnings);

@@ -23,15 +23,10 @@ class GuideFilesTest {
     }
 
     @Test
-    void aServiceWithOnlyABuildNeedsAnImage() {
-        assertThat(guide("three-tier").problems()).isEqualTo("""
-            f1.yml:34:5: no image specified for api, web: nodes pull images from a registry and build none. Build and push:
-              docker build -t REGISTRY/api:1.0 --target production ./backend && docker push REGISTRY/api:1.0
-              docker build -t REGISTRY/web:1.0 ./frontend && docker push REGISTRY/web:1.0
-            Then write into the file:
-              services.api.image: REGISTRY/api:1.0
-              services.web.image: REGISTRY/web:1.0\
-            """);
+    void aServiceWithOnlyABuildGetsTheNameOfAnImage() {
+        var specs = guide("three-tier").specs();
+        assertThat(specs.getBuildOnlyList()).containsExactly("s_api", "s_web");
+        assertThat(specs.getServices(0).getTask().getContainer().getImage()).isEqualTo("s_api:latest");
     }
 
     @Test
@@ -47,7 +42,6 @@ class GuideFilesTest {
                 .containsExactly(
                         "driver: bridge makes an overlay network here, since services run on several nodes: frontend,"
                                 + " backend",
-                        "/stack/.env sets DB_NAME, DB_PASSWORD, DB_USER, JWT_SECRET, REDIS_PASSWORD",
-                        "build has no effect here: nodes pull the image: build and push it before you deploy");
+                        "/stack/.env sets DB_NAME, DB_PASSWORD, DB_USER, JWT_SECRET, REDIS_PASSWORD");
     }
 }

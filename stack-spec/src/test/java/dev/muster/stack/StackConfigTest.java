@@ -128,8 +128,7 @@ class StackConfigTest {
                 .extracting(Object::toString)
                 .satisfiesExactlyInAnyOrder(
                         problem -> assertThat(problem).startsWith("f1.yml:2:68: service a: cpus: failed to parse 500m"),
-                        problem -> assertThat(problem).startsWith("f1.yml:2:28: service a: undefined network \"n\""),
-                        problem -> assertThat(problem).startsWith("f1.yml:3:7: no image specified for b"));
+                        problem -> assertThat(problem).startsWith("f1.yml:2:28: service a: undefined network \"n\""));
         assertThat(rendered.warnings())
                 .containsExactly("open /stack/gone: no such file or directory: a deployment needs it");
         assertThat(Stacks.of(file).rendered(false).refused()).isEmpty();

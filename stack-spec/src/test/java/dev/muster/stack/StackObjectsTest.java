@@ -222,8 +222,7 @@ class StackObjectsTest {
                                 + " mean \"nocopy\"?)",
                         "f1.yml:13:43: ignoring unknown option \"sise\" of services.web.volumes.2.tmpfs (did you mean"
                                 + " \"size\"?)",
-                        "f1.yml:14:26: ignoring unknown option \"nam\" of configs.c.external (did you mean \"name\"?)",
-                        "build has no effect here: nodes pull the image: build and push it before you deploy");
+                        "f1.yml:14:26: ignoring unknown option \"nam\" of configs.c.external (did you mean \"name\"?)");
     }
 
     @Test

@@ -1,79 +1,227 @@
 package dev.muster.stack.convert;
 
+import dev.muster.api.ImageReference;
 import dev.muster.api.LetterCase;
-import dev.muster.stack.document.Position;
+import dev.muster.stack.convert.ImageBuild.Option;
+import dev.muster.stack.document.Problem;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
+import dev.muster.stack.load.BuildContexts;
+import dev.muster.stack.load.LoadContext;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Reports services that have {@code build} but no image name. Nodes only pull images, so one message explains how to
- * build and push them.
+ * The {@code build} keys of a stack. They are read only on demand: their mistakes do not stop a deploy that builds
+ * nothing, and the values of their secrets are not among the variables that the cluster keeps.
  */
-final class Builds {
+public final class Builds {
 
-    private Builds() {}
+    private static final Set<String> KEYS = Set.of(
+            "context",
+            "dockerfile",
+            "dockerfile_inline",
+            "args",
+            "target",
+            "secrets",
+            "ssh",
+            "labels",
+            "platforms",
+            "no_cache",
+            "pull",
+            "network");
+
+    /**
+     * The build of one service.
+     *
+     * @param service with the stack's prefix
+     * @param image as the service's spec has it
+     * @param platforms those that the file names
+     */
+    public record Entry(String service, String image, List<String> platforms, ImageBuild build) {}
+
+    /** The entries are in the order of the files; they count only if there are no problems */
+    public record Read(List<Entry> entries, List<String> warnings, List<Problem> problems) {}
+
+    private final Namespace namespace;
+    private final Value.Mapping stack;
+    private final LoadContext context;
+
+    public Builds(Namespace namespace, Value.Mapping stack, LoadContext context) {
+        this.namespace = namespace;
+        this.stack = stack;
+        this.context = context;
+    }
 
     static boolean isOnlyBuilt(Value.Mapping service) {
         return service.text("image").isBlank() && service.find("build").isPresent();
     }
 
-    static void check(Value.Mapping stack, Problems problems) {
-        Map<String, Value.Mapping> built = new TreeMap<>();
+    /** The service's image, or else STACK_SERVICE. A name that has to be changed gets a suffix that keeps it distinct. */
+    static String image(String fullName, Value.Mapping service) {
+        if (!isOnlyBuilt(service)) {
+            return service.text("image");
+        }
+        if (ImageReference.find(fullName).isPresent()) {
+            return fullName;
+        }
+        String name = LetterCase.lower(fullName) + "_" + Integer.toHexString(fullName.hashCode());
+        return name.replaceAll("[^a-z0-9]+", "_").replaceFirst("^_", "");
+    }
+
+    /** The services that have a build, by their names in the files. */
+    private Map<String, Value.Mapping> built() {
+        Map<String, Value.Mapping> built = new LinkedHashMap<>();
         stack.mapping("services")
-                .ifPresent(services -> services.fields().forEach((name, field) -> {
-                    if (field.value() instanceof Value.Mapping service && isOnlyBuilt(service)) {
+                .ifPresent(all -> all.fields().forEach((name, field) -> {
+                    if (field.value() instanceof Value.Mapping service
+                            && service.mapping("build").isPresent()) {
                         built.put(name, service);
                     }
                 }));
-        if (built.isEmpty()) {
-            return;
-        }
-        Position at = built.values().iterator().next().keyAt("build");
-        String steps = built.entrySet().stream()
-                .map(service -> "\n  " + command(service.getKey(), service.getValue()))
-                .collect(Collectors.joining());
-        String lines = built.keySet().stream()
-                .map(name -> "\n  services." + name + ".image: " + image(name))
-                .collect(Collectors.joining());
-        problems.add(
-                at,
-                "no image specified for " + String.join(", ", built.keySet())
-                        + ": nodes pull images from a registry and build none. Build and push:" + steps
-                        + "\nThen write into the file:" + lines);
+        return built;
     }
 
-    private static String image(String service) {
-        return "REGISTRY/" + LetterCase.lower(service) + ":1.0";
+    /** The full names of the services that have a build. */
+    public List<String> services() {
+        return built().keySet().stream().map(namespace::scope).toList();
     }
 
-    private static String command(String service, Value.Mapping definition) {
-        Value.Mapping build = definition.mapping("build").orElseThrow();
-        String context = build.text("context").isEmpty() ? "." : build.text("context");
-        StringBuilder command = new StringBuilder("docker build -t " + image(service));
+    /** The secrets that builds use, by their names in the files. */
+    Set<String> secrets() {
+        return built().values().stream()
+                .flatMap(service -> service.mapping("build").orElseThrow().items("secrets").stream())
+                .map(secret -> ((Value.Mapping) secret).text("source"))
+                .collect(Collectors.toSet());
+    }
+
+    public Read read() {
+        var problems = new Problems();
+        List<String> warnings = new ArrayList<>();
+        List<Entry> entries = new ArrayList<>();
+        Map<String, Entry> byImage = new HashMap<>();
+        built().forEach((name, service) -> {
+            Value.Mapping build = service.mapping("build").orElseThrow();
+            build.fields().keySet().stream()
+                    .filter(key -> !KEYS.contains(key) && !key.startsWith("x-"))
+                    .forEach(key -> warnings.add(build.keyAt(key) + ": build." + key + " has no effect"));
+            String image = ImageReference.familiar(image(namespace.scope(name), service));
+            var entry = new Entry(
+                    namespace.scope(name), image, texts(build, "platforms", problems), convert(build, problems));
+            Entry other = byImage.putIfAbsent(image, entry);
+            if (image.contains("@")) {
+                problems.add(
+                        service.keyAt("image"),
+                        "service " + name + ": an image with a digest cannot be built",
+                        "remove the digest");
+            } else if (other != null && !other.build().equals(entry.build())) {
+                problems.add(
+                        service.keyAt("build"),
+                        other.service() + " and " + entry.service() + " build " + image + " in different ways",
+                        "give each image its own name");
+            }
+            entries.add(entry);
+        });
+        return new Read(entries, warnings, problems.all());
+    }
+
+    private ImageBuild convert(Value.Mapping build, Problems problems) {
+        String directory = BuildContexts.absolute(build, context);
         String file = build.text("dockerfile");
-        if (!List.of("", "Dockerfile", "./Dockerfile").contains(file)) {
-            command.append(" -f ").append(quoted(file.startsWith("/") ? file : context + "/" + file));
+        String inline = build.text("dockerfile_inline");
+        if (build.find("dockerfile_inline").isPresent() && (inline.isEmpty() || !file.isEmpty())) {
+            problems.add(
+                    build.keyAt("dockerfile_inline"),
+                    "build.dockerfile_inline must be a text, and excludes build.dockerfile");
         }
-        if (!build.text("target").isEmpty()) {
-            command.append(" --target ").append(quoted(build.text("target")));
+        if (!file.isEmpty() && !BuildContexts.isUrl(directory)) {
+            file = context.in(directory, context.variables()).absolute(file);
         }
-        build.mapping("args")
-                .ifPresent(args -> args.fields()
-                        .forEach((name, field) -> command.append(" --build-arg ")
-                                .append(quoted(field.value().isNull() ? name : name + "=" + args.text(name)))));
-        return command.append(' ')
-                .append(quoted(context))
-                .append(" && docker push ")
-                .append(image(service))
-                .toString();
+        List<Option> options = options(build, problems);
+        Map<String, String> secrets = new HashMap<>();
+        if (build.find("secrets")
+                .filter(value -> !(value instanceof Value.Sequence))
+                .isPresent()) {
+            problems.add(build.keyAt("secrets"), "build.secrets must be a list");
+        }
+        for (Value item : build.items("secrets")) {
+            var use = (Value.Mapping) item;
+            String source = use.text("source");
+            String id = use.text("target").isEmpty() ? source : use.text("target");
+            Value.Mapping secret =
+                    stack.mapping("secrets").flatMap(all -> all.mapping(source)).orElse(Value.Mapping.empty(use.at()));
+            String variable = secret.text("environment");
+            if (secret.find("content").isPresent()) {
+                secrets.put(id, secret.text("content"));
+            } else if (!variable.isEmpty()) {
+                context.variables()
+                        .named(variable)
+                        .ifPresentOrElse(
+                                value -> secrets.put(id, value),
+                                () -> problems.add(
+                                        use.at(), "secret " + source + ": the variable " + variable + " is not set"));
+            } else if (secret.find("file").isPresent()) {
+                options.add(new Option("secret", "id=" + id + ",src=" + secret.text("file")));
+            } else {
+                problems.add(
+                        use.at(),
+                        "a build cannot read the secret \"" + source + "\"",
+                        "define it under secrets, with file or environment");
+            }
+        }
+        return new ImageBuild(directory, file, inline, options, secrets);
     }
 
-    /** Quotes a word for a shell. */
-    private static String quoted(String word) {
-        return word.matches("[\\w./:=@%+,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    private List<Option> options(Value.Mapping build, Problems problems) {
+        List<Option> options = new ArrayList<>();
+        build.mapping("args")
+                .ifPresent(args -> new TreeSet<>(args.fields().keySet())
+                        .forEach(name -> args.scalar(name)
+                                .map(Value.Scalar::text)
+                                .or(() -> context.variables().named(name))
+                                .ifPresent(value -> options.add(new Option("build-arg", name + "=" + value)))));
+        build.mapping("labels")
+                .ifPresent(labels -> new TreeSet<>(labels.fields().keySet())
+                        .forEach(name -> options.add(new Option("label", name + "=" + labels.text(name)))));
+        for (String key : List.of("target", "network")) {
+            if (!build.text(key).isEmpty()) {
+                options.add(new Option(key, build.text(key)));
+            }
+        }
+        for (String key : List.of("no_cache", "pull")) {
+            if (build.text(key).equalsIgnoreCase("true")) {
+                options.add(new Option(key.replace('_', '-'), "true"));
+            } else if (build.find(key).isPresent() && !build.text(key).equalsIgnoreCase("false")) {
+                problems.add(build.keyAt(key), "build." + key + " must be true or false");
+            }
+        }
+        List<String> keys = build.mapping("ssh")
+                .map(ssh -> ssh.fields().keySet().stream()
+                        .map(id -> id + "=" + ssh.text(id))
+                        .toList())
+                .orElseGet(() -> texts(build, "ssh", problems));
+        for (String key : keys) {
+            String[] parts = key.split("=", 2);
+            boolean agent = parts.length == 1 || parts[1].isEmpty();
+            options.add(new Option("ssh", agent ? parts[0] : parts[0] + "=" + context.absolute(parts[1])));
+        }
+        return options;
+    }
+
+    private static List<String> texts(Value.Mapping build, String key, Problems problems) {
+        Optional<Value> value = build.find(key);
+        if (value.orElse(null) instanceof Value.Sequence list
+                && list.texts().count() == list.items().size()) {
+            return list.texts().toList();
+        }
+        value.ifPresent(wrong -> problems.add(wrong.at(), "build." + key + " must be a list of strings"));
+        return List.of();
     }
 }

@@ -57,7 +57,6 @@ final class Ignored {
             Map.entry("x-pre-stop", "the hook is x-pre_stop"),
             Map.entry("annotations", "use labels"),
             Map.entry("blkio_config", "disk bandwidth cannot be limited"),
-            Map.entry("build", "nodes pull the image: build and push it before you deploy"),
             Map.entry("cgroup", OWN),
             Map.entry("cgroup_parent", OWN),
             Map.entry("cgroupns_mode", OWN),

@@ -73,8 +73,10 @@ final class ServiceConverter {
 
     ServiceSpec convert(String name, Value.Mapping service) {
         Value.Mapping deploy = service.mapping("deploy").orElse(Value.Mapping.empty(service.at()));
-        String image = service.text("image");
-        if (image.isBlank() && !(dependencies.isPresent() && Builds.isOnlyBuilt(service))) {
+        String image = context.dialect() == Dialect.COMPOSE
+                ? Builds.image(namespace.scope(name), service)
+                : service.text("image");
+        if (image.isBlank()) {
             problems.add(
                     service.scalar("image").map(Value::at).orElse(service.at()),
                     "invalid image reference for service " + name + ": no image specified",
@@ -83,7 +85,7 @@ final class ServiceConverter {
         String lower = inLowerCase(image);
         if (!lower.equals(image)) {
             problems.add(
-                    service.scalar("image").orElseThrow().at(),
+                    service.scalar("image").map(Value::at).orElse(service.at()),
                     "service " + name + ": image " + image + ": a repository's name must be in lower case",
                     "write " + lower);
         }

@@ -7,12 +7,13 @@ import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.load.LoadContext;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
  * Converts a merged stack to its specs. Services are sorted by name. The result has the networks and external objects
- * that a service uses, and all secrets and configs that the file defines.
+ * that a service uses, and all secrets and configs that the file defines, except secrets that only builds use.
  */
 public final class StackConverter {
 
@@ -27,9 +28,6 @@ public final class StackConverter {
     /** Adds to the context's problems and warnings; the result counts only if there are no problems. */
     public StackSpec convert(Value.Mapping stack) {
         context.warnings().addAll(Ignored.warnings(stack, context.dialect()));
-        if (context.dialect() == Dialect.COMPOSE) {
-            Builds.check(stack, context.problems());
-        }
         stack.scalar("name").ifPresent(this::named);
         StackSpec.Builder result = StackSpec.newBuilder().setNamespace(namespace.name());
         var services = new ServiceConverter(namespace, stack, context);
@@ -38,6 +36,9 @@ public final class StackConverter {
             int before = context.problems().all().size();
             ServiceSpec service = services.convert(name, (Value.Mapping) field.value());
             result.addServices(service);
+            if (Builds.isOnlyBuilt((Value.Mapping) field.value())) {
+                result.addBuildOnly(namespace.scope(name));
+            }
             if (context.problems().all().size() == before) {
                 rules.check(name, field, service);
             }
@@ -102,8 +103,13 @@ public final class StackConverter {
             container.getConfigsList().forEach(config -> usedConfigs.add(config.getConfigName()));
         }
         var objects = objectConverter();
+        Set<String> ofBuilds =
+                context.dialect() == Dialect.COMPOSE ? new Builds(namespace, stack, context).secrets() : Set.of();
         entries(stack, "secrets").forEach((name, field) -> {
             Value.Mapping entry = (Value.Mapping) field.value();
+            if (ofBuilds.contains(name) && !usedSecrets.contains(namespace.nameOf(name, entry))) {
+                return;
+            }
             if (!entry.flag("external")) {
                 result.addSecrets(objects.secret(name, entry));
             } else if (usedSecrets.contains(namespace.nameOf(name, entry))) {

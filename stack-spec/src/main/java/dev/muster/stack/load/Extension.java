@@ -72,6 +72,7 @@ final class Extension {
         Value.Mapping base = service(other.get(), target, further);
         if (!path.isEmpty()) {
             base = withAbsoluteEnvFiles(base, other.get().context());
+            base = BuildContexts.anchored(base, other.get().context());
         }
         return FileMerge.extend(cleared(file, name, base), own, file.context().warnings());
     }

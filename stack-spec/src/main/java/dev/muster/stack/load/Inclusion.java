@@ -75,7 +75,13 @@ final class Inclusion {
                 ? StackLoader.parent(context.absolute(paths.getFirst()))
                 : context.absolute(entry.text("project_directory"));
         LoadContext there = context.in(directory, variables(entry, directory, context));
-        return new StackLoader(there, interpolate, new Inclusion(interpolate, further, files)).merge(sources);
+        return new StackLoader(there, interpolate, new Inclusion(interpolate, further, files))
+                .merge(sources)
+                .map(stack -> stack.change(
+                        "services",
+                        services -> FileLoader.entries(
+                                (Value.Mapping) services,
+                                (_, field) -> BuildContexts.anchored((Value.Mapping) field.value(), there))));
     }
 
     private static Variables variables(Value.Mapping entry, String directory, LoadContext context) {
@@ -100,7 +106,11 @@ final class Inclusion {
                     .ifPresent(others -> others.fields().forEach((name, other) -> {
                         Value.Field own = entries.putIfAbsent(name, withoutEnvFiles(other));
                         if (own != null
-                                && !own.value().bare().equals(other.value().bare())) {
+                                && !(own.value() instanceof Value.Mapping entry
+                                                ? BuildContexts.anchored(entry, context)
+                                                : own.value())
+                                        .bare()
+                                        .equals(other.value().bare())) {
                             context.problems()
                                     .add(
                                             own.key(),

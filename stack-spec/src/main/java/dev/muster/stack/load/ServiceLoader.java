@@ -240,7 +240,14 @@ final class ServiceLoader {
         if (value instanceof Value.Scalar) {
             return Value.Mapping.empty(value.at()).with("context", value);
         }
-        return ((Value.Mapping) value).change("args", Forms::variables).change("labels", Forms::labels);
+        return ((Value.Mapping) value)
+                .change("args", Forms::variables)
+                .change("labels", Forms::labels)
+                .change(
+                        "secrets",
+                        all -> all instanceof Value.Sequence
+                                ? Forms.each(all, item -> Stream.of(fileReference(item)))
+                                : all);
     }
 
     private Value deployment(Value.Mapping deploy, String path) {

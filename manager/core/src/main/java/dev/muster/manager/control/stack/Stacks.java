@@ -55,7 +55,12 @@ public final class Stacks {
         var before = transactions.read();
         // An invalid stack is refused before registries are asked.
         plan(before, scratch(), labelled).decide(labelled.getStack().getServicesList(), labelled.getPrune());
-        var decided = images.decide(before, labelled);
+        if (request.getDryRun() && request.getPlanBuilds()) {
+            return ApplyStackResponse.newBuilder()
+                    .setBuildPlan(BuiltImages.plan(before, labelled.getStack()))
+                    .build();
+        }
+        var decided = images.decide(before, BuiltImages.pinned(before, labelled));
         var plan = request.getDryRun()
                 ? plan(before, scratch(), labelled).decide(decided.services(), labelled.getPrune())
                 : transactions.commit("ApplyStack", (state, changes) -> {
@@ -93,7 +98,7 @@ public final class Stacks {
 
     /** The services with the images that a deploy would give them. Asks the registries. */
     public List<ServiceSpec> withImages(ClusterState state, ApplyStackRequest request) {
-        return images.decide(state, request).services();
+        return images.decide(state, BuiltImages.pinned(state, request)).services();
     }
 
     private StackPlan plan(ClusterState state, ChangeSetBuilder changes, ApplyStackRequest request) {

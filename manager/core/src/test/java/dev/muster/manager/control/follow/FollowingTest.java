@@ -273,7 +273,7 @@ class FollowingTest {
         commit("image: web, volumes: ['./html:/html']");
         assertThatThrownBy(() -> follow(source())).hasMessageContaining("nodes have no checkout");
         commit("build: .");
-        assertThatThrownBy(() -> follow(source())).hasMessageContaining("image");
+        assertThatThrownBy(() -> follow(source())).hasMessageContaining("--build");
         assertThat(cluster.proposals()).isEqualTo(proposals);
     }
 
