@@ -3,6 +3,7 @@ package dev.muster.cli;
 import dev.muster.cli.auth.LoginCommands;
 import dev.muster.cli.auth.RegistryCommands;
 import dev.muster.cli.backup.BackupCommands;
+import dev.muster.cli.build.BuildCommand;
 import dev.muster.cli.client.ClientCommands;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandGroup;
@@ -60,11 +61,17 @@ public final class Muster {
     public static CommandTree commands() {
         Map<String, Branch> groups = new LinkedHashMap<>();
         add(groups, "backup", "Manage backups", BackupCommands::commands);
+        add(groups, "builder", "Build images", () -> withBuild(List.of()));
+        add(groups, "buildx", "Build images, for scripts that call docker buildx", () -> withBuild(List.of()));
         add(groups, "client", "Manage the clients that may use the API over TCP", ClientCommands::commands);
         add(groups, "config", "Manage configs", PayloadCommands::configs);
         add(groups, "container", "Manage containers", ContainerCommands::commands);
         add(groups, "context", "Manage contexts (named daemons)", ContextCommands::commands);
-        add(groups, "image", "Manage images of this node, and shared images", ImageCommands::commands);
+        add(
+                groups,
+                "image",
+                "Manage images of this node, and shared images",
+                () -> withBuild(ImageCommands.commands()));
         add(groups, "network", "Manage networks", NetworkCommands::commands);
         add(groups, "node", "Manage nodes", Muster::nodeCommands);
         add(
@@ -87,6 +94,12 @@ public final class Muster {
         groups.put(name, new Branch(summary, () -> new CommandGroup(name, summary, commands.get())));
     }
 
+    private static List<Command> withBuild(List<Command> others) {
+        List<Command> commands = new ArrayList<>(others);
+        commands.addFirst(BuildCommand.command());
+        return commands;
+    }
+
     private static List<Command> nodeCommands() {
         List<Command> commands = new ArrayList<>(NodeCommands.commands());
         commands.addFirst(NodeAdd.command());
@@ -97,6 +110,7 @@ public final class Muster {
     private static Map<String, Supplier<Command>> topLevel() {
         Map<String, Supplier<Command>> commands = new TreeMap<>();
         commands.put("audit", AuditCommand::command);
+        commands.put("build", BuildCommand::command);
         commands.put("completion", CompletionCommand::command);
         commands.put("compose", ComposeCommand::command);
         commands.put("dashboard", DashboardCommand::command);

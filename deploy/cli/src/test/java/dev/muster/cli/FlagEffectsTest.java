@@ -50,9 +50,15 @@ class FlagEffectsTest {
     /** The output of this command differs in each run; ClientCommandsTest tries its flags. */
     private static final String MAKES_KEYS = "client create";
 
+    /** These commands need a builder: BuildCommandTest tries their flags. */
+    private static final Set<String> BUILDS = Set.of("image build", "builder build", "buildx build");
+
     /** These flags write a file, or need signals, a terminal or their own input: other tests try them. */
     private static final Set<String> TRIED_ELSEWHERE = Set.of(
             "backup target --password-stdin",
+            "stack deploy --build",
+            "stack deploy --builder",
+            "stack deploy --push",
             "container create --cidfile",
             "container run --cidfile",
             "image share --from",
@@ -198,7 +204,10 @@ class FlagEffectsTest {
 
     /** A flag that the file does not name must refuse to be used. */
     private void untried(Client client, String path, Command command) {
-        if (WITHOUT_DAEMON.contains(path) || OVER_SSH.contains(path) || path.equals(MAKES_KEYS)) {
+        if (WITHOUT_DAEMON.contains(path)
+                || OVER_SSH.contains(path)
+                || path.equals(MAKES_KEYS)
+                || BUILDS.contains(path)) {
             return;
         }
         for (Flag flag : command.flags().get().all()) {

@@ -9,6 +9,7 @@ public final class Examples {
     /** One example per line. Each begins with the command that it belongs to. */
     private static final String ALL = """
         muster backup target s3:https://s3.example.com/muster --credentials s3_keys
+        muster build -t app:1 .
         muster exec shop_db psql -U postgres
         muster image ls --shared
         muster image share app:1
@@ -44,6 +45,7 @@ public final class Examples {
         muster stack config -c docker-stack.yml
         muster stack deploy -c docker-stack.yml shop
         muster stack deploy -c docker-stack.yml --prune shop
+        muster stack deploy -c docker-stack.yml --build shop
         muster stack diff -c docker-stack.yml shop
         muster stack follow --git https://git.example.com/shop -c stack.yml shop
         muster swarm backup /var/backups/muster

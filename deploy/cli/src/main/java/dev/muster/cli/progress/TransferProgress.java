@@ -11,6 +11,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Shows the daemon's progress messages for an image transfer, one line per layer. On a terminal the lines are redrawn
@@ -22,6 +23,7 @@ public final class TransferProgress {
     private final boolean quiet;
     private final Map<String, String> layers = new LinkedHashMap<>();
     private Screen screen;
+    private String digest = "";
 
     /** @param quiet whether only errors are shown */
     public TransferProgress(Console console, boolean quiet) {
@@ -40,6 +42,14 @@ public final class TransferProgress {
         }
     }
 
+    /** The digest of the image that was pushed, or loaded without a name. */
+    public String digest() {
+        if (digest.isEmpty()) {
+            throw new CommandFailure("the daemon has not reported the image's digest");
+        }
+        return digest;
+    }
+
     private static JsonValue parse(String line) throws IOException {
         try {
             return JsonValue.parse(line);
@@ -53,6 +63,12 @@ public final class TransferProgress {
         if (!error.isEmpty()) {
             throw new CommandFailure(error);
         }
+        Stream.of(
+                        message.text("aux", "Digest"),
+                        message.text("stream").replace("Loaded image ID:", "").strip())
+                .filter(text -> text.startsWith("sha256:"))
+                .findFirst()
+                .ifPresent(found -> digest = found);
         String status = message.text("status");
         String id = message.text("id");
         if (quiet) {

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** A private file that loses its name as it is opened, so that nothing is left however the command ends. */
-final class TemporaryFile {
+public final class TemporaryFile {
 
     private TemporaryFile() {}
 
@@ -48,7 +48,7 @@ final class TemporaryFile {
     }
 
     /** Images are large, and /tmp is often in memory. */
-    private static Path directory(Console console) {
+    public static Path directory(Console console) {
         String chosen = console.variable("TMPDIR");
         if (!chosen.isEmpty()) {
             return console.directory().resolve(chosen);

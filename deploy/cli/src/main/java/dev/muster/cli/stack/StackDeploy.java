@@ -4,6 +4,7 @@ import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.Kind;
 import dev.muster.api.LetterCase;
 import dev.muster.api.StackAction;
+import dev.muster.cli.build.StackBuild;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ExitCodes;
 import dev.muster.cli.command.Invocation;
@@ -29,6 +30,7 @@ final class StackDeploy {
 
     static Flags flags() {
         return StackRequest.flags()
+                .addAll(StackBuild.flags())
                 .boolTrue("detach", 'd', "Return immediately (default); --detach=false waits until the tasks run")
                 .duration("timeout", "", "Longest time to wait for the tasks, such as 5m (means --detach=false)")
                 .quiet("Show no progress")
@@ -38,16 +40,15 @@ final class StackDeploy {
 
     static int run(Invocation invocation) {
         Optional<Duration> timeout = timeout(invocation);
-        StackRequest request = StackRequest.read(invocation);
+        checkFlags(invocation);
+        StackRequest written = StackRequest.read(invocation);
+        StackRequest request = invocation.is("build") ? written.built(invocation) : written.unbuilt(invocation);
         if (invocation.is("dry-run")) {
             boolean changes = StackDiff.print(invocation, request.dryRun(false).send(invocation));
             if (!changes && invocation.text("format").isEmpty()) {
                 invocation.print("Nothing would change");
             }
             return 0;
-        }
-        if (invocation.arguments().has("format")) {
-            throw new CommandFailure("--format needs --dry-run");
         }
         ApplyStackResponse response = request.send(invocation);
         response.getActionsList().forEach(action -> print(invocation, action));
@@ -65,6 +66,18 @@ final class StackDeploy {
         }
         RouteNotes.addresses(invocation, request.request().getStack().getServicesList());
         return 0;
+    }
+
+    private static void checkFlags(Invocation invocation) {
+        if (invocation.arguments().has("format") && !invocation.is("dry-run")) {
+            throw new CommandFailure("--format needs --dry-run");
+        }
+        if ((invocation.is("push") || invocation.arguments().has("builder")) && !invocation.is("build")) {
+            throw new CommandFailure("--push and --builder need --build");
+        }
+        if (invocation.is("build") && invocation.is("strict-swarm")) {
+            throw new CommandFailure("--strict-swarm ignores build: leave out either it or --build");
+        }
     }
 
     private static Optional<Duration> timeout(Invocation invocation) {

@@ -3,6 +3,7 @@ package dev.muster.cli.stack;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.ApplyStackResponse;
+import dev.muster.api.BuildPlan;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
@@ -13,6 +14,7 @@ import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
 import dev.muster.api.StackVariables;
 import dev.muster.cli.auth.RegistryCredentials;
+import dev.muster.cli.build.StackBuild;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
@@ -21,6 +23,7 @@ import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.stack.StackFiles;
 import dev.muster.stack.StackResult;
 import dev.muster.stack.StackTexts;
+import dev.muster.stack.convert.Builds;
 import dev.muster.stack.convert.Places;
 import dev.muster.stack.document.Problem;
 import java.util.List;
@@ -35,7 +38,7 @@ import java.util.stream.Collectors;
  *
  * @param places the positions of the objects in the files
  */
-record StackRequest(ApplyStackRequest request, Places places) {
+record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
 
     static Flags flags() {
         return StackSources.flags()
@@ -74,12 +77,55 @@ record StackRequest(ApplyStackRequest request, Places places) {
         if (invocation.is("with-registry-auth")) {
             request.putAllRegistryAuths(auths(invocation, parsed.specs()));
         }
-        return new StackRequest(request.build(), parsed.places());
+        return new StackRequest(request.build(), parsed.places(), parsed.builds());
+    }
+
+    /** Builds the stack's images, and returns the request that deploys exactly those. */
+    StackRequest built(Invocation invocation) {
+        Builds.Read read = builds.read();
+        read.warnings().forEach(invocation.console()::warn);
+        if (!read.problems().isEmpty()) {
+            throw StackSources.failure(read.problems());
+        }
+        if (read.entries().isEmpty()) {
+            invocation.console().warn("--build has no effect: no service has build:");
+            return this;
+        }
+        StackSpec stack = StackBuild.run(invocation, request.getStack(), read.entries(), buildPlan(invocation));
+        return new StackRequest(request.toBuilder().setStack(stack).build(), places, builds);
+    }
+
+    /** The request for the images that exist already. */
+    StackRequest unbuilt(Invocation invocation) {
+        if (!builds.services().isEmpty() && !invocation.is("strict-swarm")) {
+            invocation.console().warn("Not building " + String.join(", ", builds.services()) + ": --build does that");
+        }
+        if (request.getStack().getBuildOnlyCount() > 0) {
+            // An earlier leader would look for these images at Docker Hub.
+            buildPlan(invocation);
+        }
+        return this;
+    }
+
+    /** Also finds the stack's mistakes before anything is built. */
+    private BuildPlan buildPlan(Invocation invocation) {
+        ApplyStackResponse response = apply(
+                invocation,
+                request.toBuilder()
+                        .setDryRun(true)
+                        .setPlanBuilds(true)
+                        .setResolveImage(ResolveImage.NEVER)
+                        .build());
+        if (!response.hasBuildPlan()) {
+            throw new CommandFailure(
+                    "the cluster runs an earlier version, which cannot use build: upgrade it, or push the images to a registry and name them with image:");
+        }
+        return response.getBuildPlan();
     }
 
     StackRequest dryRun(boolean showValues) {
         return new StackRequest(
-                request.toBuilder().setDryRun(true).setShowValues(showValues).build(), places);
+                request.toBuilder().setDryRun(true).setShowValues(showValues).build(), places, builds);
     }
 
     /** Fails if the cluster refuses the stack. The warnings name services that the files no longer have. */
@@ -88,11 +134,13 @@ record StackRequest(ApplyStackRequest request, Places places) {
                 ? List.of()
                 : StackCommands.servicesOf(invocation, request.getStack().getNamespace(), List.of())
                         .getServicesList();
+        ApplyStackResponse response = apply(invocation, request);
+        return response.toBuilder().addAllWarnings(leftovers(before, response)).build();
+    }
+
+    private ApplyStackResponse apply(Invocation invocation, ApplyStackRequest sent) {
         try {
-            ApplyStackResponse response = invocation.call(ControlCalls.applyStack(), request);
-            return response.toBuilder()
-                    .addAllWarnings(leftovers(before, response))
-                    .build();
+            return invocation.call(ControlCalls.applyStack(), sent);
         } catch (DaemonFailure refusal) {
             throw new CommandFailure(StackRefusal.explain(refusal, places));
         }

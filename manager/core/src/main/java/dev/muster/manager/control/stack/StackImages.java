@@ -118,8 +118,14 @@ public final class StackImages {
         };
     }
 
+    /** A client that has built the image sends its digest, while the label keeps the name. */
     private static boolean sameImage(ServiceSpec spec, Service deployed) {
-        return written(spec).equals(written(deployed.getSpec()));
+        var image = spec.getTask().getContainer().getImage();
+        boolean built = image.contains("@") && !written(spec).contains("@");
+        return written(spec).equals(written(deployed.getSpec()))
+                && (!built
+                        || image.equals(
+                                deployed.getSpec().getTask().getContainer().getImage()));
     }
 
     /** The image as written in the stack file. */

@@ -1,0 +1,184 @@
+package dev.muster.cli.build;
+
+import dev.muster.api.Architectures;
+import dev.muster.api.ImageReference;
+import dev.muster.api.Platform;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Flags;
+import dev.muster.stack.convert.ImageBuild;
+import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.stack.load.BuildContexts;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The flags of {@code muster build}, and the build that they describe. */
+final class BuildFlags {
+
+    static final List<String> LIMITS =
+            List.of("memory", "memory-swap", "cpu-shares", "cpu-period", "cpu-quota", "cpuset-cpus");
+
+    /** Those that builders get as they are, like the limits. */
+    private static final List<String> TEXTS = List.of("cgroup-parent", "network", "progress", "shm-size", "target");
+
+    private static final List<String> LISTS =
+            List.of("add-host", "build-context", "cache-from", "cache-to", "label", "secret", "ssh", "ulimit");
+
+    /** The beginnings of gzip, bzip2, xz and tar files. */
+    private static final Pattern ARCHIVE = Pattern.compile("(?s)\\x1f\\x8b|BZh|\\xfd7zXZ|.{256}\\x00ustar");
+
+    private BuildFlags() {}
+
+    static Flags builder() {
+        return new Flags()
+                .checked(
+                        "builder",
+                        "string",
+                        "",
+                        "Program that builds: docker, podman or buildah (default: the first that is found)",
+                        name -> {
+                            if (!List.of("docker", "buildx", "podman", "buildah")
+                                    .contains(name)) {
+                                throw new SyntaxFailure(
+                                        "expected docker, podman or buildah; BUILDX_BUILDER chooses among buildx's builders");
+                            }
+                        });
+    }
+
+    static Flags flags() {
+        return builder()
+                .list("add-host", "Entry of /etc/hosts for RUN, as HOST:IP")
+                .list("build-arg", "Value of an ARG, as NAME=VALUE, or NAME for that of the variable")
+                .list("build-context", "Further context, as NAME=PATH")
+                .list("cache-from", "Further source of cached layers")
+                .list("cache-to", "Further destination of cached layers")
+                .text("cgroup-parent", "Parent cgroup for RUN")
+                .text("cpu-period", "CPU period for RUN (not with buildx)")
+                .text("cpu-quota", "CPU quota for RUN (not with buildx)")
+                .text("cpu-shares", 'c', "CPU weight for RUN (not with buildx)")
+                .text("cpuset-cpus", "Processors for RUN (not with buildx)")
+                .text("file", 'f', "Dockerfile, or - for standard input (default: PATH/Dockerfile)")
+                .boolTrue("force-rm", "Remove the containers of failed steps; only true is possible")
+                .text("iidfile", "File to write the image's id to")
+                .list("label", "Label of the image, as KEY=VALUE")
+                .bool("load", "Load the image on this node, instead of sharing it")
+                .text("memory", 'm', "Memory limit for RUN (not with buildx)")
+                .text("memory-swap", "Limit of memory and swap for RUN (not with buildx)")
+                .text("network", "Network for RUN: default, host or none")
+                .bool("no-cache", "Run all steps again")
+                .text("output", 'o', "Other destination of the result")
+                .notYet()
+                .list("platform", "Platforms, such as linux/amd64,linux/arm64 (default: that of the node)")
+                .text("progress", "Kind of progress: auto, plain, quiet, or another of buildx")
+                .bool("provenance", "Attest how the image was built; only false is possible")
+                .bool("pull", "Ask registries for newer base images")
+                .bool("push", "Send the image to its registry, instead of sharing it")
+                .quiet("Show only the image's id")
+                .boolTrue("rm", "Remove the containers of steps; only true is possible")
+                .bool("sbom", "Attest what the image contains; only false is possible")
+                .list("secret", "Secret for RUN, as id=ID,src=FILE or id=ID,env=VARIABLE")
+                .text("shm-size", "Size of /dev/shm for RUN")
+                .list("ssh", "SSH agent or key for RUN: default, or ID=PATH")
+                .list("tag", 't', "Name of the image, as NAME[:TAG]")
+                .text("target", "Stage to build")
+                .list("ulimit", "Resource limit for RUN, as NAME=SOFT[:HARD]")
+                .sort();
+    }
+
+    static boolean isQuiet(Invocation invocation) {
+        return invocation.is("quiet")
+                || invocation
+                        .arguments()
+                        .given()
+                        .getOrDefault("progress", List.of())
+                        .contains("quiet");
+    }
+
+    /** The usual spelling of a platform: linux/arm64. */
+    static String platform(String text) {
+        Platform parsed = Architectures.parse(text.strip());
+        if (!parsed.getArchitecture().matches("[\\w-]+(/[\\w.]+)?")) {
+            throw new CommandFailure("\"" + text + "\" is not a platform such as linux/amd64");
+        }
+        return parsed.getOs() + "/" + Architectures.canonical(parsed.getArchitecture());
+    }
+
+    static ImageReference name(String text) {
+        if (text.contains("@")) {
+            throw new CommandFailure("the name of a new image cannot have a digest: " + text);
+        }
+        try {
+            return ImageReference.parse(text);
+        } catch (IllegalArgumentException failure) {
+            throw new CommandFailure(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /** Reads standard input if it has the Dockerfile or the context. */
+    static ImageBuild build(Invocation invocation, Workspace workspace) throws IOException {
+        List<ImageBuild.Option> options = options(invocation);
+        Path directory = invocation.console().directory();
+        var in = new BufferedInputStream(invocation.console().in());
+        String context = invocation.arguments().first();
+        String file = invocation.text("file");
+        if (context.equals("-")) {
+            directory = Files.createDirectory(workspace.file("context"));
+            context = ".";
+            in.mark(512);
+            boolean archive = ARCHIVE.matcher(new String(in.readNBytes(512), StandardCharsets.ISO_8859_1))
+                    .lookingAt();
+            in.reset();
+            if (archive && !file.equals("-")) {
+                Path tar = workspace.file("context.tar");
+                Files.copy(in, tar);
+                workspace.output("tar", "-xpf", tar.toString(), "-C", directory.toString());
+            } else if (file.isEmpty()) {
+                file = "-";
+            } else {
+                throw new CommandFailure(
+                        "with - as the context, --file must name a file in an archive on standard input");
+            }
+        }
+        String inline = file.equals("-") ? Dockerfiles.text(in) : "";
+        file = file.equals("-") ? "" : file;
+        if (!BuildContexts.isUrl(context)) {
+            context = directory.resolve(context).toString();
+            file = file.isEmpty() ? "" : directory.resolve(file).toString();
+        }
+        return new ImageBuild(context, file, inline, options, Map.of());
+    }
+
+    private static List<ImageBuild.Option> options(Invocation invocation) {
+        if (invocation.is("provenance") || invocation.is("sbom")) {
+            throw new CommandFailure("attestations are not supported: build and push with Docker's own buildx");
+        }
+        if (!invocation.is("rm") || !invocation.is("force-rm")) {
+            throw new CommandFailure("the containers of steps cannot be kept: leave out --rm and --force-rm");
+        }
+        List<ImageBuild.Option> options = new ArrayList<>();
+        BiConsumer<String, String> add = (name, value) -> options.add(new ImageBuild.Option(name, value));
+        Stream.concat(TEXTS.stream(), LIMITS.stream())
+                .filter(flag -> !invocation.text(flag).isEmpty())
+                .forEach(flag -> add.accept(flag, invocation.text(flag)));
+        options.remove(new ImageBuild.Option("progress", "quiet"));
+        LISTS.forEach(flag -> invocation.list(flag).forEach(value -> add.accept(flag, value)));
+        Stream.of("no-cache", "pull").filter(invocation::is).forEach(flag -> add.accept(flag, "true"));
+        for (String argument : invocation.list("build-arg")) {
+            if (argument.contains("=")) {
+                add.accept("build-arg", argument);
+            } else if (invocation.console().environment().containsKey(argument)) {
+                add.accept("build-arg", argument + "=" + invocation.console().variable(argument));
+            }
+        }
+        return options;
+    }
+}

@@ -1,0 +1,219 @@
+package dev.muster.cli.build;
+
+import dev.muster.api.ImageReference;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.console.Console;
+import dev.muster.cli.share.ImageTool;
+import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.dockerfile.Dockerfile;
+import dev.muster.stack.convert.ImageBuild;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Builds with buildah, or with Podman, which contains it. Base images are found as Docker finds them. */
+final class Buildah implements Builder {
+
+    private static final String ID = "[0-9a-f]{64}";
+
+    /** The repository of the copies of the node's images. Their tags are their ids on the node. */
+    private static final String IMPORTED = "localhost/muster-base:";
+
+    private final String name;
+    private final String program;
+    private final Workspace workspace;
+    private final Console console;
+    private final NodeImages node;
+
+    /** The ids of the images that this command has built, by platform and name. */
+    private final Map<String, String> built = new HashMap<>();
+
+    Buildah(ImageTool tool, Workspace workspace, NodeImages node) {
+        this.name = tool.name();
+        this.program = tool.path().toString();
+        this.console = tool.console();
+        this.workspace = workspace;
+        this.node = node;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public BuiltImage.Variant build(ImageBuild build, String platform, List<ImageReference> names) throws IOException {
+        Path idFile = workspace.file("id");
+        // The OCI format has no HEALTHCHECK.
+        var line = new ArrayList<>(List.of(
+                program,
+                "build",
+                "--layers",
+                "--force-rm",
+                "--format=docker",
+                "--platform=" + platform,
+                "--iidfile=" + idFile));
+        // After FROM scratch, the cache would otherwise answer with the image of another platform.
+        line.add("--label=muster.platform=" + platform);
+        if (node.isLocal()
+                && console.variable("BUILDAH_RUNTIME").isEmpty()
+                && !node.self().getOciRuntime().isEmpty()) {
+            line.add("--runtime=" + node.self().getOciRuntime());
+        }
+        names.forEach(each -> line.add("--tag=" + each));
+        build.options().forEach(option -> add(option, line));
+        addDockerfile(build, platform, line);
+        Map<String, String> variables = Builder.passSecrets(build, line);
+        line.add(build.context());
+        workspace.show(line, variables);
+        String id = Files.readString(idFile).strip();
+        names.forEach(each -> built.put(platform + " " + each, id.replace("sha256:", "")));
+        Path archive = workspace.file("image.tar");
+        if (name.equals("podman")) {
+            // Unlike push, this also works where Podman runs in a virtual machine.
+            workspace.output(program, "save", "--quiet", "--output=" + archive, id);
+        } else {
+            workspace.output(program, "push", "--quiet", id, "docker-archive:" + archive);
+        }
+        return new BuiltImage.Variant(id, archive);
+    }
+
+    private void add(ImageBuild.Option option, List<String> line) {
+        boolean works = switch (option.name()) {
+            case "cache-from", "cache-to" -> option.value().matches("[^=]+/[^:@=]+");
+            case "progress" -> List.of("auto", "plain").contains(option.value());
+            default -> true;
+        };
+        if (!works) {
+            console.warn("WARNING: " + option.word() + " has no effect: " + name
+                    + (option.name().equals("progress")
+                            ? " prints plain progress"
+                            : " uses its local cache, or a REGISTRY/REPOSITORY without a tag"));
+        } else if (!List.of("pull", "progress").contains(option.name())
+                && !option.word().equals("--network=default")) {
+            line.add(option.word());
+        }
+    }
+
+    /** Adds a copy of the Dockerfile in which the base images have ids or full names. */
+    private void addDockerfile(ImageBuild build, String platform, List<String> line) throws IOException {
+        boolean pull = !build.values("pull").isEmpty();
+        Map<String, String> bases = new HashMap<>();
+        Optional<Dockerfile> file = Dockerfiles.read(build, platform);
+        if (file.isPresent()) {
+            for (String image : file.get().images()) {
+                Optional<ImageReference> reference = ImageReference.find(image);
+                if (reference.isPresent()
+                        && build.values("build-context").stream().noneMatch(other -> other.startsWith(image + "="))) {
+                    bases.put(image, base(reference.get(), platform, pull));
+                }
+            }
+            line.add("--file=" + workspace.write("Dockerfile", file.get().withImages(bases)));
+            Path ignored = Path.of(Dockerfiles.path(build) + ".dockerignore");
+            if (build.inline().isEmpty() && Files.exists(ignored)) {
+                line.add("--ignorefile=" + ignored);
+            }
+        } else if (!build.dockerfile().isEmpty()) {
+            line.add("--file=" + build.dockerfile());
+        }
+        List<String> remote = bases.values().stream()
+                .filter(base -> !base.matches(ID) && !base.startsWith(IMPORTED))
+                .toList();
+        if (pull && remote.size() == bases.size()) {
+            line.add("--pull-always");
+        } else if (pull) {
+            // That option would fail for the local ones.
+            for (String base : remote) {
+                workspace.output(
+                        program,
+                        "pull",
+                        name.equals("podman") ? "--quiet" : "--policy=always",
+                        "--platform=" + platform,
+                        base);
+            }
+        }
+    }
+
+    /** On a host, the daemon supplies the image: it has the loaded and shared ones, and knows the mirrors. */
+    private String base(ImageReference image, String platform, boolean pull) throws IOException {
+        String own = built.get(platform + " " + image);
+        if (own != null) {
+            return own;
+        }
+        boolean ofNode = node.isLocal() && platform.equals(node.platform());
+        Optional<String> id = ofNode && !pull ? node.id(image.familiar()) : Optional.empty();
+        if (id.isEmpty() && !pull && has("localhost/" + image.familiar())) {
+            return "localhost/" + image.familiar();
+        }
+        if (id.isEmpty() && ofNode) {
+            try {
+                node.pull(image);
+                id = node.id(image.familiar());
+            } catch (DaemonFailure | CommandFailure failure) {
+                console.warn("The daemon cannot get " + image.familiar() + ", so " + name + " looks for it: "
+                        + failure.getMessage());
+            }
+        }
+        return id.isPresent() ? imported(id.get()) : image.toString();
+    }
+
+    private boolean has(String image) throws IOException {
+        return workspace.attempt(program, "inspect", "--type=image", image).status() == 0;
+    }
+
+    private String imported(String id) throws IOException {
+        String copy = IMPORTED + id.replace("sha256:", "");
+        if (has(copy)) {
+            return copy;
+        }
+        Path archive = workspace.file("base.tar");
+        node.save(id, archive);
+        String output = workspace.output(program, "pull", "--quiet", "docker-archive:" + archive);
+        Files.delete(archive);
+        String pulled = output.lines()
+                .filter(line -> line.matches(ID))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure(name + " pull has printed no id: " + output));
+        workspace.output(program, "tag", pulled, copy);
+        return copy;
+    }
+
+    @Override
+    public String push(BuiltImage image, ImageReference target) throws IOException {
+        Path digest = workspace.file("digest");
+        List<String> ids = image.variants().values().stream()
+                .map(variant -> variant.id().replace("sha256:", ""))
+                .toList();
+        if (ids.size() == 1) {
+            workspace.show(
+                    List.of(program, "push", "--digestfile=" + digest, ids.getFirst(), "docker://" + target), Map.of());
+        } else {
+            String list = "localhost/" + workspace.name();
+            workspace.output(program, "manifest", "create", list);
+            try {
+                for (String id : ids) {
+                    workspace.output(program, "manifest", "add", list, "containers-storage:" + id);
+                }
+                workspace.show(
+                        List.of(
+                                program,
+                                "manifest",
+                                "push",
+                                "--all",
+                                "--format=v2s2",
+                                "--digestfile=" + digest,
+                                list,
+                                "docker://" + target),
+                        Map.of());
+            } finally {
+                workspace.output(program, "manifest", "rm", list);
+            }
+        }
+        return Files.readString(digest).strip();
+    }
+}

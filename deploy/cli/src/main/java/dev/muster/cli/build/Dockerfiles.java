@@ -1,0 +1,71 @@
+package dev.muster.cli.build;
+
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.dockerfile.Dockerfile;
+import dev.muster.stack.convert.ImageBuild;
+import dev.muster.stack.load.BuildContexts;
+import dev.muster.stack.load.LoadContext;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds and reads the Dockerfile of a build. */
+final class Dockerfiles {
+
+    private static final int MAX_BYTES = 1 << 20;
+
+    private Dockerfiles() {}
+
+    /** For a context that is a directory. */
+    static Path path(ImageBuild build) {
+        if (!build.dockerfile().isEmpty()) {
+            return Path.of(build.dockerfile());
+        }
+        return Stream.of("Dockerfile", "dockerfile", "Containerfile")
+                .map(name -> Path.of(build.context(), name))
+                .filter(Files::exists)
+                .findFirst()
+                .orElse(Path.of(build.context(), "Dockerfile"));
+    }
+
+    /** Empty if it is behind a URL, where only the builder reads it. */
+    static Optional<Dockerfile> read(ImageBuild build, String platform) {
+        boolean remote = BuildContexts.isUrl(build.context());
+        if (remote && build.inline().isEmpty()) {
+            return Optional.empty();
+        }
+        if (!remote && !Files.isDirectory(Path.of(build.context()))) {
+            throw new CommandFailure("the build context " + build.context() + " is not a directory");
+        }
+        String[] parts = (platform + "/").split("/", -1);
+        var arguments = new HashMap<>(Map.of(
+                "TARGETPLATFORM", platform, "TARGETOS", parts[0], "TARGETARCH", parts[1], "TARGETVARIANT", parts[2]));
+        build.values("build-arg").stream()
+                .map(pair -> pair.split("=", 2))
+                .forEach(pair -> arguments.put(pair[0], pair[1]));
+        String text = build.inline().isEmpty() ? text(path(build)) : build.inline();
+        return Optional.of(new Dockerfile(text, arguments, String.join("", build.values("target"))));
+    }
+
+    private static String text(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return text(in);
+        } catch (IOException failure) {
+            throw new CommandFailure(LoadContext.reason(file.toString(), failure));
+        }
+    }
+
+    static String text(InputStream in) throws IOException {
+        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+        if (bytes.length == 0 || bytes.length > MAX_BYTES) {
+            throw new CommandFailure("the Dockerfile is " + (bytes.length == 0 ? "empty" : "larger than 1 MiB"));
+        }
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+}

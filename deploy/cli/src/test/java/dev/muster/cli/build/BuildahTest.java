@@ -1,0 +1,85 @@
+package dev.muster.cli.build;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.muster.cli.FakeDaemon;
+import dev.muster.cli.Run;
+import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.transport.Route;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Builds with the real buildah, which has a store of its own and no network. */
+@Tag("kernel")
+class BuildahTest {
+    @TempDir
+    private Path directory;
+
+    private BuildLab lab;
+
+    @BeforeEach
+    void start() throws IOException {
+        lab = new BuildLab(directory);
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/buildah")), "buildah is not installed");
+        lab.environment.put("STORE", directory + "/store");
+        lab.program(
+                "buildah",
+                "exec unshare -n /usr/bin/buildah --storage-driver vfs --root $STORE --runroot $STORE.run \"$@\"");
+        lab.write("base/Dockerfile", "FROM scratch\nCOPY Dockerfile /base\nHEALTHCHECK CMD check");
+        lab.write("app/Dockerfile", "ARG BASE\nFROM $BASE\nCOPY Dockerfile /app");
+    }
+
+    @AfterEach
+    void stop() {
+        lab.close();
+    }
+
+    @Test
+    void buildsAStackInOrderForAllPlatformsAndTheSameAgain() {
+        String file = """
+            services:
+              a: {build: {context: app, args: [BASE=s_base]}}
+              b: {extends: a}
+              base: {build: base}
+            """;
+        Run run = lab.ok("stack deploy --build --builder buildah -c - s", file);
+        lab.ok("stack deploy --build --push --builder buildah -c - s", file);
+
+        assertThat(run.out()).contains("Building s_a:latest, s_b:latest for linux/arm64 with buildah");
+        assertThat(lab.shares.subList(3, 6))
+                .isEqualTo(lab.shares.subList(0, 3))
+                .allSatisfy(share -> assertThat(share.getVariantsList())
+                        .map(variant -> JsonValue.parse(variant.getConfig().toStringUtf8()))
+                        .map(config -> config.text("architecture") + config.texts("config", "Healthcheck", "Test"))
+                        .containsExactly("amd64[CMD-SHELL, check]", "arm64[CMD-SHELL, check]"));
+        assertThat(lab.deployedImages()).hasSize(3).allMatch(image -> image.endsWith(":latest@" + BuildLab.SHARED));
+    }
+
+    @Test
+    void takesABaseImageFromTheNodeOnce() {
+        lab.ok("build --builder buildah base", "");
+        byte[] archive = lab.daemon.requests().getLast().body().toByteArray();
+        lab.daemon
+                .json(
+                        Route.to("/images").name("x:latest").part("json").toString(),
+                        "{\"Id\":\"" + BuildLab.LOADED + "\"}")
+                .raw("/images/get", _ -> FakeDaemon.ok("application/x-tar", archive));
+        lab.environment.putAll(Map.of("STORE", directory + "/empty", "BASE", "x"));
+
+        lab.ok("build --builder buildah --build-arg BASE --cache-from app:1 -t app app", "");
+        lab.ok("build --builder buildah --build-arg BASE --pull -t app app", "");
+
+        assertThat(lab.shares).hasSize(2).allMatch(share -> share.getVariants(0).getLayersCount() == 2);
+        assertThat(lab.daemon.requests())
+                .filteredOn(request -> request.path().startsWith("/images/get"))
+                .hasSize(1);
+    }
+}
