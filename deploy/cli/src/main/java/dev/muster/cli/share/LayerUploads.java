@@ -9,21 +9,15 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongSupplier;
 
 /** Sends layers in parts over one connection, and goes on where the manager says. Compresses one layer ahead. */
 final class LayerUploads {
 
     /** Each part costs a round trip: at 50 ms, this size allows 60 MB/s. */
     static final int PART_BYTES = 3 << 20;
-
-    /** Attempts without progress. The pauses between them add up to half a minute, enough for a daemon's restart. */
-    private static final int MAX_ATTEMPTS = 9;
 
     private final Invocation invocation;
     private final ShareProgress progress;
@@ -50,8 +44,8 @@ final class LayerUploads {
                     if (number < layers.size()) {
                         packing = pack(layers.get(number), read);
                     }
-                    upload(packed, "Sending " + title);
-                    sent.add(packed.blob());
+                    var retries = new Retries(invocation.console(), progress);
+                    sent.add(retries.run(() -> upload(packed, "Sending " + title, retries)));
                 }
             } catch (IOException failure) {
                 throw ImageArchive.unreadable(layer.archive().title(), failure);
@@ -74,50 +68,19 @@ final class LayerUploads {
         });
     }
 
-    private void upload(PackedLayer layer, String step) throws IOException {
+    private Blob upload(PackedLayer layer, String step, Retries retries) {
         long size = layer.blob().getSize();
-        long furthest = 0;
-        int attempts = 0;
-        while (true) {
-            String reason;
-            try {
-                long offset = sendPart(layer, 0, ByteString.EMPTY);
-                long before = -1;
-                while (offset > before && offset < size) {
-                    if (offset > furthest) {
-                        furthest = offset;
-                        attempts = 0;
-                    }
-                    progress.show(step, offset, size);
-                    before = offset;
-                    offset = sendPart(layer, offset, layer.read(offset, PART_BYTES));
-                }
-                if (offset == size) {
-                    return;
-                }
-                reason = "The manager did not keep what was sent";
-            } catch (UnreachableFailure failure) {
-                reason = String.valueOf(failure.getMessage());
-            } catch (DaemonFailure failure) {
-                if (!failure.code().equals("unavailable")) {
-                    throw failure;
-                }
-                reason = failure.daemonMessage();
+        long offset = sendPart(layer, 0, ByteString.EMPTY);
+        for (long before = -1; offset != size; ) {
+            if (offset <= before || offset > size) {
+                throw new UnreachableFailure("The manager did not keep what was sent");
             }
-            pause(++attempts, reason);
+            retries.reached(offset);
+            progress.show(step, offset, size);
+            before = offset;
+            offset = sendPart(layer, offset, layer.read(offset, PART_BYTES));
         }
-    }
-
-    private void pause(int attempts, String reason) {
-        if (attempts == MAX_ATTEMPTS) {
-            throw new UnreachableFailure(reason + "\nThe image is not shared. Repeat the command to resume the upload");
-        }
-        progress.warn(reason + ". Trying again");
-        LongSupplier nanos = invocation.console().nanos();
-        long end = nanos.getAsLong() + Duration.ofSeconds(attempts - 1L).toNanos();
-        for (long left = end - nanos.getAsLong(); left > 0; left = end - nanos.getAsLong()) {
-            LockSupport.parkNanos(left);
-        }
+        return layer.blob();
     }
 
     /** Returns where to go on. */

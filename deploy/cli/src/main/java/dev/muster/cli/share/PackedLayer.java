@@ -49,11 +49,15 @@ record PackedLayer(
         return new PackedLayer(layer, blob.build(), file);
     }
 
-    ByteString read(long offset, int maxBytes) throws IOException {
-        InputStream in = compressed == null ? source.open() : Channels.newInputStream(compressed.position(0));
-        in.skipNBytes(offset);
-        byte[] part = new byte[(int) Math.min(maxBytes, blob.getSize() - offset)];
-        return UnsafeByteOperations.unsafeWrap(part, 0, in.readNBytes(part, 0, part.length));
+    ByteString read(long offset, int maxBytes) {
+        try {
+            InputStream in = compressed == null ? source.open() : Channels.newInputStream(compressed.position(0));
+            in.skipNBytes(offset);
+            byte[] part = new byte[(int) Math.min(maxBytes, blob.getSize() - offset)];
+            return UnsafeByteOperations.unsafeWrap(part, 0, in.readNBytes(part, 0, part.length));
+        } catch (IOException failure) {
+            throw ImageArchive.unreadable(source.archive().title(), failure);
+        }
     }
 
     @Override

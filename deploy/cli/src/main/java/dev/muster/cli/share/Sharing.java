@@ -98,8 +98,12 @@ public final class Sharing {
         String step = "Storing " + request.getName();
         progress.show(step);
         long start = invocation.console().nanos().getAsLong();
-        var response = invocation.call(ImageCalls.shareImage(), request.build());
-        while (response.getPending()) {
+        while (true) {
+            var response = new Retries(invocation.console(), progress)
+                    .run(() -> invocation.call(ImageCalls.shareImage(), request.build()));
+            if (!response.getPending()) {
+                return response;
+            }
             String holders =
                     "on " + response.getImage().getHoldersCount() + " of " + response.getManagers() + " managers";
             if (invocation.console().nanos().getAsLong() - start > STORE_TIMEOUT.toNanos()) {
@@ -107,10 +111,8 @@ public final class Sharing {
                         + " minutes it is only " + holders + ". Check `muster node ls`, and repeat the command");
             }
             progress.show(step + ": " + holders);
-            response = invocation.call(
-                    ImageCalls.shareImage(), request.setRepeat(true).build());
+            request.setRepeat(true);
         }
-        return response;
     }
 
     private void checkPlatforms(String name, ArchivedImage image) {

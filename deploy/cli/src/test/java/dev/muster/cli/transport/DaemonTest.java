@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,28 @@ class DaemonTest {
         return GetServiceResponse.newBuilder()
                 .setService(Service.newBuilder().setId("id"))
                 .build();
+    }
+
+    @Test
+    void keepsAConnectionOpenBetweenCallsThatAreFarApart() {
+        String answerWithPid = """
+            while read -r line; do
+                [ ${#line} != 1 ] || printf 'HTTP/1.1 200 OK\\r\\nContent-Length: 9\\r\\n\\r\\n%9d' $$
+            done
+            """;
+        var nanos = new AtomicLong();
+        try (var piped =
+                new Daemon(() -> new DaemonAddress.Piped("sh", List.of("sh", "-c", answerWithPid)), nanos::get)) {
+            String first = piped.json("/");
+            for (int second = 0; second < 20; second++) {
+                nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+                piped.keepAlive();
+            }
+            assertThat(piped.json("/")).isEqualTo(first);
+
+            nanos.addAndGet(Duration.ofSeconds(20).toNanos());
+            assertThat(piped.json("/")).isNotEqualTo(first);
+        }
     }
 
     @Test
