@@ -1,6 +1,7 @@
 package dev.muster.blob;
 
 import dev.muster.api.Blob;
+import dev.muster.api.Digests;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -25,7 +26,7 @@ public final class BlobWriter implements AutoCloseable {
     private final BlobStore store;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final FileChannel file;
-    private final MessageDigest hash = BlobDigests.begin();
+    private final MessageDigest hash = Digests.sha256();
     private long hashed;
     private volatile long offset;
 
@@ -79,7 +80,7 @@ public final class BlobWriter implements AutoCloseable {
      */
     public Path commit(boolean durable) throws IOException {
         hashEarlierPart();
-        var digest = BlobDigests.end(hash);
+        var digest = Digests.of(hash);
         if (remaining() > 0 || !digest.equals(blob.getDigest())) {
             throw damaged("its " + offset + " bytes have the digest " + digest);
         }

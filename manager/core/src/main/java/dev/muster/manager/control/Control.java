@@ -157,7 +157,7 @@ public record Control(
                 new Configs(transactions, clock, random),
                 new RegistryLogins(transactions, new LoginCheck(images.access(), clock)),
                 new ImageCatalog(transactions),
-                new ImageShares(transactions, store),
+                new ImageShares(transactions, store, ImageShares.WAIT),
                 new RegistryTrust(transactions),
                 new Networks(transactions, random),
                 new Routes(transactions, traffic, clock),

@@ -1,8 +1,8 @@
 package dev.muster.manager.images;
 
 import dev.muster.api.Blob;
+import dev.muster.api.Digests;
 import dev.muster.api.SharedImage;
-import dev.muster.blob.BlobDigests;
 import dev.muster.blob.BlobFailure;
 import dev.muster.blob.BlobStore;
 import dev.muster.blob.BlobWriter;
@@ -10,7 +10,9 @@ import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.write.Writer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -177,7 +179,7 @@ public final class ImageFiles {
             if (last == null
                     || !last.stamp.equals(stamp)
                     || last.at.plus(REHASH).isBefore(clock.instant())) {
-                if (!BlobDigests.of(stamp.path).equals(digest)) {
+                if (!digest(stamp.path).equals(digest)) {
                     removeDamaged(digest, stamp);
                     return false;
                 }
@@ -190,6 +192,19 @@ public final class ImageFiles {
             LOG.log(System.Logger.Level.WARNING, "cannot read a file of a shared image: {0}", e.toString());
             return false;
         }
+    }
+
+    @SuppressWarnings("ThreadPriorityCheck") // A virtual thread would keep its carrier for the whole file.
+    private static String digest(Path path) throws IOException {
+        var hash = Digests.sha256();
+        var buffer = ByteBuffer.allocate(1 << 18);
+        try (var file = FileChannel.open(path)) {
+            while (file.read(buffer.clear()) >= 0) {
+                hash.update(buffer.flip());
+                Thread.yield();
+            }
+        }
+        return Digests.of(hash);
     }
 
     private synchronized void removeDamaged(String digest, Stamp read) throws IOException {

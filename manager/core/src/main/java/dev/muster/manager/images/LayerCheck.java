@@ -1,7 +1,7 @@
 package dev.muster.manager.images;
 
 import dev.muster.api.Blob;
-import dev.muster.blob.BlobDigests;
+import dev.muster.api.Digests;
 import dev.muster.blob.BlobFailure;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -85,7 +85,7 @@ final class LayerCheck implements AutoCloseable {
         }
         var diffId = layer.getDigest();
         if (magic.startsWith("1f8b")) {
-            var hash = BlobDigests.begin();
+            var hash = Digests.sha256();
             var buffer = new byte[BUFFER_BYTES];
             long size = 0;
             // Like containerd, and unlike the JDK's stream, this one refuses bytes after the end.
@@ -102,7 +102,7 @@ final class LayerCheck implements AutoCloseable {
                     }
                 }
             }
-            diffId = BlobDigests.end(hash);
+            diffId = Digests.of(hash);
         }
         return diffId.equals(layer.getDiffId())
                 ? ""

@@ -44,7 +44,7 @@ import java.util.TreeSet;
  */
 public final class ImageShares {
     /** How long one call waits for copies. */
-    private static final Duration WAIT = Duration.ofSeconds(10);
+    public static final Duration WAIT = Duration.ofSeconds(10);
 
     /** How long a prune spares an image that a share is waiting for, or that a deploy may just have looked up. */
     private static final Duration BUSY = Duration.ofMinutes(1);
@@ -54,10 +54,12 @@ public final class ImageShares {
 
     private final Transactions transactions;
     private final Optional<ImageStore> store;
+    private final Duration wait;
 
-    public ImageShares(Transactions transactions, Optional<ImageStore> store) {
+    public ImageShares(Transactions transactions, Optional<ImageStore> store, Duration wait) {
         this.transactions = transactions;
         this.store = store;
+        this.wait = wait;
     }
 
     /** Refuses a name that must not be shared. Runs before the upload, and again when the name moves. */
@@ -110,7 +112,7 @@ public final class ImageShares {
                         .map(image -> new Copies(current, image))
                         .filter(copies -> copies.possible() && !copies.enough())
                         .isEmpty(),
-                WAIT);
+                wait);
         var copies = copies(transactions.afterwards(), digest);
         if (!copies.possible()) {
             unaudited((current, changes) -> changes.update(

@@ -9,9 +9,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Architectures;
 import dev.muster.api.Blob;
+import dev.muster.api.Digests;
 import dev.muster.api.ShareImageRequest;
 import dev.muster.api.SharedImage;
-import dev.muster.blob.BlobDigests;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.images.Uploads;
 import java.io.IOException;
@@ -81,7 +81,7 @@ record Manifests(SharedImage image, Map<Blob, ByteString> documents) {
         image.addAllBlobs(documents.sequencedKeySet().reversed())
                 .addAllBlobs(layers)
                 .setId(image.getBlobs(0).getDigest())
-                .setContentId(BlobDigests.of(JSON.writeValueAsBytes(content)));
+                .setContentId(Digests.of(JSON.writeValueAsBytes(content), "sha256"));
         return new Manifests(image.build(), documents);
     }
 
@@ -141,7 +141,7 @@ record Manifests(SharedImage image, Map<Blob, ByteString> documents) {
 
     private static Blob add(Map<Blob, ByteString> documents, String type, byte[] bytes) {
         var blob = Blob.newBuilder()
-                .setDigest(BlobDigests.of(bytes))
+                .setDigest(Digests.of(bytes, "sha256"))
                 .setSize(bytes.length)
                 .setMediaType(type)
                 .build();
