@@ -3,7 +3,8 @@
  * Runs where `docker` would: DOCKER_HOST names the socket of a manager. Each test removes what it makes.
  */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { text } from "node:stream/consumers";
 import { test } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
 import Docker from "dockerode";
@@ -131,6 +132,16 @@ test("a service with credentials, its tasks, logs and events", async () => {
     }
   }
   assert.deepEqual([...actions], ["create", "update", "remove"]);
+});
+
+test("build", async () => {
+  const context = mkdtempSync("/tmp/js-build-");
+  writeFileSync(`${context}/Dockerfile`, "FROM scratch\nCOPY Dockerfile /\n");
+  const messages = await text(await docker.buildImage({ context, src: ["Dockerfile"] }, { t: "js-built" }));
+  rmSync(context, { recursive: true });
+  const image = docker.getImage("js-built");
+  assert.ok(messages.includes(JSON.stringify({ aux: { ID: (await image.inspect()).Id } })), messages);
+  await image.remove();
 });
 
 test("distribution and credentials", async () => {

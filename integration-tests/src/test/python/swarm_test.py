@@ -3,6 +3,7 @@
 Runs where `docker` would: DOCKER_HOST names the socket of a manager, DOCKER_CONFIG has a registry's credentials.
 """
 
+import io
 import time
 import unittest
 from collections.abc import Callable
@@ -161,6 +162,16 @@ class SwarmTest(unittest.TestCase):
 
         events = self.client.events(since=since, until=int(time.time()) + 1, filters={"service": "py-web"}, decode=True)
         self.assertEqual({event["Action"] for event in events}, {"create", "update", "remove"})
+
+    def test_build_and_commit(self) -> None:
+        built, _ = self.client.images.build(fileobj=io.BytesIO(b"FROM busybox\nENV A=1 B=1"), tag="py-built")
+        self.addCleanup(built.remove)
+        self.assertEqual(built.tags, ["py-built:latest"])
+        container = self.client.containers.create("py-built", "true")
+        self.addCleanup(container.remove)
+        committed = container.commit(conf={"Env": ["B=2"]})
+        self.addCleanup(committed.remove)
+        self.assertEqual(committed.attrs["Config"]["Env"][-2:], ["A=1", "B=2"])
 
     def test_private_registry(self) -> None:
         data = self.client.images.get_registry_data(PRIVATE_IMAGE)

@@ -5,7 +5,9 @@ import dev.muster.docker.cluster.ClusterRoutes;
 import dev.muster.docker.cluster.DockerMembership;
 import dev.muster.docker.cluster.EventRoutes;
 import dev.muster.docker.container.ContainerApi;
+import dev.muster.docker.container.DockerCommits;
 import dev.muster.docker.container.DockerContainers;
+import dev.muster.docker.image.DockerBuilds;
 import dev.muster.docker.image.DockerImages;
 import dev.muster.docker.image.DockerRegistries;
 import dev.muster.docker.image.DockerTransfers;
@@ -36,6 +38,8 @@ final class DeclaredRoutes {
             EventRoutes.class,
             DockerContainers.class,
             DockerImages.class,
+            DockerBuilds.class,
+            DockerCommits.class,
             DockerRegistries.class,
             DockerTransfers.class,
             DockerDiskUse.class,

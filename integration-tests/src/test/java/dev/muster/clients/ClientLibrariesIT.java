@@ -35,7 +35,7 @@ class ClientLibrariesIT {
         Run run = run("python3", "-W", "ignore::DeprecationWarning", script("python/swarm_test.py"));
 
         assertThat(run.exit()).as(run + "").isZero();
-        assertThat(run.err()).contains("Ran 8 tests", "OK");
+        assertThat(run.err()).contains("Ran 9 tests", "OK");
     }
 
     @Test
@@ -44,7 +44,7 @@ class ClientLibrariesIT {
         Run run = run("node", "--test", "--test-reporter=spec", script("javascript/swarm.test.js"));
 
         assertThat(run.exit()).as(run + "").isZero();
-        assertThat(run.out()).contains("tests 7", "pass 7");
+        assertThat(run.out()).contains("tests 8", "pass 8");
     }
 
     @Test

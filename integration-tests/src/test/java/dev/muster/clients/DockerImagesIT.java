@@ -6,6 +6,8 @@ import dev.muster.cluster.Eventually;
 import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.Run;
 import dev.muster.cluster.TestCluster;
+import dev.muster.cluster.Transcript;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Order;
@@ -154,5 +156,11 @@ class DockerImagesIT {
                 .allMatch(image -> image.startsWith(own + "@sha256:"));
         assertThat(run("muster registry logout myregistry.com").err()).contains("by-docker, by-muster");
         type("docker service rm by-docker by-muster");
+    }
+
+    @Test
+    @Order(6)
+    void theDaemonCommitsAndBuilds() throws IOException {
+        new Transcript(cluster, 1, "docker").play("daemon-build");
     }
 }

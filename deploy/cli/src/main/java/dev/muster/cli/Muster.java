@@ -27,6 +27,7 @@ import dev.muster.cli.route.RouteCommands;
 import dev.muster.cli.service.ServiceCommands;
 import dev.muster.cli.stack.StackCommands;
 import dev.muster.cli.swarm.SwarmCommands;
+import dev.muster.cli.system.BuilderCommands;
 import dev.muster.cli.system.DashboardCommand;
 import dev.muster.cli.system.EventsCommand;
 import dev.muster.cli.system.InfoCommand;
@@ -61,7 +62,7 @@ public final class Muster {
     public static CommandTree commands() {
         Map<String, Branch> groups = new LinkedHashMap<>();
         add(groups, "backup", "Manage backups", BackupCommands::commands);
-        add(groups, "builder", "Build images", () -> withBuild(List.of()));
+        add(groups, "builder", "Build images, and manage the build cache", () -> withBuild(BuilderCommands.commands()));
         add(groups, "buildx", "Build images, for scripts that call docker buildx", () -> withBuild(List.of()));
         add(groups, "client", "Manage the clients that may use the API over TCP", ClientCommands::commands);
         add(groups, "config", "Manage configs", PayloadCommands::configs);

@@ -145,24 +145,26 @@ class ImageCommandsTest {
                 "/system/df",
                 "{\"LayersSize\":48123456,\"Images\":[" + IMAGE.replace("\"Labels\"", "\"Containers\":0,\"Labels\"")
                         + "],\"Containers\":[{\"State\":\"running\",\"SizeRw\":1000}],\"Volumes\":[{\"Name\":\"v\","
-                        + "\"UsageData\":{\"Size\":5,\"RefCount\":1}}]}");
+                        + "\"UsageData\":{\"Size\":5,\"RefCount\":1}}],\"BuildCache\":[{\"Size\":100}]}");
 
         assertThat(run("system df").out()).isEqualTo("""
             TYPE            TOTAL     ACTIVE    SIZE      RECLAIMABLE
             Images          1         0         48.1MB    48.1MB (100%)
             Containers      1         1         1kB       0B (0%)
             Local Volumes   1         1         5B        0B (0%)
+            Build Cache     1         0         100B      100B (100%)
             """);
         assertThat(run("system df -v").out()).contains("nginx:alpine,r.com:5000/web:1", "VOLUME NAME");
 
         daemon.raw("/networks/prune", _ -> FakeDaemon.refusal(503, "", "This node is not a swarm manager."))
                 .json("/images/prune", "{\"ImagesDeleted\":[{\"Deleted\":\"sha256:a\"}],\"SpaceReclaimed\":5000}")
                 .json("/containers/prune", "{}")
+                .json("/build/prune", "{\"SpaceReclaimed\":100}")
                 .json("/volumes/prune", "{\"VolumesDeleted\":[\"v\"],\"SpaceReclaimed\":500}");
         Run prune = run("system prune --volumes -f");
         assertThat(prune.out())
                 .isEqualTo(
-                        "Deleted Volumes:\nv\n\nDeleted Images:\nDeleted: sha256:a\n\nTotal reclaimed space: 5.5kB\n");
+                        "Deleted Volumes:\nv\n\nDeleted Images:\nDeleted: sha256:a\n\nTotal reclaimed space: 5.6kB\n");
         assertThat(prune.err()).startsWith("Networks were not removed: ");
     }
 }

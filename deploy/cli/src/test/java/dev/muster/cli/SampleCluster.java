@@ -172,6 +172,7 @@ final class SampleCluster {
                                 + "\"CreatedBy\":\"a command that is longer than what a table has room for\"}]")
                 .json("/images/nginx/tag", "")
                 .json("/images/nginx", "[{\"Untagged\":\"nginx:1\"}]")
+                .json("/build/prune", "{}")
                 .json("/images/prune", "{\"ImagesDeleted\":[{\"Deleted\":\"sha256:a\"}],\"SpaceReclaimed\":1200}")
                 .json("/images/create", "{\"status\":\"Digest: sha256:a\"}")
                 .json("/images/load", "{\"stream\":\"Loaded image: nginx:1\"}")

@@ -71,6 +71,11 @@ public final class Standalones implements AutoCloseable {
         all().forEach(Standalone::begin);
     }
 
+    /** Opens the node's networks, also outside a cluster. */
+    public void needNetwork() {
+        parts.needNetwork().run();
+    }
+
     StandaloneParts parts() {
         return parts;
     }

@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Unpacks an archive into a container, and preserves owners, links and times. Entries can only end up below the target
@@ -48,8 +49,14 @@ public final class TreeWriter {
 
     /** Returns when the whole archive is unpacked. */
     public void write(InputStream archive) throws IOException {
+        write(archive, _ -> {});
+    }
+
+    /** Likewise, with a check that refuses an entry by throwing. */
+    public void write(InputStream archive, Consumer<TarEntry> check) throws IOException {
         var reader = new TarReader(archive);
         for (var next = reader.next(); next.isPresent(); next = reader.next()) {
+            check.accept(next.get());
             write(next.get(), reader.content());
         }
     }

@@ -21,6 +21,7 @@ final class ImageImport {
     private final ImageParts parts;
     private final Path directory;
     private final String architecture;
+    private final KeyedLocks writes = new KeyedLocks();
 
     /**
      * @param directory for incoming archives
@@ -55,7 +56,14 @@ final class ImageImport {
                     .putArray("diff_ids")
                     .add(digest);
             byte[] bytes = JSON.writeValueAsBytes(configuration);
-            return keep(upload, new Descriptor(MediaTypes.OCI_LAYER, digest, upload.size()), bytes, name);
+            var layer = new Descriptor(MediaTypes.OCI_LAYER, digest, upload.size());
+            String lease = parts.records().openLease();
+            try {
+                store(upload.file(), layer, lease);
+                return keep(List.of(layer), bytes, name, lease);
+            } finally {
+                parts.records().closeLease(lease);
+            }
         }
     }
 
@@ -75,28 +83,37 @@ final class ImageImport {
         return configuration;
     }
 
-    private String keep(Upload upload, Descriptor layer, byte[] configuration, Optional<ImageReference> name)
-            throws IOException, InterruptedException {
-        String digest = Digests.of(configuration, "sha256");
-        Document top = ImageDocuments.manifestOf(configuration, List.of(layer));
-        String lease = parts.records().openLease();
-        try {
-            var source = new FileSource(parts.store(), upload.file(), Map.of(digest, configuration));
-            StoredImage taken = parts.intake().take("to import", top, source, true, lease, PullProgress.ignored());
-            if (name.isPresent()) {
-                ImageLoad.name(parts, name.get(), taken);
-            } else {
-                parts.records().create(ImageLoad.UNNAMED + "@" + top.digest(), taken.target());
-            }
-            return top.digest();
-        } finally {
-            parts.records().closeLease(lease);
+    ImageAssembly assembly() {
+        return new ImageAssembly(parts, this, new DiskReserve(directory));
+    }
+
+    /** Copies a layer into containerd's store. */
+    void store(Path file, Descriptor layer, String lease) throws IOException, InterruptedException {
+        try (var _ = writes.lock(layer.digest());
+                ContentStore.Writer writer = parts.store().open(layer.digest(), layer.size(), lease);
+                InputStream content = Files.newInputStream(file)) {
+            content.skipNBytes(writer.offset());
+            writer.append(content, _ -> {});
+            writer.commit(Map.of());
         }
     }
 
-    /** An image whose only layer is a file. */
-    private record FileSource(ContentStore store, Path file, Map<String, byte[]> documentBytes)
-            implements ImageIntake.Source {
+    /** Makes an image of layers that the lease holds, and returns its id. */
+    String keep(List<Descriptor> layers, byte[] configuration, Optional<ImageReference> name, String lease)
+            throws IOException, InterruptedException {
+        Document top = ImageDocuments.manifestOf(configuration, layers);
+        var source = new StoredLayers(Map.of(Digests.of(configuration, "sha256"), configuration));
+        StoredImage taken = parts.intake().take("to import", top, source, true, lease, PullProgress.ignored());
+        if (name.isPresent()) {
+            ImageLoad.name(parts, name.get(), taken);
+        } else {
+            parts.records().create(ImageLoad.UNNAMED + "@" + top.digest(), taken.target());
+        }
+        return top.digest();
+    }
+
+    /** An image whose layers are in containerd's store. */
+    private record StoredLayers(Map<String, byte[]> documentBytes) implements ImageIntake.Source {
         @Override
         public IndexSearch.Source<InterruptedException> documents() {
             return new IndexSearch.Source<>() {
@@ -113,14 +130,8 @@ final class ImageImport {
         }
 
         @Override
-        public void fetch(Descriptor layer, String lease, PullProgress progress)
-                throws IOException, InterruptedException {
-            try (ContentStore.Writer writer = store.open(layer.digest(), layer.size(), lease);
-                    InputStream content = Files.newInputStream(file)) {
-                content.skipNBytes(writer.offset());
-                writer.append(content, _ -> {});
-                writer.commit(Map.of());
-            }
+        public void fetch(Descriptor layer, String lease, PullProgress progress) {
+            // The lease holds it already.
         }
     }
 }

@@ -202,6 +202,11 @@ public final class UserImages {
 
     /** Prepares images for an archive. A repository without a tag stands for all of its tags. */
     public ImageArchive save(List<String> texts) throws InterruptedException {
+        return save(texts, "");
+    }
+
+    /** Likewise, with credentials for layers that must be downloaded again. */
+    public ImageArchive save(List<String> texts, String registryAuth) throws InterruptedException {
         Map<String, List<String>> names = new LinkedHashMap<>();
         List<Image> all = parts.records().all();
         for (String text : texts) {
@@ -218,7 +223,7 @@ public final class UserImages {
             Map<StoredImage, List<String>> saved = new LinkedHashMap<>();
             for (var each : names.entrySet()) {
                 StoredImage image = parts.read(each.getKey()).orElseThrow(() -> incomplete(each.getKey()));
-                parts.complete(image, "", lease, PullProgress.ignored());
+                parts.complete(image, registryAuth, lease, PullProgress.ignored());
                 saved.put(image, each.getValue());
             }
             ImageArchive archive = new ImageArchive(parts, lease, saved);
@@ -264,6 +269,10 @@ public final class UserImages {
             throws IOException, InterruptedException {
         checkPlatform(platform);
         return imports.take(archive, name, message, changes);
+    }
+
+    public ImageAssembly assembly() {
+        return imports.assembly();
     }
 
     /** Removes a name from an image, and removes the image if it has no name left. */

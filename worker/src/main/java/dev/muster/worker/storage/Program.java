@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -109,6 +110,29 @@ public final class Program {
         }
     }
 
+    /** Passes on its output and its errors in pieces, as they come, and returns its exit code. The watch runs each second. */
+    public int stream(Consumer<String> output, Runnable watch) throws IOException, InterruptedException {
+        builder.redirectErrorStream(true);
+        try (var running = start()) {
+            running.process.getOutputStream().close();
+            var reader = Thread.ofPlatform().daemon().name("output-of-" + name).start(() -> {
+                var piece = new char[4096];
+                try (var text = running.process.inputReader(UTF_8)) {
+                    for (int count = text.read(piece); count >= 0; count = text.read(piece)) {
+                        output.accept(new String(piece, 0, count));
+                    }
+                } catch (IOException e) {
+                    output.accept("its output could not be read: " + e.getMessage());
+                }
+            });
+            while (!running.process.waitFor(Duration.ofSeconds(1))) {
+                watch.run();
+            }
+            reader.join();
+            return running.process.exitValue();
+        }
+    }
+
     /** Starts it, and leaves its input and output to the caller. */
     Running start() {
         var command = new ArrayList<>(List.of(find("setpriv", "util-linux"), "--pdeathsig", "KILL"));
@@ -141,17 +165,25 @@ public final class Program {
         var _ = find(program, program);
     }
 
+    public static boolean installed(String program) {
+        return locate(program).isPresent();
+    }
+
     private static String path() {
         var own = System.getenv("PATH");
         return own == null ? STANDARD_PATH : own + ":" + STANDARD_PATH;
     }
 
-    private static String find(String program, String debianPackage) {
+    private static Optional<Path> locate(String program) {
         return Stream.of(path().split(":", -1))
                 .filter(directory -> directory.startsWith("/"))
                 .map(directory -> Path.of(directory).resolve(program))
                 .filter(Files::isExecutable)
-                .findFirst()
+                .findFirst();
+    }
+
+    private static String find(String program, String debianPackage) {
+        return locate(program)
                 .orElseThrow(
                         () -> new WorkFailure(program + " is not installed on this node: apt install " + debianPackage))
                 .toString();

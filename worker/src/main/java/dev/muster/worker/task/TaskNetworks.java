@@ -207,7 +207,7 @@ public final class TaskNetworks {
         }
     }
 
-    Sandbox attach(SandboxSpec spec, CpuGate gate) throws InterruptedException {
+    public Sandbox attach(SandboxSpec spec, CpuGate gate) throws InterruptedException {
         if (!lock.await(() -> network != null && inForce.containsAll(ids(spec)), TIMEOUT)) {
             throw TaskFailure.fatal("node is missing network attachments, ip addresses may be exhausted: networks "
                     + String.join(", ", ids(spec)) + " did not become ready on this node within " + TIMEOUT.toSeconds()
@@ -228,7 +228,7 @@ public final class TaskNetworks {
     }
 
     /** Removes a sandbox immediately, or as soon as a network is in place. */
-    void detach(String id) {
+    public void detach(String id) {
         SandboxNetwork target;
         try (var _ = lock.hold()) {
             target = network;

@@ -29,6 +29,7 @@ public final class ContainerCommands {
     public static Map<String, Supplier<Command>> shortForms() {
         Map<String, Supplier<Command>> commands = new HashMap<>(StandaloneCommands.shortForms());
         commands.put("attach", ContainerCommands::attach);
+        commands.put("commit", CommitCommand::command);
         commands.put("cp", CopyCommand::command);
         commands.put("diff", ContainerCommands::changes);
         commands.put("exec", ExecCommand::command);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** {@code muster system df}: the disk usage of this node's images, containers and volumes. */
+/** {@code muster system df}: the disk usage of this node's images, containers, volumes and build cache. */
 final class DiskUseCommand {
 
     private static final Listing SUMMARY = Listing.columns(
@@ -66,6 +66,9 @@ final class DiskUseCommand {
                 "Local Volumes space usage:",
                 VOLUMES,
                 use.items("Volumes").stream().map(DiskUseCommand::volume).toList());
+        if (invocation.text("format").isEmpty()) {
+            invocation.print("Build cache usage: " + Bytes.onDisk(cacheBytes(use, _ -> true)));
+        }
         return 0;
     }
 
@@ -91,6 +94,8 @@ final class DiskUseCommand {
         Predicate<JsonValue> linked = volume -> volume.at("UsageData").number("RefCount") > 0;
         ToLongFunction<JsonValue> volumeSize =
                 volume -> Math.max(0, volume.at("UsageData").number("Size"));
+        List<JsonValue> caches = use.items("BuildCache");
+        Predicate<JsonValue> building = cache -> cache.is("InUse");
         return List.of(
                 row("Images", images, imageUsed, layers, layers - needed),
                 row(
@@ -104,7 +109,12 @@ final class DiskUseCommand {
                         volumes,
                         linked,
                         sum(volumes, _ -> true, volumeSize),
-                        sum(volumes, linked.negate(), volumeSize)));
+                        sum(volumes, linked.negate(), volumeSize)),
+                row("Build Cache", caches, building, cacheBytes(use, _ -> true), cacheBytes(use, building.negate())));
+    }
+
+    private static long cacheBytes(JsonValue use, Predicate<JsonValue> which) {
+        return sum(use.items("BuildCache"), which, cache -> cache.number("Size"));
     }
 
     private static long sum(List<JsonValue> all, Predicate<JsonValue> which, ToLongFunction<JsonValue> size) {

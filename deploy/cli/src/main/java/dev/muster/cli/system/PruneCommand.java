@@ -42,12 +42,14 @@ final class PruneCommand {
                 + (volumes ? "  - all anonymous volumes of this node that no task uses\n" : "")
                 + (all
                         ? "  - all images of this node that no task uses\n"
-                        : "  - all images of this node without a name\n");
+                        : "  - all images of this node without a name\n")
+                + "  - the build cache of this node\n";
         Prune.confirm(invocation, "system", removed);
         long bytes = StandaloneCommands.prune(invocation, filters);
         pruneNetworks(invocation, filters);
         bytes += volumes ? VolumeCommands.prune(invocation, false, filters) : 0;
         bytes += ImageCommands.prune(invocation, all, filters);
+        bytes += BuilderCommands.prune(invocation);
         Prune.printSpace(invocation.console(), bytes);
         return 0;
     }

@@ -11,6 +11,7 @@ import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.docker.form.EndpointForms;
 import dev.muster.docker.form.StandaloneForms;
+import dev.muster.docker.image.DockerBuilds;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.DockerRouter;
@@ -92,6 +93,11 @@ record DockerStandalones(
         var spec = StandaloneForms.created(request.body()).toBuilder()
                 .setName(request.query("name"))
                 .setPlatform(request.query("platform"));
+        if (spec.getName().startsWith("buildx_buildkit_")
+                && spec.getContainer().getPrivileged()
+                && !containers.node().allowsPrivileged()) {
+            throw new HttpFailure(403, DockerBuilds.NO_BUILDKIT);
+        }
         var made = make(spec.build());
         var json = DockerJson.object().put("Id", made.getId());
         made.getWarningsList().forEach(json.putArray("Warnings")::add);

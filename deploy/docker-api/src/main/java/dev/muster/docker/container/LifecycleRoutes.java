@@ -6,6 +6,7 @@ import dev.muster.http.HttpFailure;
 import dev.muster.worker.container.ContainerFailure;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.Standalone;
+import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.container.TaskContainer.State;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -60,10 +61,14 @@ record LifecycleRoutes(Containers containers) {
             throw new ContainerFailure(
                     ContainerFailure.Kind.CONFLICT, "Container " + container.id() + " is already paused");
         }
+        freeze(container);
+        request.exchange().respond(204);
+    }
+
+    void freeze(TaskContainer container) {
         containers.node().runtime().pause(container.id());
         containers.notePaused(container, true);
         containers.events(container).publish("pause");
-        request.exchange().respond(204);
     }
 
     void unpause(DockerRequest request) throws IOException {
@@ -72,10 +77,14 @@ record LifecycleRoutes(Containers containers) {
             throw new ContainerFailure(
                     ContainerFailure.Kind.CONFLICT, "Container " + container.id() + " is not paused");
         }
+        resume(container);
+        request.exchange().respond(204);
+    }
+
+    void resume(TaskContainer container) {
         containers.node().runtime().resume(container.id());
         containers.notePaused(container, false);
         containers.events(container).publish("unpause");
-        request.exchange().respond(204);
     }
 
     void resize(DockerRequest request) throws IOException {

@@ -1,5 +1,6 @@
 package dev.muster.docker.container;
 
+import dev.muster.docker.image.DockerBuilds;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRouter;
 import dev.muster.http.Handler;
@@ -16,17 +17,11 @@ final class Unsupported {
     static void addTo(Router router) {
         // An empty list is the true answer.
         new DockerRouter(router).get("/plugins", rule("UsePlugin"), _ -> DockerJson.array());
-        var build = refusal("images are not built here: build and push them elsewhere");
+        var build = refusal(DockerBuilds.NO_BUILDKIT);
         var plugins = refusal("there are no plugins");
         var checkpoints = refusal("there are no checkpoints of containers");
-        router.add("POST", "/build", rule("UseBuild"), build)
-                .add("POST", "/session", rule("UseSession"), build)
+        router.add("POST", "/session", rule("UseSession"), build)
                 .add("POST", "/grpc", rule("UseGrpc"), build)
-                .add(
-                        "POST",
-                        "/commit",
-                        rule("UseCommit"),
-                        refusal("images are not made from containers: use export and import"))
                 .add("GET", "/plugins/{rest...}", rule("UsePlugin"), plugins)
                 .add("POST", "/plugins/{rest...}", rule("UsePlugin"), plugins)
                 .add("DELETE", "/plugins/{rest...}", rule("RemovePlugin"), plugins)

@@ -56,11 +56,6 @@ public record DockerImages(
                 .get("/images/{name...}/history", view, request -> ImageJson.history(images.find(request.name())))
                 .add("POST", "/images/{name...}/tag", changing("TagImage"), this::tag)
                 .add("POST", "/images/prune", changing("PruneImage"), this::prune)
-                .add("POST", "/build/prune", Rule.of(UserRole.OPERATOR, "PruneBuild", ObjectType.OBJECT), request -> {
-                    // Nothing is built here, so there is no build cache. `docker system prune` calls this route.
-                    request.respond(
-                            DockerJson.object().put("SpaceReclaimed", 0).set("CachesDeleted", DockerJson.array()));
-                })
                 .add("DELETE", "/images/{name...}", changing("RemoveImage"), this::remove);
     }
 
@@ -105,6 +100,15 @@ public record DockerImages(
     static ImageReference reference(String name, String tag) {
         ImageReference named = ImageService.reference(name);
         return tag.isEmpty() ? named : ImageService.reference(named.name() + (tag.indexOf(':') >= 0 ? "@" : ":") + tag);
+    }
+
+    /** The name for an image that is about to be made. */
+    public static ImageReference newName(String name, String tag) {
+        ImageReference named = reference(name, tag);
+        if (named.digest().isPresent()) {
+            throw new HttpFailure(400, "refusing to create a tag with a digest reference");
+        }
+        return named;
     }
 
     private void remove(DockerRequest request) throws IOException, InterruptedException {

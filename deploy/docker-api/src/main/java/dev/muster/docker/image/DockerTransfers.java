@@ -84,8 +84,7 @@ public record DockerTransfers(UserImages images, HostEvents events) {
         return name.indexOf('@') >= 0 || name.lastIndexOf(':') > name.lastIndexOf('/');
     }
 
-    private void pull(ImageReference ref, String platform, String auth, ProgressStream messages)
-            throws InterruptedException {
+    void pull(ImageReference ref, String platform, String auth, ProgressStream messages) throws InterruptedException {
         var begun = new AtomicBoolean();
         PullProgress progress = (layer, phase, done, total) -> {
             String id = shortId(layer);
@@ -110,7 +109,7 @@ public record DockerTransfers(UserImages images, HostEvents events) {
                         + ref.familiar());
     }
 
-    private static String shortId(String digest) {
+    static String shortId(String digest) {
         int start = digest.indexOf(':') + 1;
         return digest.substring(start, start + SHORT_ID);
     }
@@ -178,7 +177,7 @@ public record DockerTransfers(UserImages images, HostEvents events) {
             for (String name : loaded) {
                 events.image("load", name, name);
                 String what = name.startsWith("sha256:") ? "Loaded image ID: " : "Loaded image: ";
-                messages.send(DockerJson.object().put("stream", what + name + "\n"));
+                messages.text(what + name + "\n");
             }
         });
     }
@@ -203,7 +202,7 @@ public record DockerTransfers(UserImages images, HostEvents events) {
 
     /** Consumes the body of a request. */
     @FunctionalInterface
-    private interface Receiving<T> {
+    interface Receiving<T> {
         T run() throws IOException, InterruptedException;
     }
 
@@ -211,10 +210,10 @@ public record DockerTransfers(UserImages images, HostEvents events) {
      * A client reads the response only after it has sent everything, so the body of a refused request is still read to
      * its end.
      */
-    private static <T> T received(DockerRequest request, Receiving<T> work) throws IOException, InterruptedException {
+    static <T> T received(DockerRequest request, Receiving<T> work) throws IOException, InterruptedException {
         try {
             return work.run();
-        } catch (ImageFailure e) {
+        } catch (ImageFailure | HttpFailure e) {
             request.exchange().body().transferTo(OutputStream.nullOutputStream());
             throw e;
         }

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * disconnects, the work is cancelled.
  */
 final class ProgressStream {
+    /** With pieces of 4,096 characters, a slow client costs a few megabytes. */
+    private static final int MAX_WAITING_OUTPUT = 1_000;
 
     private final ArrayDeque<ObjectNode> waiting = new ArrayDeque<>();
 
@@ -28,11 +30,19 @@ final class ProgressStream {
     private final Map<String, ObjectNode> numbers = new HashMap<>();
 
     private boolean ended;
+    private boolean skipping;
 
     @Nullable
     private Exception failure;
 
     private ProgressStream() {}
+
+    /** For messages that nobody wants. */
+    static ProgressStream discarding() {
+        var messages = new ProgressStream();
+        messages.ended = true;
+        return messages;
+    }
 
     /** A long operation. Its messages may come from any thread. */
     @FunctionalInterface
@@ -140,8 +150,23 @@ final class ProgressStream {
     }
 
     synchronized void send(ObjectNode message) {
-        waiting.add(message);
-        notifyAll();
+        if (!ended) {
+            waiting.add(message);
+            notifyAll();
+        }
+    }
+
+    void text(String text) {
+        send(DockerJson.object().put("stream", text));
+    }
+
+    /** Sends a program's output. A client that falls far behind misses some, and is told so. */
+    synchronized void output(String text) {
+        boolean full = waiting.size() >= (skipping ? MAX_WAITING_OUTPUT / 2 : MAX_WAITING_OUTPUT);
+        if (!full || !skipping) {
+            text(full ? "\n[output skipped: it comes faster than the client reads]\n" : text);
+        }
+        skipping = full;
     }
 
     void status(String text) {

@@ -92,7 +92,8 @@ public record DockerRequest(Exchange exchange) {
         return matching(parameter, "-?[0-9]{1,9}", "expected a number").map(Integer::valueOf);
     }
 
-    private Optional<String> matching(String parameter, String pattern, String expected) {
+    /** Empty if the client names none. Refuses a value that does not match. */
+    public Optional<String> matching(String parameter, String pattern, String expected) {
         String text = query(parameter);
         if (!text.isEmpty() && !text.matches(pattern)) {
             throw new HttpFailure(400, "invalid " + parameter + " '" + text + "': " + expected);
@@ -108,19 +109,18 @@ public record DockerRequest(Exchange exchange) {
     /** Credentials for an image's registry; empty if the header is missing or does not hold a JSON object. */
     public String registryAuth() {
         return exchange.header("X-Registry-Auth")
-                .filter(DockerRequest::holdsAnObject)
+                .filter(header -> decoded(header).isObject())
                 .orElse("");
     }
 
-    private static boolean holdsAnObject(String base64) {
+    /** The JSON in a header; a missing node if it holds none. */
+    public static JsonNode decoded(String base64) {
         try {
             // Both alphabets, with or without padding: clients differ.
             String urlSafe = base64.replace('+', '-').replace('/', '_').replace("=", "");
-            return DockerJson.MAPPER
-                    .readTree(Base64.getUrlDecoder().decode(urlSafe))
-                    .isObject();
+            return DockerJson.MAPPER.readTree(Base64.getUrlDecoder().decode(urlSafe));
         } catch (IOException | IllegalArgumentException _) {
-            return false;
+            return JsonNodeFactory.instance.missingNode();
         }
     }
 
@@ -136,7 +136,7 @@ public record DockerRequest(Exchange exchange) {
 
     /** A body that may be missing. Docker reads the names of its fields in any case, and clients rely on that. */
     public JsonNode options() {
-        JsonNode body = json(MAX_OPTIONS_BYTES).orElseGet(DockerJson::object);
+        JsonNode body = json(MAX_OPTIONS_BYTES).filter(sent -> !sent.isNull()).orElseGet(DockerJson::object);
         if (!body.isObject()) {
             throw new HttpFailure(400, "invalid JSON: not an object");
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ImageReference;
+import dev.muster.docker.image.DockerBuilds;
 import dev.muster.docker.image.ImageJson;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
@@ -14,6 +15,7 @@ import dev.muster.http.Router;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.worker.DiskUse;
+import dev.muster.worker.build.Builds;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.task.TaskNames;
@@ -22,18 +24,19 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * {@code GET /system/df}: the disk usage of this node's images, containers and volumes.
+ * {@code GET /system/df}: the disk usage of this node's images, containers, volumes and build cache.
  *
  * @param measure fails with a {@link RuntimeFailure}
  */
-public record DockerDiskUse(Supplier<DiskUse> measure) {
+public record DockerDiskUse(Supplier<DiskUse> measure, Builds builds) {
     private static final Set<String> TYPES = new TreeSet<>(Set.of("build-cache", "container", "image", "volume"));
 
     public void addTo(Router router) {
-        new DockerRouter(router).get("/system/df", Rule.view(ObjectType.OBJECT), this::show);
+        new DockerRouter(router)
+                .add("GET", "/system/df", Rule.view(ObjectType.OBJECT), request -> request.respond(show(request)));
     }
 
-    private JsonNode show(DockerRequest request) {
+    private JsonNode show(DockerRequest request) throws InterruptedException {
         Set<String> types = Set.copyOf(request.exchange().queryAll("type"));
         if (!TYPES.containsAll(types)) {
             throw new HttpFailure(400, "unknown object type in " + types + ": known are " + TYPES);
@@ -58,7 +61,17 @@ public record DockerDiskUse(Supplier<DiskUse> measure) {
             use.volumes().forEach(volume -> volumes.add(volume(volume)));
         }
         if (wanted(types, "build-cache")) {
-            body.putArray("BuildCache");
+            ArrayNode caches = body.putArray("BuildCache");
+            builds.cacheUse()
+                    .ifPresent(cache -> caches.addObject()
+                            .put("ID", DockerBuilds.CACHE_ID)
+                            .put("Type", "regular")
+                            .put("Description", "base images, steps and cache mounts")
+                            .put("InUse", cache.inUse())
+                            .put("Shared", false)
+                            .put("Size", cache.bytes())
+                            .put("CreatedAt", cache.lastUsed().toString())
+                            .put("LastUsedAt", cache.lastUsed().toString()));
         }
         return body;
     }

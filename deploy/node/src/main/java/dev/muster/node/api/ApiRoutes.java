@@ -12,7 +12,9 @@ import dev.muster.docker.cluster.NodeNetworks;
 import dev.muster.docker.cluster.ObjectJson;
 import dev.muster.docker.container.Attachments;
 import dev.muster.docker.container.ContainerApi;
+import dev.muster.docker.container.DockerCommits;
 import dev.muster.docker.container.DockerContainers;
+import dev.muster.docker.image.DockerBuilds;
 import dev.muster.docker.image.DockerImages;
 import dev.muster.docker.image.DockerRegistries;
 import dev.muster.docker.image.DockerTransfers;
@@ -85,10 +87,13 @@ final class ApiRoutes {
                 host.sources().secureRandom());
         containers.addTo(router);
         new ControlRoutes(part::control, networks, containers::execHere).addTo(router);
-        new DockerDiskUse(worker::diskUse).addTo(router);
+        new DockerDiskUse(worker::diskUse, host.builds()).addTo(router);
         new DockerVolumes(worker.volumes(), clock, host.sources().random().split(), part::control).addTo(router);
         new DockerImages(worker.userImages(), () -> imagesOfServices(part), clock, worker.events()).addTo(router);
-        new DockerTransfers(worker.userImages(), worker.events()).addTo(router);
+        var transfers = new DockerTransfers(worker.userImages(), worker.events());
+        transfers.addTo(router);
+        new DockerBuilds(host.builds(), transfers, clock).addTo(router);
+        new DockerCommits(worker.containers(), worker.userImages()).addTo(router);
         new DockerRegistries((image, auth) -> distribution(host, part, image, auth), host.images()::login)
                 .addTo(router);
         new DockerSystem(node::nodeInfo, () -> LocalStatus.version(host), () -> cluster(part), clock).addTo(router);

@@ -6,6 +6,8 @@ import dev.muster.net.PreflightFinding;
 import dev.muster.worker.HostCheck;
 import dev.muster.worker.WorkerConfig;
 import dev.muster.worker.WorkerNode;
+import dev.muster.worker.build.BuildSandbox;
+import dev.muster.worker.build.Builds;
 import dev.muster.worker.image.RegistryClient;
 import dev.muster.worker.image.RegistryHosts;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -34,6 +36,7 @@ public final class Host implements AutoCloseable {
     private final HostFacts facts;
     private final List<PreflightFinding> warnings;
     private final WorkerNode worker;
+    private final Builds builds;
     private final String containerdVersion;
     private final RegistryDigests images;
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
@@ -54,6 +57,10 @@ public final class Host implements AutoCloseable {
         this.facts = facts;
         this.warnings = warnings;
         this.worker = worker;
+        this.builds = new Builds(
+                config.dataDir(),
+                new BuildSandbox(worker.containers(), worker.ociRuntime().program(), options.cgroupParent),
+                worker.userImages());
         this.containerdVersion = worker.inventory().containerdVersion();
         this.images = new RegistryDigests(
                 new RegistryClient(new RegistryHosts(options.registries.settings()), sources.nanoTime()),
@@ -156,6 +163,10 @@ public final class Host implements AutoCloseable {
 
     public WorkerNode worker() {
         return worker;
+    }
+
+    public Builds builds() {
+        return builds;
     }
 
     public String containerdVersion() {

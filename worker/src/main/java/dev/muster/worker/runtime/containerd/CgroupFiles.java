@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * Reads the kernel's cgroup files, in either version of cgroups. In version 1, each controller has its own hierarchy.
  */
-final class CgroupFiles {
+public final class CgroupFiles {
 
     private static final Path ROOT = Path.of("/sys/fs/cgroup");
 
@@ -66,7 +66,7 @@ final class CgroupFiles {
     }
 
     /** The directories of a cgroup in all hierarchies that have controllers or are systemd's. */
-    static List<Path> directories(String cgroup) {
+    public static List<Path> directories(String cgroup) {
         String relative = cgroup.substring(1);
         if (unified()) {
             return List.of(directory(cgroup));

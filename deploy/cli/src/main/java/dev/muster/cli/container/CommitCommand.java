@@ -1,0 +1,39 @@
+package dev.muster.cli.container;
+
+import dev.muster.cli.command.Command;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.transport.Route;
+
+/** {@code commit}: makes an image of a container. */
+final class CommitCommand {
+    private CommitCommand() {}
+
+    static Command command() {
+        return Command.of(
+                "commit",
+                "[OPTIONS] CONTAINER [NAME[:TAG]]",
+                "Create an image from a container of this node",
+                () -> new Flags()
+                        .text("author", 'a', "Author of the image")
+                        .list("change", 'c', "list", "Instruction of a Dockerfile, such as CMD", _ -> {})
+                        .text("message", 'm', "Comment in the image's history")
+                        .boolTrue("pause", 'p', "Freeze the container while its files are read"),
+                CommitCommand::run);
+    }
+
+    private static int run(Invocation invocation) {
+        var words = invocation.operands();
+        var route = Route.to("/commit")
+                .with("container", words.getFirst())
+                .with("repo", words.size() == 2 ? words.getLast() : "")
+                .with("author", invocation.text("author"))
+                .with("comment", invocation.text("message"))
+                .with("changes", String.join("\n", invocation.list("change")))
+                .with("pause", String.valueOf(invocation.is("pause")));
+        invocation.print(
+                JsonValue.parse(invocation.daemon().json("POST", route, "")).text("Id"));
+        return 0;
+    }
+}

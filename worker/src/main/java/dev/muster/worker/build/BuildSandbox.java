@@ -1,0 +1,81 @@
+package dev.muster.worker.build;
+
+import dev.muster.api.LetterCase;
+import dev.muster.net.Sandbox;
+import dev.muster.net.SandboxSpec;
+import dev.muster.worker.container.Containers;
+import dev.muster.worker.runtime.containerd.CgroupFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Where the RUN steps of the current build run: in a cgroup, and in the network "bridge" like any container.
+ *
+ * @param runtime the program that creates their processes
+ */
+public record BuildSandbox(Containers containers, String runtime, String cgroupParent) {
+    private static final String NAME = "build";
+
+    private String cgroup() {
+        return Path.of(cgroupParent, NAME).toString();
+    }
+
+    /** Returns the options for buildah. */
+    List<String> open(BuildOrder order, Path job) throws InterruptedException {
+        var flags = new ArrayList<>(List.of(
+                "--isolation=oci",
+                "--runtime=" + runtime,
+                "--runtime-flag=root=" + job.resolve("runtime"),
+                "--cgroup-parent=" + cgroup()));
+        var gateway = "127.0.0.1";
+        if (order.network() == BuildOrder.NetworkMode.BRIDGE) {
+            var sandbox = attach();
+            gateway = sandbox.hostAddress();
+            flags.add("--network=ns:" + sandbox.netns());
+            var names = Map.of("nameserver", "--dns=", "search", "--dns-search=", "options", "--dns-option=");
+            for (var line : sandbox.resolvConf()) {
+                var words = List.of(line.split("\\s+"));
+                if (names.containsKey(words.getFirst())) {
+                    flags.add(names.get(words.getFirst()) + String.join(",", words.subList(1, words.size())));
+                }
+            }
+        } else {
+            flags.add("--network=" + LetterCase.lower(order.network().name()));
+        }
+        for (var host : order.hosts()) {
+            flags.add("--add-host=" + host.replace(":host-gateway", ":" + gateway));
+        }
+        return flags;
+    }
+
+    private Sandbox attach() throws InterruptedException {
+        var node = containers.node();
+        var dns = node.defaults().dns();
+        containers.standalones().needNetwork();
+        node.networks().awaitTables();
+        return node.networks()
+                .attach(
+                        new SandboxSpec(
+                                NAME,
+                                NAME,
+                                List.of(),
+                                List.of(),
+                                dns.getNameserversList(),
+                                dns.getSearchList(),
+                                dns.getOptionsList(),
+                                true),
+                        node.gate());
+    }
+
+    /** Removes the network, and the cgroup that a killed runtime leaves. */
+    void remove() throws IOException {
+        containers.node().networks().detach(NAME);
+        for (var directory : CgroupFiles.directories(cgroup())) {
+            Files.deleteIfExists(directory);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.muster.worker.build;
+
+import dev.muster.worker.storage.Program;
+import dev.muster.worker.storage.WorkFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Runs buildah for one build. Each run has its own namespaces for processes and mounts, so the kernel removes both
+ * when it ends, however it ends.
+ *
+ * @param job the directory of this build
+ * @param watch runs each second, and ends buildah by throwing
+ */
+record Buildah(BuildCache cache, Path job, Runnable watch) {
+    private static final int KEPT_CHARACTERS = 2000;
+
+    /** Unlike the daemon, a build is the first to go when memory runs out. */
+    private static final List<String> PREFIX =
+            List.of(("--pid --kill-child --mount-proc --propagation=slave choom -n 800 -- nice -n 10"
+                            + " buildah --storage-driver=overlay --cgroup-manager=cgroupfs")
+                    .split(" "));
+
+    boolean has(String imageId) throws IOException, InterruptedException {
+        return program(List.of("inspect", "--type=image", imageId)).stream(_ -> {}, watch) == 0;
+    }
+
+    void run(String... arguments) throws IOException, InterruptedException {
+        run(List.of(arguments), _ -> {});
+    }
+
+    /** Fails with buildah's last error. */
+    void run(List<String> arguments, Consumer<String> output) throws IOException, InterruptedException {
+        var last = new StringBuilder();
+        int code = program(arguments).stream(
+                output.andThen(text -> {
+                    last.append(text);
+                    last.delete(0, Math.max(0, last.length() - KEPT_CHARACTERS));
+                }),
+                watch);
+        if (code != 0) {
+            var text = "\n" + last.toString().strip();
+            int error = text.lastIndexOf("\nError: ");
+            throw new WorkFailure("buildah ended with code " + code + ": "
+                    + text.substring(error < 0 ? text.lastIndexOf('\n') + 1 : error + "\nError: ".length()));
+        }
+    }
+
+    private Program program(List<String> arguments) throws IOException {
+        var all = new ArrayList<>(PREFIX);
+        all.add("--root=" + cache.storage());
+        all.add("--runroot=" + job.resolve("run"));
+        all.addAll(arguments);
+        return new Program("unshare", all)
+                .urgent(true)
+                .directory(job)
+                .environment(Map.of(
+                        "TMPDIR", Files.createDirectories(cache.temporary()).toString(), "HOME", job.toString()));
+    }
+}
