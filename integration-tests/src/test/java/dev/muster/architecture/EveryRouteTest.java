@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.muster.api.ControlCalls;
+import dev.muster.api.ImageCalls;
 import dev.muster.api.StorageCalls;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
@@ -84,6 +85,7 @@ class EveryRouteTest {
     void eachControlCallHasARouteAndChecksItsRoleItself() throws ReflectiveOperationException {
         List<Route> declared = new ArrayList<>(DeclaredRoutes.declaredBy(ControlCalls.class));
         declared.addAll(DeclaredRoutes.declaredBy(StorageCalls.class));
+        declared.addAll(DeclaredRoutes.declaredBy(ImageCalls.class));
         assertThat(DeclaredRoutes.ofApi()).containsAll(declared);
         for (Route route : declared) {
             for (UserRole role : List.of(UserRole.values())
