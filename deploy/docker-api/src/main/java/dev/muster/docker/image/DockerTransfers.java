@@ -24,12 +24,15 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /**
  * Image transfers to and from this node: {@code docker pull}, {@code push}, {@code save}, {@code load} and
  * {@code import}.
+ *
+ * @param shared gives the digest of a name that the cluster shares
  */
-public record DockerTransfers(UserImages images, HostEvents events) {
+public record DockerTransfers(UserImages images, HostEvents events, Function<ImageReference, Optional<String>> shared) {
     private static final int SHORT_ID = 12;
 
     private static Rule transfer(String action) {
@@ -101,7 +104,14 @@ public record DockerTransfers(UserImages images, HostEvents events) {
                 case UNPACKED -> messages.status(id, "Pull complete");
             }
         };
-        PulledImage pulled = images.pull(ref, platform, auth, progress);
+        images.checkPlatform(platform);
+        var digest = shared.apply(ref);
+        PulledImage pulled = digest.isPresent()
+                ? images.pullShared(ref, digest.get(), progress)
+                : images.pull(ref, platform, auth, progress);
+        if (digest.isPresent()) {
+            messages.status(ref.familiar() + " is shared with the cluster, so no registry was asked");
+        }
         events.image("pull", ref.familiar(), ref.familiarName());
         messages.status("Digest: " + pulled.digest());
         messages.status(

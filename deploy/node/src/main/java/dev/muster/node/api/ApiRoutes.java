@@ -90,7 +90,10 @@ final class ApiRoutes {
         new DockerDiskUse(worker::diskUse, host.builds()).addTo(router);
         new DockerVolumes(worker.volumes(), clock, host.sources().random().split(), part::control).addTo(router);
         new DockerImages(worker.userImages(), () -> imagesOfServices(part), clock, worker.events()).addTo(router);
-        var transfers = new DockerTransfers(worker.userImages(), worker.events());
+        var transfers = new DockerTransfers(
+                worker.userImages(),
+                worker.events(),
+                name -> shared(part, name).flatMap(image -> image.ref().digest()));
         transfers.addTo(router);
         new DockerBuilds(host.builds(), transfers, clock).addTo(router);
         new DockerCommits(worker.containers(), worker.userImages()).addTo(router);
