@@ -94,8 +94,12 @@ final class BuildSession {
                 variants.put(platform, builder.build(build, platform, names));
             } catch (CommandFailure failure) {
                 boolean foreign = !platform.startsWith("linux/" + Architectures.ofThisMachine());
-                throw new CommandFailure(failure.getMessage() + "\nCannot build " + title + " for " + platform
-                        + (foreign ? ". RUN needs an emulator for this platform, such as qemu-user-static" : ""));
+                throw new CommandFailure(
+                        failure.getMessage() + "\nCannot build " + title + " for " + platform
+                                + (foreign
+                                        ? ". RUN needs an emulator for this platform, such as qemu-user-static"
+                                        : ""),
+                        failure.exitCode());
             }
         }
         return new BuiltImage(build, variants);

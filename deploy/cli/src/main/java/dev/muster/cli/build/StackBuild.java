@@ -6,7 +6,6 @@ import dev.muster.api.StackSpec;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.stack.convert.Builds;
 import java.io.IOException;
 import java.util.HashMap;
@@ -69,8 +68,8 @@ public final class StackBuild {
             }
         } catch (IOException failure) {
             throw new CommandFailure("cannot build: " + failure + "\nNothing was deployed");
-        } catch (CommandFailure | DaemonFailure failure) {
-            throw new CommandFailure(failure.getMessage() + "\nNothing was deployed");
+        } catch (CommandFailure failure) {
+            throw new CommandFailure(failure.getMessage() + "\nNothing was deployed", failure.exitCode());
         }
         return withImages(stack, pinned).build();
     }

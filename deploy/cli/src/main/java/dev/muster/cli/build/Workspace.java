@@ -2,6 +2,7 @@ package dev.muster.cli.build;
 
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
+import dev.muster.cli.progress.StackProgress;
 import dev.muster.cli.share.TemporaryFile;
 import dev.muster.stack.load.LoadContext;
 import java.io.IOException;
@@ -109,13 +110,23 @@ final class Workspace implements AutoCloseable {
                 }
             }
         }
-        return new Result(process.onExit().join().exitValue(), kept.toString().strip());
+        int status = process.onExit().join().exitValue();
+        checkOpen();
+        return new Result(status, kept.toString().strip());
+    }
+
+    private synchronized void checkOpen() {
+        if (closed) {
+            throw interrupted();
+        }
+    }
+
+    private static CommandFailure interrupted() {
+        return new CommandFailure("the build was interrupted", StackProgress.INTERRUPTED);
     }
 
     private synchronized Process start(ProcessBuilder builder) throws IOException {
-        if (closed) {
-            throw new CommandFailure("the build was interrupted");
-        }
+        checkOpen();
         running = builder.start();
         return running;
     }
@@ -159,7 +170,7 @@ final class Workspace implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException _) {
-            throw new CommandFailure("the build was interrupted", 130);
+            throw interrupted();
         }
     }
 }

@@ -24,7 +24,9 @@ final class StackDeploy {
             .with(0, "the stack is deployed, and with --detach=false all its services run or wait for promotion")
             .with(1, "the stack was refused and nothing has changed, or a service cannot run")
             .with(StackProgress.TIMEOUT, "the --timeout has expired; the deploy continues")
-            .with(StackProgress.INTERRUPTED, "Ctrl-C ended the wait; the deploy continues");
+            .with(
+                    StackProgress.INTERRUPTED,
+                    "Ctrl-C ended the wait; the deploy continues, unless it was still building");
 
     private StackDeploy() {}
 

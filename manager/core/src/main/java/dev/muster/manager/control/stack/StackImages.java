@@ -121,7 +121,7 @@ public final class StackImages {
     /** A client that has built the image sends its digest, while the label keeps the name. */
     private static boolean sameImage(ServiceSpec spec, Service deployed) {
         var image = spec.getTask().getContainer().getImage();
-        boolean built = image.contains("@") && !written(spec).contains("@");
+        boolean built = !ImageReference.familiar(image).equals(ImageReference.familiar(written(spec)));
         return written(spec).equals(written(deployed.getSpec()))
                 && (!built
                         || image.equals(

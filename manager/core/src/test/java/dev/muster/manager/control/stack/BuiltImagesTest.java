@@ -12,6 +12,7 @@ import dev.muster.api.StackSpec;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.state.FeatureLevels;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -58,6 +59,20 @@ class BuiltImagesTest {
 
         assertThat(deploy(NAME, resolve)).isEqualTo(NAME + "@" + OLD);
         assertThat(deploy(NAME + "@" + NEW, resolve)).isEqualTo(NAME + "@" + NEW);
+    }
+
+    @Test
+    void aDryRunShowsThePlaceholderOfANewImageAsAChange() {
+        var spec = ControlFixture.spec("s_web", NAME + "@" + OLD);
+        spec.getAnnotationsBuilder().putLabels(StackImages.IMAGE_LABEL, "s_web");
+        fixture.service(spec.clone());
+        spec.getTaskBuilder().getContainerBuilder().setImage("sha256:000000000000");
+        var request =
+                ApplyStackRequest.newBuilder().setStack(StackSpec.newBuilder().addServices(spec));
+
+        assertThat(fixture.control.stacks().withImages(fixture.state(), request.build()))
+                .map(service -> service.getTask().getContainer().getImage())
+                .containsExactly("sha256:000000000000");
     }
 
     @ParameterizedTest
