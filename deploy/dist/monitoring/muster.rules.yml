@@ -195,6 +195,17 @@ groups:
           description: >-
             A promotion would lose more than planned. "muster volume status" says how old the copy is, and why.
           dashboard: '{{ $externalLabels.muster_dashboard }}/volumes'
+      # A new manager needs some time to fetch the images.
+      - alert: MusterSharedImageAtRisk
+        for: 15m
+        expr: 'muster_shared_images_at_risk > 0'
+        labels: {severity: warning}
+        annotations:
+          summary: 'A shared image is lost, or has too few copies'
+          description: >-
+            Fewer than a majority of the managers have an image that a service runs. "muster info" names it. Start the
+            managers that are down, free space on their disks, or share the image again.
+          dashboard: '{{ $externalLabels.muster_dashboard }}/images'
       # The state is saved every six hours: after 13, two saves are missing.
       - alert: MusterStateNotSaved
         for: 30m

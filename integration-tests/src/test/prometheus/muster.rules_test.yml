@@ -249,6 +249,7 @@ tests:
     input_series:
       - {series: 'muster_volume_backup_overdue{volume="db"}', values: '0x60 1x180'}
       - {series: 'muster_volume_standby_late{volume="db"}', values: '0x60 1x180'}
+      - {series: 'muster_shared_images_at_risk', values: '0x60 1x180'}
       - {series: 'muster_state_send_failed', values: '0x60 1x180'}
       - {series: 'muster_backup_prune_failed', values: '0x60 1x180'}
     alert_rule_test:
@@ -256,6 +257,17 @@ tests:
       - {eval_time: 60m, alertname: MusterStandbyStale, exp_alerts: []}
       - {eval_time: 60m, alertname: MusterStateNotSaved, exp_alerts: []}
       - {eval_time: 60m, alertname: MusterPruningFails, exp_alerts: []}
+      - {eval_time: 70m, alertname: MusterSharedImageAtRisk, exp_alerts: []}
+      - eval_time: 200m
+        alertname: MusterSharedImageAtRisk
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: 'A shared image is lost, or has too few copies'
+              description: >-
+                Fewer than a majority of the managers have an image that a service runs. "muster info" names it. Start the
+                managers that are down, free space on their disks, or share the image again.
+              dashboard: https://manager:9377/images
       - eval_time: 200m
         alertname: MusterBackupOverdue
         exp_alerts:

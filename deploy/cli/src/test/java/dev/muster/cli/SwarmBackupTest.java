@@ -2,6 +2,8 @@ package dev.muster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.BackupResponse;
+import dev.muster.api.ConfirmBackupResponse;
 import dev.muster.api.NodeCalls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,12 +22,23 @@ class SwarmBackupTest {
     private final FakeDaemon daemon = FakeDaemon.start();
 
     @Test
+    void saysThatTheLayersOfSharedImagesAreLeftOut() {
+        daemon.on(NodeCalls.confirmBackup(), ConfirmBackupResponse.getDefaultInstance()).stream(
+                NodeCalls.backup(),
+                "{}",
+                BackupResponse.newBuilder().setSharedImages(2).build());
+
+        assertThat(daemon.run("swarm backup " + directory.resolve("backup")).err())
+                .contains("only the names of the shared images");
+    }
+
+    @Test
     void onlyABackupThatIsWrittenIsConfirmedAndItIsKeptIfThatFails() throws IOException {
         daemon.refuse(NodeCalls.confirmBackup(), 400, "failed_precondition", "no").stream(NodeCalls.backup(), "{}");
         Path file = directory.resolve("backup");
         Run written = daemon.run("swarm backup " + file);
         assertThat(written.status()).isZero();
-        assertThat(written.err()).contains(NOT_RECORDED);
+        assertThat(written.err()).contains(NOT_RECORDED).doesNotContain("shared");
         assertThat(file).exists();
 
         Path occupied =

@@ -212,6 +212,13 @@ public final class Restic {
         run(List.of("restore", snapshot.id(), "--target=" + directory, "--no-lock=" + !lock));
     }
 
+    /** Fetches those of the named files that are at the top of a snapshot. Takes no lock. */
+    public void restore(Snapshot snapshot, Path directory, List<String> files) throws InterruptedException {
+        var arguments = new ArrayList<>(List.of("restore", snapshot.id(), "--target=" + directory, "--no-lock"));
+        files.forEach(file -> arguments.add("--include=/" + file));
+        run(arguments);
+    }
+
     /** Removes the locks of runs that have died: at once if they ran on this host, else after 30 minutes. */
     void unlock() throws InterruptedException {
         check(once(List.of("unlock"), cache, patience.transfer(), _ -> {}), "unlock");
@@ -223,6 +230,13 @@ public final class Restic {
         series.forEach(one -> arguments.add("--host=" + one));
         keep.forEach((period, count) -> arguments.add("--keep-" + period + "=" + Integer.toUnsignedString(count)));
         run(arguments);
+    }
+
+    public void forget(List<Snapshot> snapshots) throws InterruptedException {
+        if (!snapshots.isEmpty()) {
+            run(Stream.concat(Stream.of("forget"), snapshots.stream().map(Snapshot::id))
+                    .toList());
+        }
     }
 
     /** Deletes the data that no snapshot has. */

@@ -20,6 +20,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** {@code swarm backup}. */
 final class SwarmBackup {
@@ -106,6 +107,7 @@ final class SwarmBackup {
 
     private static long receive(Invocation invocation, OutputStream out) {
         var progress = new ByteProgress(invocation);
+        var images = new AtomicInteger();
         invocation.daemon().stream(NodeCalls.backup(), BackupRequest.getDefaultInstance(), piece -> {
             try {
                 piece.getData().writeTo(out);
@@ -113,8 +115,16 @@ final class SwarmBackup {
                 throw new UncheckedIOException(failure);
             }
             progress.add(piece.getData().size());
+            images.set(piece.getSharedImages());
         });
         progress.end();
+        if (images.get() > 0 && !invocation.is("quiet")) {
+            invocation
+                    .console()
+                    .warn(
+                            "The backup has only the names of the shared images, not their layers: after a restore, share them"
+                                    + " again. A backup target gets the layers too: see 'muster backup target --help'.");
+        }
         return progress.bytes();
     }
 

@@ -71,6 +71,7 @@ final class SwarmRestore {
                     + " nodes from the backup; nodes that know this address come back by"
                     + " themselves, others join again.");
         }
+        response.getWarningsList().forEach(invocation.console()::warn);
         return 0;
     }
 

@@ -13,6 +13,7 @@ import dev.muster.cli.console.Question;
 import dev.muster.cli.transport.DaemonFailure;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.function.Supplier;
 
 /** {@code swarm restore --from}: the daemon fetches the backup. Secrets are asked for on a terminal, else read from standard input. */
@@ -21,6 +22,9 @@ final class TargetRestore {
 
     /** More than the daemon accepts. */
     private static final int MAX_CREDENTIALS_BYTES = 64 * 1024;
+
+    /** Shared images may be large. The daemon gives up a transfer that stalls. */
+    private static final Duration TIMEOUT = Duration.ofHours(12);
 
     private TargetRestore() {}
 
@@ -45,14 +49,17 @@ final class TargetRestore {
                             .toList())
                     .orElseThrow(() -> new CommandFailure("standard input must have the state password")));
         }
+        var daemon = invocation.daemon().withTimeout(TIMEOUT);
         try {
-            return invocation.call(NodeCalls.restore(), request.build());
+            return daemon.call(NodeCalls.restore(), request.build());
         } catch (DaemonFailure failure) {
             if (terminal && failure.code().equals("unauthenticated")) {
-                return invocation.call(
+                return daemon.call(
                         NodeCalls.restore(), request.setUnlockKey(askKey.get()).build());
             }
             throw failure;
+        } finally {
+            daemon.close();
         }
     }
 

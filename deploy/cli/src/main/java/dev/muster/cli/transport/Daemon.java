@@ -37,6 +37,7 @@ public final class Daemon implements AutoCloseable {
     private final Supplier<DaemonAddress> where;
     private @Nullable DaemonAddress found;
     private final Connections connections;
+    private final LongSupplier nanos;
 
     public Daemon(Supplier<DaemonAddress> where, LongSupplier nanos) {
         this(where, nanos, TIMEOUT);
@@ -44,7 +45,13 @@ public final class Daemon implements AutoCloseable {
 
     public Daemon(Supplier<DaemonAddress> where, LongSupplier nanos, Duration timeout) {
         this.where = where;
+        this.nanos = nanos;
         this.connections = new Connections(nanos, timeout);
+    }
+
+    /** The same daemon with connections of its own, for a slow call. The caller closes it. */
+    public Daemon withTimeout(Duration timeout) {
+        return new Daemon(this::address, nanos, timeout);
     }
 
     /** The daemon's address. It is looked up on first use, because some commands need no daemon. */

@@ -5,13 +5,16 @@ import dev.muster.api.BackupResponse;
 import dev.muster.api.RestoreRequest;
 import dev.muster.api.RestoreResponse;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.api.Timestamps;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerLocked;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.recovery.ManagerBackup;
+import dev.muster.manager.state.ImageHealth;
 import dev.muster.manager.state.ReadFailedException;
 import dev.muster.manager.state.StateBounds;
+import dev.muster.node.backup.ResticRepositories;
 import dev.muster.pki.NodeIdentity;
 import dev.muster.pki.UnlockKey;
 import dev.muster.rpc.Responses;
@@ -37,16 +40,35 @@ final class ClusterBackups {
         } catch (ReadFailedException e) {
             throw ControlFailure.unavailable("no backup was made: " + e.getMessage());
         }
+        int images = ImageHealth.kept(manager.states().current()).size();
+        if (images > 0) {
+            responses.send(BackupResponse.newBuilder().setSharedImages(images).build());
+        }
+    }
+
+    /** Fetches the shared images, if the backup is from a target. Returns a warning about those that stay missing. */
+    static Optional<String> restoreImages(RestoreRequest request, ManagerBackup backup, Path dataDir) {
+        return request.hasFrom()
+                ? new ResticRepositories(dataDir)
+                        .fetchImages(
+                                request.getFrom(),
+                                backup.state(),
+                                Timestamps.instant(backup.header().getCreatedAt()))
+                : ImageHealth.names(ImageHealth.kept(backup.state()))
+                        .map(
+                                names -> "The file has only the names of these shared images: " + names
+                                        + ". Their tasks start only on nodes that have them, until you share and deploy them again.");
     }
 
     /** The response after this node has become the manager of a restored cluster. */
-    static RestoreResponse restored(ManagerBackup backup, NodeIdentity manager) {
+    static RestoreResponse restored(ManagerBackup backup, NodeIdentity manager, Optional<String> warning) {
         return RestoreResponse.newBuilder()
                 .setNodeId(manager.nodeId())
                 .setClusterId(manager.clusterId())
                 .setCreatedAt(backup.header().getCreatedAt())
                 .setNodes(backup.state().nodes().size())
                 .setServices(backup.state().services().size())
+                .addAllWarnings(warning.stream().toList())
                 .build();
     }
 

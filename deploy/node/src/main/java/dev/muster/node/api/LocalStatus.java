@@ -13,6 +13,7 @@ import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.notify.NotificationQueue;
 import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ImageHealth;
 import dev.muster.node.host.DiskWarnings;
 import dev.muster.node.host.Host;
 import dev.muster.node.host.HostFacts;
@@ -115,6 +116,9 @@ final class LocalStatus {
     private static void addCluster(NodeInfoResponse.Builder answer, ClusterState state) {
         state.cluster().map(Cluster::getSpec).flatMap(ClusterSettings::warning).ifPresent(answer::addWarnings);
         state.cluster().flatMap(NotificationQueue::warning).ifPresent(answer::addWarnings);
+        ImageHealth.warning(ImageHealth.problems(state))
+                .map(text -> "shared images " + text)
+                .ifPresent(answer::addWarnings);
         answer.setCluster(state.cluster().map(LocalStatus::shown).orElseGet(Cluster::getDefaultInstance))
                 .setNodes(state.nodes().size())
                 .setManagers((int) state.nodes().values().stream()

@@ -213,8 +213,9 @@ final class NodeControl {
             ManagerBackup backup = ClusterBackups.read(request, host.sources());
             Membership membership =
                     membership(request.getListenAddress(), request.getAdvertiseAddress(), request.getDataPathAddress());
+            var warning = ClusterBackups.restoreImages(request, backup, host.options().dataDir);
             Member restored = part.enter(members -> members.restore(membership, backup));
-            return ClusterBackups.restored(backup, restored.identity());
+            return ClusterBackups.restored(backup, restored.identity(), warning);
         });
     }
 

@@ -107,6 +107,7 @@ final class UploadedBackup {
             for (Path file : left) {
                 FileTrees.delete(file);
             }
+            new ResticRepositories(directory).removeLeftovers();
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "an uploaded backup stays in {0}: delete it. {1}", directory, e);
         }

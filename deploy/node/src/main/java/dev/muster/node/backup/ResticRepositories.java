@@ -1,20 +1,27 @@
 package dev.muster.node.backup;
 
 import dev.muster.api.Repository;
+import dev.muster.api.SharedImage;
 import dev.muster.api.TargetSource;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.backup.TargetAddress;
 import dev.muster.manager.control.backup.TargetCredentials;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ImageHealth;
 import dev.muster.worker.backup.Restic;
 import dev.muster.worker.storage.WorkFailure;
+import dev.muster.worker.volume.FileTrees;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Lets the manager reach a backup target with the worker's restic. */
 public record ResticRepositories(Path dataDir) implements Repositories {
@@ -48,31 +55,109 @@ public record ResticRepositories(Path dataDir) implements Repositories {
         });
     }
 
-    /** Adds a file to the repository of the state, and applies the retention to the snapshots of its cluster. */
-    void send(Repository state, Path file, String clusterId, String manager, Instant at) {
-        var as = new Restic.Snapshot("", at, clusterId, manager);
-        use(state, restic -> {
+    /**
+     * Adds a state's file and its shared images to the repository, and applies the retention to the snapshots of its
+     * cluster. Returns what is wrong with the images.
+     */
+    Optional<String> send(Repository repository, Path file, ClusterState state, String manager, Instant at) {
+        var clusterId = state.cluster().orElseThrow().getId();
+        return use(repository, restic -> {
             restic.open();
-            restic.backup(file.resolveSibling("."), List.of(file.getFileName().toString()), as);
+            restic.backup(
+                    file.resolveSibling("."),
+                    List.of(file.getFileName().toString()),
+                    new Restic.Snapshot("", at, clusterId, manager));
+            var images = new ImageBackups(restic, store(), clusterId);
+            var problem = sendImages(images, state, manager, at);
             try {
                 restic.forget(List.of(clusterId), KEEP);
+                // Else an old snapshot may have the last copy of an image.
+                if (problem.isEmpty()) {
+                    images.forget();
+                }
                 restic.prune();
             } catch (WorkFailure e) {
                 // The state has arrived. Trying again would add a snapshot each time to a target that only appends.
                 LOG.log(System.Logger.Level.WARNING, "old states stay at the backup target: {0}", e.getMessage());
             }
-            return as;
+            return problem;
         });
+    }
+
+    private static Optional<String> sendImages(ImageBackups to, ClusterState state, String manager, Instant at)
+            throws InterruptedException {
+        // Nobody could mend the lack of a lost image that only an old revision names.
+        var wanted = ImageHealth.kept(state).stream()
+                .filter(one -> one.isCurrent() || !one.isLost())
+                .toList();
+        try {
+            return wanted.isEmpty()
+                    ? Optional.empty()
+                    : named(wanted, to.save(images(wanted), manager, at))
+                            .map(names -> manager + " lacks layers of these shared images: " + names
+                                    + ". If no other manager has them, share them again or unshare them");
+        } catch (IOException | WorkFailure e) {
+            return Optional.of("the shared images were not sent: " + reason(e));
+        }
+    }
+
+    /** Puts the shared images of a backup into this node's store. Returns a warning if any stay missing. */
+    public Optional<String> fetchImages(TargetSource from, ClusterState state, Instant savedAt) {
+        var wanted = ImageHealth.kept(state);
+        if (wanted.isEmpty()) {
+            return Optional.empty();
+        }
+        return use(repository(from), restic -> {
+            try {
+                var backups = new ImageBackups(
+                        restic, store(), state.cluster().orElseThrow().getId());
+                return named(wanted, backups.restore(images(wanted), savedAt))
+                        .map(names -> "The backup target lacks layers of these shared images: " + names
+                                + ". Share them again.");
+            } catch (IOException | WorkFailure e) {
+                return Optional.of("The shared images were not restored: " + reason(e)
+                        + ". Share them again, or run 'muster swarm leave --force' and repeat the restore.");
+            }
+        });
+    }
+
+    /** Deletes the blobs that an earlier daemon was sending or fetching when it ended. */
+    public void removeLeftovers() throws IOException {
+        FileTrees.delete(ImageBackups.staging(store()));
+    }
+
+    private Path store() {
+        return ManagerConfig.imagesBeside(dataDir.resolve("manager"));
+    }
+
+    private static List<SharedImage> images(List<ImageHealth> all) {
+        return all.stream().map(ImageHealth::image).toList();
+    }
+
+    private static Optional<String> named(List<ImageHealth> all, List<SharedImage> some) {
+        return ImageHealth.names(
+                all.stream().filter(one -> some.contains(one.image())).toList());
+    }
+
+    private static String reason(Exception e) {
+        return e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
+    }
+
+    private static Repository repository(TargetSource from) {
+        return new TargetAddress(from.getAddress())
+                .state(from.getPassword(), TargetCredentials.parse(from.getCredentials()));
     }
 
     /** Fetches a backup of the state into an empty directory, and returns its file. Writes nothing to the target. */
     public Path fetch(TargetSource from, Path directory) throws IOException {
-        var state = new TargetAddress(from.getAddress())
-                .state(from.getPassword(), TargetCredentials.parse(from.getCredentials()));
+        var state = repository(from);
         use(state, restic -> {
             restic.open();
             var notAfter = from.hasNotAfter() ? Timestamps.instant(from.getNotAfter()) : Instant.MAX;
-            restic.restore(Restic.newest(restic.snapshots(), notAfter, "the cluster's state"), directory, false);
+            var states = restic.snapshots().stream()
+                    .filter(one -> !ImageBackups.isOfImages(one))
+                    .toList();
+            restic.restore(Restic.newest(states, notAfter, "the cluster's state"), directory, false);
             return directory;
         });
         try (var files = Files.list(directory)) {

@@ -2,6 +2,7 @@ package dev.muster.manager.assembly;
 
 import dev.muster.manager.loop.LeaderTerms;
 import dev.muster.manager.metrics.ClusterMetrics;
+import dev.muster.manager.metrics.ImageMetrics;
 import dev.muster.manager.metrics.RouteMetrics;
 import dev.muster.manager.metrics.ServiceMetrics;
 import dev.muster.manager.metrics.StorageMetrics;
@@ -48,6 +49,7 @@ public record ManagerMetrics(
             ClusterMetrics.add(state, to);
             StorageMetrics.add(state, clock.instant(), to);
             RouteMetrics.add(state, clock.instant(), to);
+            ImageMetrics.add(state, to);
             services.add(state, to);
             tasks.add(state, to);
             to.gauge("muster_agent_sessions", "Agents that are connected to the leader")

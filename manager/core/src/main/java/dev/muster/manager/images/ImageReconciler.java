@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
 
 /** Deletes a shared image a day after its last use, and forgets the copies of nodes that are no longer managers. Pure. */
 public final class ImageReconciler implements ControlLoop {
-    private static final Duration KEPT = Duration.ofDays(1);
+    public static final Duration KEPT = Duration.ofDays(1);
 
     @Override
     public String name() {

@@ -14,10 +14,11 @@ import dev.muster.manager.route.RouteStatuses;
 import dev.muster.manager.route.VirtualHosts;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.ImageHealth;
 import dev.muster.manager.storage.VolumePolicies;
 import java.time.Instant;
 
-/** The findings about nodes, backups, certificates and followed stacks. Pure. */
+/** The findings about nodes, backups, certificates, shared images and followed stacks. Pure. */
 record ClusterFindings(ClusterState state, Instant now) {
     static Finding node(Node node) {
         var status = node.getStatus();
@@ -118,6 +119,14 @@ record ClusterFindings(ClusterState state, Instant now) {
                 ? Finding.UNDECIDED
                 : Finding.of(
                         subject, "expires at " + expires + " and is not renewed", problem, "is valid until " + expires);
+    }
+
+    Finding sharedImages() {
+        var problems = ImageHealth.problems(state);
+        var attempt = problems.stream().anyMatch(ImageHealth::isUnavailable) ? "unavailable" : "";
+        return ImageHealth.warning(problems)
+                .<Finding>map(text -> new Failed("Shared images", text, attempt))
+                .orElse(new Ended("in use are on a majority of the managers"));
     }
 
     Finding stack(String name) {

@@ -25,7 +25,9 @@ enum Topic {
     /** A service's update, or a job's run. */
     SERVICE,
     /** A service that follows a tag. */
-    TAG;
+    TAG,
+    /** The copies of all shared images that services run. */
+    SHARED_IMAGES;
 
     /** The objects whose finding may have changed. */
     Collection<String> ids(ClusterState state, Touched touched) {
@@ -36,6 +38,11 @@ enum Topic {
             case SAVED_STATE ->
                 touched.touches(Kind.KIND_CLUSTER) ? state.managers().keySet() : Set.of();
             case SENT_STATE, PRUNING -> ids.apply(Kind.KIND_CLUSTER);
+            case SHARED_IMAGES ->
+                touched.touches(Kind.KIND_SHARED_IMAGE)
+                                || state.managers().keySet().stream().anyMatch(ids.apply(Kind.KIND_NODE)::contains)
+                        ? state.objects(Kind.KIND_CLUSTER).keySet()
+                        : Set.of();
             case BACKUP -> ids.apply(Kind.KIND_VOLUME);
             case CERTIFICATE ->
                 touched.everything()
@@ -57,6 +64,7 @@ enum Topic {
             case SAVED_STATE -> cluster.savedState(id);
             case SENT_STATE -> cluster.sentState();
             case PRUNING -> cluster.pruning();
+            case SHARED_IMAGES -> cluster.sharedImages();
             case BACKUP -> cluster.backup(id);
             case CERTIFICATE -> cluster.certificate(id);
             case STACK -> cluster.stack(id);

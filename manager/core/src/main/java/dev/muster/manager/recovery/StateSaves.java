@@ -7,6 +7,7 @@ import dev.muster.api.StorageFailure;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.backup.StateRecords;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.state.ClusterState;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -28,9 +29,10 @@ public final class StateSaves {
     /** A manager that has just started has more urgent work, and may still be reading its log. */
     private static final Duration START_DELAY = Duration.ofMinutes(1);
 
-    /** Adds a file to a repository; throws {@link ControlFailure}. */
+    /** Adds a state's file and its shared images to a repository; throws {@link ControlFailure}. */
     public interface Sender {
-        void send(Repository repository, Path file, String clusterId, String manager, Instant at);
+        /** Returns what is wrong with the images, if only the file has arrived whole. */
+        Optional<String> send(Repository repository, Path file, ClusterState state, String manager, Instant at);
     }
 
     private final SavedStates files;
@@ -43,6 +45,7 @@ public final class StateSaves {
 
     private Instant saveFailed = Instant.MIN;
     private boolean unsent;
+    private int sentWithoutImages;
     private String logged = "";
 
     public StateSaves(
@@ -81,9 +84,15 @@ public final class StateSaves {
                 && (unsent
                         || target.hasStateFailure()
                         || !isWithin(INTERVAL, Timestamps.instant(target.getStateSentAt())))
-                && !isWithin(RETRY, Timestamps.instant(target.getStateFailure().getAt()))) {
+                && !isWithin(
+                        sendRetry(), Timestamps.instant(target.getStateFailure().getAt()))) {
             send().ifPresent(this::log);
         }
+    }
+
+    /** Each state that arrives without its images displaces an older one at the target, so those attempts become rare. */
+    private Duration sendRetry() {
+        return unsent || sentWithoutImages < 2 ? RETRY : sentWithoutImages == 2 ? Duration.ofHours(1) : INTERVAL;
     }
 
     /** Either way, so that a clock that was set back delays nothing for long. */
@@ -122,10 +131,11 @@ public final class StateSaves {
         var target = cluster.getBackupTarget();
         var at = clock.instant();
         unsent = false;
+        Optional<String> lacking;
         try {
             var file = files.outgoing(state, at);
             try {
-                sender.send(target.getState(), file, cluster.getId(), hostname, at);
+                lacking = sender.send(target.getState(), file, state, hostname, at);
             } finally {
                 Files.deleteIfExists(file);
             }
@@ -134,17 +144,27 @@ public final class StateSaves {
             records.sent(target, stored -> stored.setStateFailure(failure));
             return Optional.of("the cluster's state was not sent to the backup target: " + failure.getMessage());
         }
+        if (lacking.isPresent()) {
+            sentWithoutImages++;
+            var failure = failure("the backup is incomplete: " + lacking.get());
+            records.sent(target, stored -> stored.setStateFailure(failure));
+            return Optional.of(failure.getMessage());
+        }
+        sentWithoutImages = 0;
         records.sent(target, stored -> stored.setStateSentAt(Timestamps.of(at)).clearStateFailure());
         logged = "";
         return Optional.empty();
     }
 
-    /** An interrupt means that the manager stops, which is no failure to record. */
     private StorageFailure failure(Exception cause) {
+        return failure(cause instanceof FileSystemException ? cause.toString() : String.valueOf(cause.getMessage()));
+    }
+
+    /** An interrupt means that the manager stops, which is no failure to record. */
+    private StorageFailure failure(String message) {
         if (Thread.currentThread().isInterrupted()) {
             throw ControlFailure.unavailable("the manager stops");
         }
-        var message = cause instanceof FileSystemException ? cause.toString() : String.valueOf(cause.getMessage());
         return StorageFailure.newBuilder()
                 .setAt(Timestamps.of(clock.instant()))
                 .setNode(hostname)

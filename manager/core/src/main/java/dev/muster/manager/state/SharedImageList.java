@@ -3,6 +3,7 @@ package dev.muster.manager.state;
 import dev.muster.api.ListSharedImagesResponse;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
+import dev.muster.api.SharedImage;
 import dev.muster.api.TaskStates;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,12 +18,9 @@ public final class SharedImageList {
     public static ListSharedImagesResponse of(ClusterState state) {
         var entries = new TreeMap<String, ListSharedImagesResponse.Entry.Builder>();
         for (var image : SharedImages.all(state)) {
-            long copies = image.getHoldersList().stream()
-                    .filter(id -> SharedImages.isUp(state, id))
-                    .count();
             entries.put(
                     image.getId(),
-                    ListSharedImagesResponse.Entry.newBuilder().setImage(image).setCopies((int) copies));
+                    ListSharedImagesResponse.Entry.newBuilder().setImage(image).setCopies(copies(state, image)));
         }
         for (var name : SharedImages.names(state)) {
             entries.computeIfPresent(name.getDigest(), (_, entry) -> entry.addNames(name));
@@ -36,6 +34,12 @@ public final class SharedImageList {
                 .setManagers(state.managers().size());
         entries.values().forEach(list::addEntries);
         return list.build();
+    }
+
+    static int copies(ClusterState state, SharedImage image) {
+        return (int) image.getHoldersList().stream()
+                .filter(id -> SharedImages.isUp(state, id))
+                .count();
     }
 
     private static void add(

@@ -8,11 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Metrics as Prometheus reads them. */
-final class Scraped {
+public final class Scraped {
     private Scraped() {}
 
     /** The samples whose names begin so. */
-    static List<String> lines(Families families, String prefix) {
+    public static List<String> lines(Families families, String prefix) {
         var out = new ByteArrayOutputStream();
         try {
             families.write(out);

@@ -13,6 +13,7 @@ import dev.muster.api.ReportedFailure;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.SavedState;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.SharedImage;
 import dev.muster.api.StorageFailure;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
@@ -120,6 +121,17 @@ class NotifyReconcilerTest {
                 .addPreStartBuilder()
                 .setImage(image);
         return spec;
+    }
+
+    @Test
+    void reportsALostSharedImageWhileAServiceRunsIt() {
+        var digest = "sha256:" + "a".repeat(64);
+        create(Specs.image(Specs.replicated("web", 1), "app@" + digest));
+
+        cluster.put(SharedImage.newBuilder().setId(digest).build());
+        expect("Shared images in use have too few copies: sha256:aaaaaaaaaaaa of web is lost; share");
+        image("other");
+        expect("Resolved: Shared images");
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ class StateSavesTest {
     private final List<String> sent = new ArrayList<>();
     private long freeBytes = Long.MAX_VALUE;
     private boolean away;
+    private Optional<String> lacking = Optional.empty();
     private boolean leads = true;
     private Runnable whileWriting = () -> {};
     private Path directory;
@@ -54,12 +56,14 @@ class StateSavesTest {
         saves = new StateSaves(
                 files,
                 cluster.control.stateRecords(),
-                (repository, file, clusterId, _, _) -> {
+                (repository, file, state, _, _) -> {
                     assertThat(file).isNotEmptyFile();
-                    sent.add(repository.getAddress() + " " + clusterId);
+                    sent.add(repository.getAddress() + " "
+                            + state.cluster().orElseThrow().getId());
                     if (away) {
                         throw ControlFailure.precondition("away");
                     }
+                    return lacking;
                 },
                 ControlFixture.MANAGER,
                 "m1",
@@ -164,6 +168,22 @@ class StateSavesTest {
         assertThat(sent).hasSize(2);
         assertThat(stored().getBackupTarget().hasStateFailure()).isFalse();
         assertThat(stored().getBackupTarget().getStateSentAt()).isEqualTo(Timestamps.of(cluster.now));
+    }
+
+    @Test
+    void aStateWithoutItsImagesIsAFailureThatIsTriedAgainLessAndLessOften() {
+        setTarget();
+        lacking = Optional.of("not app:1");
+        IntStream.range(0, 60).forEach(_ -> after(5));
+
+        assertThat(sent).hasSize(3);
+        assertThat(saves.send()).contains("the backup is incomplete: not app:1");
+        assertThat(stored().getBackupTarget().hasStateSentAt()).isFalse();
+        assertThat(stored().getBackupTarget().hasStateFailure()).isTrue();
+
+        lacking = Optional.empty();
+        after(65);
+        assertThat(stored().getBackupTarget().hasStateFailure()).isFalse();
     }
 
     @Test

@@ -125,7 +125,7 @@ public record RegistryTrust(Transactions transactions) {
     }
 
     /** Where unsigned images can still start. */
-    private static List<String> warnings(ClusterState state) {
+    public static List<String> warnings(ClusterState state) {
         var warnings = new ArrayList<String>();
         var unpinned = new TreeSet<String>();
         TrustedImages.services(state, image -> !image.contains("@")).values().forEach(unpinned::addAll);
