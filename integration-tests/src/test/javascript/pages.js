@@ -31,6 +31,7 @@ const PAGES = {
   routes: "/routes",
   networks: "/networks",
   secrets: "/secrets",
+  images: "/images",
   registries: "/registries?registry=registry.example.com",
   config: "/configs/app.conf",
   volumes: "/volumes",

@@ -42,6 +42,7 @@
     @template.navLink(frame = frame, page = "secrets", text = "Secrets")
     @template.navLink(frame = frame, page = "configs", text = "Configs")
     @template.navLink(frame = frame, page = "volumes", text = "Volumes")
+    @template.navLink(frame = frame, page = "images", text = "Images")
     @template.navLink(frame = frame, page = "registries", text = "Registries")
     @if(frame.may(UserRole.ADMIN))
       @template.navLink(frame = frame, page = "users", text = "Users")

@@ -63,6 +63,7 @@
     @if(view.asked().isEmpty())
       @template.registryForm(frame = frame, view = view)
     @endif
+    @template.trustRules(view = view.trust(), may = frame.may(UserRole.ADMIN))
     @if(may)
       @for(var row : view.logins())
         @template.dialog(

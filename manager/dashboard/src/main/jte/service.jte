@@ -55,6 +55,19 @@
     @if(!view.extraTasks().isEmpty())
       @template.extraTasks(tasks = view.extraTasks())
     @endif
+    @template.problems(problems = view.imageProblems())
+    @if(view.sharedImage().isPresent())
+      !{var image = view.sharedImage().get();}
+      <section class="section">
+        @template.heading(title = "Shared image")
+        <div class="stack images">
+          <p><a href="${image.link()}">${image.name()}</a> ${image.text()}</p>
+          @if(!image.command().isEmpty())
+            @template.command(text = image.command())
+          @endif
+        </div>
+      </section>
+    @endif
     @if(!view.automation().facts().isEmpty())
       <section class="section">
         @template.heading(title = "Automation")

@@ -34,8 +34,9 @@ class DashboardRolesTest {
         viewer /stacks /deploy /stacks/{name...}/deploy
         operator preview deploy remove-stack
 
-        viewer /registries
-        operator set-registry-login remove-registry-login
+        viewer /registries /images
+        operator set-registry-login remove-registry-login unshare-image
+        admin set-trust-rule remove-trust-rule
 
         viewer /nodes /volumes GET:/contents/{node}
         operator volume-size remove-volume check-volume plan-prune prune-node

@@ -2,6 +2,8 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
+import dev.muster.api.ImageCalls;
+import dev.muster.api.UnshareImageRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.Outcome.Done;
@@ -9,12 +11,26 @@ import dev.muster.manager.dashboard.view.ServiceView;
 import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.UserRole;
 
-/** The deployer's action: it gives a service another image, and changes nothing else. One request. */
+/** Gives a service another image and changes nothing else, as a deployer may; and unshares images. One request. */
 record ImageActions(Calls calls) {
 
     static void addTo(Actions actions) {
         actions.of(ImageActions::new, "id")
                 .add("image", ControlCalls.updateService().rule().needing(UserRole.DEPLOYER), ImageActions::change);
+        actions.of(ImageActions::new, "image")
+                .add("unshare-image", ImageCalls.unshareImage().rule(), ImageActions::unshare);
+    }
+
+    private Done unshare(Form form) {
+        String name = form.text("image");
+        form.requireConfirmation(name);
+        calls.call(
+                ImageCalls.unshareImage(),
+                UnshareImageRequest.newBuilder()
+                        .setName(name)
+                        .setDigest(form.text("digest"))
+                        .build());
+        return new Done(name + " is no longer shared.");
     }
 
     /** The same name is looked up again, because its tag may stand for a newer image. */

@@ -6,6 +6,7 @@ import dev.muster.manager.dashboard.page.JteaccountGenerated;
 import dev.muster.manager.dashboard.page.JteauditGenerated;
 import dev.muster.manager.dashboard.page.JtedeployGenerated;
 import dev.muster.manager.dashboard.page.JtehealthGenerated;
+import dev.muster.manager.dashboard.page.JteimagesGenerated;
 import dev.muster.manager.dashboard.page.JtelogsGenerated;
 import dev.muster.manager.dashboard.page.JtenetworkGenerated;
 import dev.muster.manager.dashboard.page.JtenetworksGenerated;
@@ -36,6 +37,7 @@ import dev.muster.manager.dashboard.view.DeployView;
 import dev.muster.manager.dashboard.view.Frame;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.dashboard.view.HealthView;
+import dev.muster.manager.dashboard.view.ImagesView;
 import dev.muster.manager.dashboard.view.LogSearch;
 import dev.muster.manager.dashboard.view.LogsView;
 import dev.muster.manager.dashboard.view.MissingTaskView;
@@ -168,6 +170,13 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
                 ? render(JtepayloadsGenerated::render, PayloadsView.of(model, kind, request.query()))
                 : render(
                         JtepayloadGenerated::render, ObjectKey.word(kind), PayloadView.of(model, kind, request.name()));
+    }
+
+    String images() {
+        if (!isList()) {
+            throw new HttpFailure(404, "There is no page /images/" + request.name());
+        }
+        return render(JteimagesGenerated::render, ImagesView.of(model, request.query()));
     }
 
     String registries() {

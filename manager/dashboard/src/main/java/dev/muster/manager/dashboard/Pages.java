@@ -61,6 +61,7 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
         add(router, "networks", all, PageRenderer::networks);
         add(router, "secrets", all, page -> page.payloads(Kind.KIND_SECRET));
         add(router, "configs", all, page -> page.payloads(Kind.KIND_CONFIG));
+        add(router, "images", all, PageRenderer::images);
         add(router, "registries", all, PageRenderer::registries);
         add(router, "volumes", all, PageRenderer::volumes);
         Rule users = Rule.of(UserRole.ADMIN, "UsersView", ObjectType.OBJECT);

@@ -2,17 +2,39 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.RemoveRegistryLoginRequest;
+import dev.muster.api.RemoveTrustRuleRequest;
 import dev.muster.api.SetRegistryLoginRequest;
+import dev.muster.api.SetTrustRuleRequest;
+import dev.muster.api.TrustCalls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.gate.Calls;
 
-/** Actions on the cluster's logins to registries. One request. */
+/** Actions on the cluster's logins to registries, and on its trust rules. One request. */
 record RegistryActions(Calls calls) {
 
     static void addTo(Actions actions) {
         actions.of(RegistryActions::new, "registry")
                 .add("set-registry-login", ControlCalls.setRegistryLogin().rule(), RegistryActions::set)
                 .add("remove-registry-login", ControlCalls.removeRegistryLogin().rule(), RegistryActions::remove);
+        actions.of(RegistryActions::new, "pattern")
+                .add("set-trust-rule", TrustCalls.set().rule(), RegistryActions::trust)
+                .add("remove-trust-rule", TrustCalls.remove().rule(), RegistryActions::untrust);
+    }
+
+    private Outcome trust(Form form) {
+        var request =
+                SetTrustRuleRequest.newBuilder().setName(form.text("pattern")).addKeys(form.text("keys"));
+        var response = calls.call(TrustCalls.set(), request.build());
+        return new Done(("Images of " + response.getRule().getPattern() + " must be signed. "
+                        + String.join(". ", response.getWarningsList()))
+                .strip());
+    }
+
+    private Outcome untrust(Form form) {
+        form.requireConfirmation(form.text("pattern"));
+        var request = RemoveTrustRuleRequest.newBuilder().setName(form.text("pattern"));
+        var removed = calls.call(TrustCalls.remove(), request.build());
+        return new Done("The trust rule " + removed.getPattern() + " is removed.");
     }
 
     private Outcome set(Form form) {

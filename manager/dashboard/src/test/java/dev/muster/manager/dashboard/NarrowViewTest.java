@@ -15,6 +15,7 @@ import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
+import dev.muster.api.SharedImage;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
 import dev.muster.api.StorageFailure;
@@ -69,6 +70,7 @@ class NarrowViewTest {
             "secrets/shop_key",
             "configs",
             "configs/shop_conf",
+            "images",
             "registries",
             "volumes",
             "volumes/shop_data",
@@ -83,6 +85,8 @@ class NarrowViewTest {
     /** They show no object of a stack. */
     private static final Set<String> OTHER_PAGES = Set.of("account", "{page...}");
 
+    private static final String DIGEST = "sha256:" + "a".repeat(64);
+
     private final Simulation cluster = new Simulation(1);
 
     private static Annotations.Builder inShop(String name) {
@@ -94,6 +98,7 @@ class NarrowViewTest {
                 Specs.replicated("shop_db", 2).setAnnotations(inShop("shop_db").putLabels("muster.route", "db.test"));
         spec.getTaskBuilder()
                 .getContainerBuilder()
+                .setImage("db@" + DIGEST)
                 .addMounts(Mount.newBuilder()
                         .setType(Mount.Type.VOLUME)
                         .setSource("shop_data")
@@ -167,6 +172,7 @@ class NarrowViewTest {
         cluster.nodes(2);
         cluster.put(
                 User.newBuilder().setId("u1").setName("ann").setRole("admin").build());
+        cluster.put(SharedImage.newBuilder().setId(DIGEST).build());
         cluster.put(ClusterLogin.newBuilder().setId("docker.io").build());
         cluster.create(Specs.replicated("web", 2));
         cluster.run(Duration.ofSeconds(5));

@@ -4,55 +4,28 @@ import static dev.muster.manager.registry.LoginCluster.password;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.muster.http.HttpCaller;
-import dev.muster.http.Router;
-import dev.muster.manager.dashboard.view.Contacts;
-import dev.muster.manager.gate.AskedExchange;
-import dev.muster.manager.gate.Gate;
-import dev.muster.manager.gate.Views;
+import com.google.protobuf.ByteString;
+import dev.muster.api.SigningKeys;
+import dev.muster.api.TrustedKey;
 import dev.muster.manager.registry.FakeRegistries;
 import dev.muster.manager.registry.LoginCluster;
 import dev.muster.manager.state.ClusterReducer;
-import dev.muster.manager.usage.ClusterUsage;
-import dev.muster.manager.usage.LeaderUsage;
-import dev.muster.manager.usage.UsageStore;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
+import java.security.KeyPairGenerator;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RegistriesPageTest {
-    private static final JsonMapper JSON = new JsonMapper();
-
     private final LoginCluster cluster = new LoginCluster(ClusterReducer.FEATURE_LEVEL);
-    private final DashboardContext context = new DashboardContext(
-            new Views(
-                    cluster::state,
-                    new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, () -> cluster.now, () -> 0)),
-            Map::of,
-            () -> cluster.control,
-            "node1",
-            () -> Contacts.withLeader("node1"),
-            () -> cluster.now);
-
-    private String ask(UserRole role, AskedExchange exchange) throws IOException {
-        var router = new Router(new Gate(_ -> new HttpCaller("ann", role, "192.0.2.1")));
-        new Pages(new PageCache(context), context)
-                .addTo(Actions.addTo(router, () -> cluster.control, () -> {}))
-                .handle(exchange);
-        return exchange.answer();
-    }
+    private final LoginClusterPages pages = new LoginClusterPages(cluster);
 
     private String page(UserRole role, String query) throws IOException {
-        return ask(role, new AskedExchange("GET", "/view/registries" + query, Map.of(), ""));
+        return pages.get(role, "registries" + query);
     }
 
     private String post(UserRole role, String action, Map<String, String> form) throws IOException {
-        return ask(
-                role,
-                new AskedExchange(
-                        "POST", "/do/" + action + "-registry-login", Map.of(), JSON.writeValueAsString(form)));
+        return pages.post(role, action + "-registry-login", form);
     }
 
     private String set(UserRole role, long serial) throws IOException {
@@ -105,6 +78,33 @@ class RegistriesPageTest {
         assertThatThrownBy(() -> post(UserRole.OPERATOR, "set", helper)).hasMessageContaining("needs the role admin");
         post(UserRole.ADMIN, "set", helper);
         assertThat(page(UserRole.ADMIN, "")).contains("name=\"helper\"", "from the helper cloud");
+    }
+
+    @Test
+    void anAdminAddsAndRemovesATrustRule() throws Exception {
+        var generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        var key = SigningKeys.pem(TrustedKey.newBuilder()
+                .setDer(ByteString.copyFrom(
+                        generator.generateKeyPair().getPublic().getEncoded()))
+                .build());
+        cluster.create("web", "r.example/app", "");
+
+        assertThatThrownBy(() -> trust("set", "keys", "text")).hasMessageContaining("no public key");
+        assertThat(trust("set", "keys", key)).contains("Images of r.example/* must be signed");
+        assertThat(page(UserRole.OPERATOR, ""))
+                .contains("r.example/*", "/services/web", "a tag without a digest")
+                .doesNotContain("-trust-rule");
+        assertThat(page(UserRole.ADMIN, "")).contains("/do/remove-trust-rule");
+
+        assertThatThrownBy(() -> trust("remove", "name", "other")).hasMessageContaining("Nothing was removed");
+        trust("remove", "name", "r.example/*");
+        assertThat(page(UserRole.ADMIN, "")).contains("no image needs a signature");
+        assertThat(pages.get(UserRole.ADMIN, "audit")).contains("SetTrustRule", "RemoveTrustRule", "r.example/*");
+    }
+
+    private String trust(String action, String field, String value) throws IOException {
+        return pages.post(UserRole.ADMIN, action + "-trust-rule", Map.of("pattern", "r.example/*", field, value));
     }
 
     @Test

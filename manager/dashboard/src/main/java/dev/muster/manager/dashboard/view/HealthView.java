@@ -61,8 +61,9 @@ public record HealthView(
         Cluster cluster = state.cluster().orElse(Cluster.getDefaultInstance());
         List<Problem> problems = StorageProblems.of(model);
         List<Problem> routes = RouteHealth.problems(model.routes().stream(), model.now());
+        List<Problem> images = ImagesView.problems(model);
         return new HealthView(
-                StorageProblems.added(summary(state), problems)
+                ImagesView.added(StorageProblems.added(summary(state), problems), images)
                         .with(routes, RouteHealth.SEVERAL)
                         .with(NotifyHealth.problems(model), ""),
                 managers,
@@ -73,7 +74,7 @@ public record HealthView(
                         .findFirst(),
                 size(state),
                 BackupView.of(model, cluster),
-                Stream.of(routes, problems, NotifyHealth.problems(model))
+                Stream.of(routes, problems, images, NotifyHealth.problems(model))
                         .flatMap(List::stream)
                         .toList(),
                 certificates(model, cluster),

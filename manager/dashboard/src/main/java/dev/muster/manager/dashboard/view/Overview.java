@@ -57,7 +57,8 @@ public record Overview(
         List<Problem> storage = StorageProblems.of(model);
         List<Problem> routes = routes(model);
         List<Problem> stacks = Repository.problems(model);
-        List<Problem> problems = problems(model, List.of(storage, routes, stacks));
+        List<Problem> images = ImagesView.problems(model);
+        List<Problem> problems = problems(model, List.of(storage, routes, stacks, images));
         var grouping = new Grouping(query.text("group"));
         boolean small =
                 state.nodes().size() <= TaskGrid.MAX_NODES && grouping.by().isEmpty();
@@ -78,7 +79,7 @@ public record Overview(
         Summary summary = StorageProblems.added(
                         cluster.mark().isTrouble() ? cluster : cluster.with(routes, RouteHealth.SEVERAL), storage)
                 .with(NotifyHealth.problems(model), "");
-        summary = Repository.added(summary, stacks);
+        summary = ImagesView.added(Repository.added(summary, stacks), images);
         // A service that restarts over and over is down, although some of its tasks run at times.
         boolean bad = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD)
                 || model.services().stream().anyMatch(service -> service.mark() == Mark.BAD);

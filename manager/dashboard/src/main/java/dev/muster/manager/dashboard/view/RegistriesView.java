@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param asked the registry for which the form is filled in; empty if the address names none
  * @param replaced the login that this registry has
  */
-public record RegistriesView(Summary summary, List<Row> logins, String asked, Optional<Row> replaced)
+public record RegistriesView(Summary summary, List<Row> logins, String asked, Optional<Row> replaced, TrustView trust)
         implements PageView {
 
     /**
@@ -41,7 +41,8 @@ public record RegistriesView(Summary summary, List<Row> logins, String asked, Op
                 summary(rows),
                 rows,
                 asked,
-                rows.stream().filter(row -> row.registry().equals(asked)).findFirst());
+                rows.stream().filter(row -> row.registry().equals(asked)).findFirst(),
+                TrustView.of(model));
     }
 
     /** Names the form. The browser keeps what is typed until the name changes: with the address, or with a new login. */

@@ -34,6 +34,8 @@ public record ServiceView(
         Optional<Diagnosis> why,
         Optional<UpdateView> update,
         Optional<CanaryView> canary,
+        Optional<ServiceImage> sharedImage,
+        List<Problem> imageProblems,
         Automation automation,
         List<RunRow> runs,
         List<ExtraTaskRow> extraTasks,
@@ -80,8 +82,10 @@ public record ServiceView(
                 .filter(task -> !task.getNodeId().isEmpty())
                 .limit(MAX_SLOTS)
                 .toList();
+        List<Problem> imageProblems = ServiceImage.problems(model, service);
         return new ServiceView(
-                ServiceSummaries.of(health, update.map(UpdateView::risk).orElse("")),
+                ImagesView.added(
+                        ServiceSummaries.of(health, update.map(UpdateView::risk).orElse("")), imageProblems),
                 health,
                 Stacks.of(service.getSpec().getAnnotations()),
                 fields(service),
@@ -91,6 +95,8 @@ public record ServiceView(
                 Diagnosis.of(model, service, health),
                 update,
                 CanaryView.of(model, service),
+                ServiceImage.of(model, service),
+                imageProblems,
                 Automation.of(model, service),
                 RunRow.of(model, service),
                 ExtraTaskRow.of(model, service),

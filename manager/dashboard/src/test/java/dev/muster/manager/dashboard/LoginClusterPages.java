@@ -1,0 +1,46 @@
+package dev.muster.manager.dashboard;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.http.HttpCaller;
+import dev.muster.http.Router;
+import dev.muster.manager.dashboard.view.Contacts;
+import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.gate.Gate;
+import dev.muster.manager.gate.Views;
+import dev.muster.manager.registry.LoginCluster;
+import dev.muster.manager.usage.ClusterUsage;
+import dev.muster.manager.usage.LeaderUsage;
+import dev.muster.manager.usage.UsageStore;
+import dev.muster.rpc.UserRole;
+import java.io.IOException;
+import java.util.Map;
+
+/** The dashboard of a {@link LoginCluster}, as the user ann sees it. */
+record LoginClusterPages(LoginCluster cluster) {
+    String get(UserRole role, String path) throws IOException {
+        return ask(role, new AskedExchange("GET", "/view/" + path, Map.of(), ""))
+                .replaceAll("\\s+", " ");
+    }
+
+    String post(UserRole role, String action, Map<String, String> form) throws IOException {
+        return ask(
+                role, new AskedExchange("POST", "/do/" + action, Map.of(), new JsonMapper().writeValueAsString(form)));
+    }
+
+    private String ask(UserRole role, AskedExchange exchange) throws IOException {
+        var context = new DashboardContext(
+                new Views(
+                        cluster::state,
+                        new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, () -> cluster.now, () -> 0)),
+                Map::of,
+                () -> cluster.control,
+                "node1",
+                () -> Contacts.withLeader("node1"),
+                () -> cluster.now);
+        var router = new Router(new Gate(_ -> new HttpCaller("ann", role, "192.0.2.1")));
+        new Pages(new PageCache(context), context)
+                .addTo(Actions.addTo(router, () -> cluster.control, () -> {}))
+                .handle(exchange);
+        return exchange.answer();
+    }
+}
