@@ -4,6 +4,7 @@ import dev.muster.api.Architectures;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.net.Overlay;
+import dev.muster.net.OverlayConfig;
 import dev.muster.worker.agent.Agent;
 import dev.muster.worker.container.StandaloneParts;
 import dev.muster.worker.csi.CsiNode;
@@ -127,6 +128,10 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
                 sources.secureRandom());
         LOG.log(Level.INFO, "networks on {0}, VXLAN port {1}", underlayAddress, String.valueOf(vxlanPort));
         return new OverlayNetwork(overlay);
+    }
+
+    static void destroyNetworks(WorkerConfig config) {
+        Overlay.destroyAll(config.overlayConfig(OverlayConfig.ALONE, OverlayConfig.DEFAULT_VXLAN_PORT));
     }
 
     static void makeDirectory(Path directory) {

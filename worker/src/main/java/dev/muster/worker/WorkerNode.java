@@ -13,8 +13,6 @@ import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.http.Handler;
-import dev.muster.net.Overlay;
-import dev.muster.net.OverlayConfig;
 import dev.muster.pki.TlsContexts;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.agent.Agent;
@@ -126,6 +124,7 @@ public final class WorkerNode implements AutoCloseable {
         this.housekeeping =
                 ImageHousekeeping.start(images, containers, () -> controllers().tasks());
         this.userImages = images.forUsers(config.dataDir().resolve("uploads"), housekeeping::inUse);
+        userImages.trust().useRules(() -> agent.trustRules());
         this.contents = new ContentsReport(containers, this::diskUse, housekeeping::inUse, config.dataDir());
     }
 
@@ -225,7 +224,7 @@ public final class WorkerNode implements AutoCloseable {
         }
         services.networks().close();
         if (!needsNetwork) {
-            destroyNetworks();
+            NodeParts.destroyNetworks(config);
         }
         services.journal().clear();
         images.cache().clear();
@@ -391,10 +390,6 @@ public final class WorkerNode implements AutoCloseable {
         daemon.end();
         UserNamespace.clear(config.usersDir(), true);
         services.csi().clear();
-        destroyNetworks();
-    }
-
-    private void destroyNetworks() {
-        Overlay.destroyAll(config.overlayConfig(OverlayConfig.ALONE, OverlayConfig.DEFAULT_VXLAN_PORT));
+        NodeParts.destroyNetworks(config);
     }
 }

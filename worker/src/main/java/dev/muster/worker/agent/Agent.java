@@ -12,6 +12,7 @@ import dev.muster.api.Peer;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.TrustRule;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.http.Handler;
 import dev.muster.net.OverlayConfig;
@@ -235,6 +236,11 @@ public final class Agent implements AutoCloseable {
     /** This node's object as a manager last sent it; the default instance if none was received. */
     public Node node() {
         return memory.session().getNode();
+    }
+
+    /** The last known trust rules, also after a restart without managers. */
+    public List<TrustRule> trustRules() {
+        return memory.session().getTrustRulesList();
     }
 
     /** The last known list of managers. */

@@ -28,6 +28,8 @@ public final class ImageFailure extends RuntimeException {
         CONFIGURATION,
         /** The image cannot be removed: it is in use, or has several names. */
         IN_USE,
+        /** A trust rule asks for a signature, and none could be verified. */
+        UNSIGNED,
         /** This node could not store or unpack the image. */
         LOCAL
     }
@@ -67,7 +69,8 @@ public final class ImageFailure extends RuntimeException {
     public boolean temporary() {
         return switch (kind) {
             case UNREACHABLE, LOCAL -> true;
-            case INVALID_REFERENCE, NOT_FOUND, UNAUTHORIZED, WRONG_PLATFORM, CORRUPT, CONFIGURATION, IN_USE -> false;
+            case INVALID_REFERENCE, NOT_FOUND, UNAUTHORIZED, WRONG_PLATFORM, CORRUPT, CONFIGURATION, IN_USE, UNSIGNED ->
+                false;
         };
     }
 }

@@ -44,6 +44,9 @@ final class ImageRecords {
     /** The label on images that came from the cluster, and that no registry is asked for. */
     private static final String SHARED = "dev.muster.shared";
 
+    /** The label on names with a digest: the id of the key whose signature this node has verified. */
+    private static final String SIGNER = "dev.muster.signer";
+
     /** A pull that takes longer, or whose process was killed, loses its protection. */
     private static final Duration LEASE = Duration.ofHours(24);
 
@@ -162,6 +165,14 @@ final class ImageRecords {
 
     static boolean shared(Image image) {
         return image.containsLabels(SHARED);
+    }
+
+    void markSigned(String name, String keyId) {
+        label(name, SIGNER, keyId);
+    }
+
+    static String signer(Image image) {
+        return image.getLabelsOrDefault(SIGNER, "");
     }
 
     void markPushed(String name) {

@@ -32,6 +32,7 @@ public final class UserImages {
     private final ImageLoad load;
     private final ImageImport imports;
     private final ImageRemoval removal;
+    private final NodeTrust trust;
 
     UserImages(ContainerdImages images, ImageParts parts, ImageLoad load, ImageImport imports, ImageRemoval removal) {
         this.images = images;
@@ -39,6 +40,11 @@ public final class UserImages {
         this.load = load;
         this.imports = imports;
         this.removal = removal;
+        this.trust = new NodeTrust(parts, images.logins());
+    }
+
+    public NodeTrust trust() {
+        return trust;
     }
 
     /** All images for this node's platform, sorted by id. */
@@ -96,9 +102,18 @@ public final class UserImages {
         return show(digest, names, new SnapshotSizes(parts.client())).orElseThrow(() -> incomplete(text));
     }
 
-    /** Finds an image in order to create a container from it. */
+    /** Finds an image in order to create a container from it, and applies the trust rules. */
     public ImageHandle handle(String text) {
-        var found = ImageFinder.find(parts.records().all(), text);
+        var all = parts.records().all();
+        var found = ImageFinder.find(all, text);
+        var names = found.name()
+                .map(Stream::of)
+                .orElseGet(() -> all.stream()
+                        .filter(image -> image.getTarget().getDigest().equals(found.digest()))
+                        .map(Image::getName));
+        trust.require(names.flatMap(name -> ImageReference.find(name).stream())
+                .map(name -> name.withDigest(found.digest()))
+                .toList());
         var repository =
                 ImageService.reference(found.name().orElse(ImageLoad.UNNAMED)).name();
         return images.find(ImageService.reference(repository + "@" + found.digest()))
@@ -130,7 +145,10 @@ public final class UserImages {
     public PulledImage pull(ImageReference ref, String platform, String registryAuth, PullProgress progress)
             throws InterruptedException {
         checkPlatform(platform);
-        return images.pullForUser(ref, registryAuth, progress);
+        var signature = trust.verify(ref, registryAuth);
+        var pulled = images.pullForUser(ref, registryAuth, progress);
+        signature.ifPresent(verified -> trust.note(ref, verified));
+        return pulled;
     }
 
     /** Like {@link #pull}, for a shared image that this host's manager stores. */

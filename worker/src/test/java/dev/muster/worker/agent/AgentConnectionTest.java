@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Durations;
 import dev.muster.api.Peer;
+import dev.muster.api.TrustRule;
 import io.grpc.Status;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,6 +72,27 @@ class AgentConnectionTest {
 
         awaitSession(manager);
         assertThat(node.failsOnce).isFalse();
+    }
+
+    @Test
+    void keepsTheTrustRulesAfterARestartWithoutManagers() throws Exception {
+        var manager = node.manager();
+        var rule = TrustRule.newBuilder().setPattern("*").build();
+        node.connect(manager.address());
+        awaitSession(manager);
+        manager.tell(manager.message().addTrustRules(rule));
+        await(
+                "saved",
+                () -> node.lab
+                        .services
+                        .journal()
+                        .session()
+                        .filter(saved -> saved.getTrustRulesCount() > 0)
+                        .isPresent());
+
+        node.restart();
+
+        assertThat(node.agent.trustRules()).containsExactly(rule);
     }
 
     @Test

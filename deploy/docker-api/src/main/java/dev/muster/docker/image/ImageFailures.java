@@ -14,6 +14,7 @@ final class ImageFailures {
                 switch (image.kind()) {
                     case INVALID_REFERENCE -> 400;
                     case UNAUTHORIZED -> 401;
+                    case UNSIGNED -> 403;
                     case NOT_FOUND -> 404;
                     case IN_USE -> 409;
                     case UNREACHABLE -> 503;

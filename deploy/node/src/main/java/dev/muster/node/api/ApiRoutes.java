@@ -32,6 +32,7 @@ import dev.muster.manager.gate.ControlRoutes;
 import dev.muster.manager.gate.Gate;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.node.host.Host;
+import dev.muster.node.host.ManagerTrust;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.metrics.CountedAccess;
 import dev.muster.node.metrics.MetricsRoutes;
@@ -87,6 +88,10 @@ final class ApiRoutes {
                 host.sources().secureRandom());
         containers.addTo(router);
         new ControlRoutes(part::control, networks, containers::execHere).addTo(router);
+        worker.userImages()
+                .trust()
+                .useManager(() -> part.manager()
+                        .map(manager -> new ManagerTrust(manager.states().current())));
         new DockerDiskUse(worker::diskUse, host.builds()).addTo(router);
         new DockerVolumes(worker.volumes(), clock, host.sources().random().split(), part::control).addTo(router);
         new DockerImages(worker.userImages(), () -> imagesOfServices(part), clock, worker.events()).addTo(router);

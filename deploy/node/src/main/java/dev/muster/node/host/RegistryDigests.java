@@ -5,9 +5,12 @@ import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.registry.Credentials;
 import dev.muster.manager.registry.LoginFailure;
 import dev.muster.manager.registry.RegistryAccess;
+import dev.muster.manager.registry.Signatures;
+import dev.muster.worker.image.ClusterLogins;
 import dev.muster.worker.image.DigestResolver;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageService;
+import dev.muster.worker.image.ImageSignatures;
 import dev.muster.worker.image.RegistryClient;
 import dev.muster.worker.image.ResolvedImage;
 import dev.muster.worker.image.UserImages;
@@ -136,6 +139,30 @@ public final class RegistryDigests implements ImageResolver, RegistryAccess, Aut
     @Override
     public Credentials fromHelper(String helper, String registry) {
         return helpers.get(helper, registry);
+    }
+
+    @Override
+    public Signatures signatures() {
+        return question -> {
+            try {
+                return ask(
+                        "its registry",
+                        () -> ClusterLogins.ask(question.login(), question.auth(), auth -> signed(question, auth)));
+            } catch (ImageFailure failure) {
+                return new Signatures.Unsigned(String.valueOf(failure.getMessage()));
+            }
+        };
+    }
+
+    private Signatures.Answer signed(Signatures.Question question, String auth) throws InterruptedException {
+        var signatures = new ImageSignatures(registries);
+        var image = question.image();
+        var signature = signatures.verify(image, question.rule().getKeysList(), auth);
+        return new Signatures.Signed(
+                signature,
+                image.digest().isPresent()
+                        ? List.of()
+                        : signatures.configurations(image.withDigest(signature.getDigest()), auth));
     }
 
     private <T> T ask(String who, Callable<T> question) {

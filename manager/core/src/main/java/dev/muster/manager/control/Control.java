@@ -142,7 +142,7 @@ public record Control(
             InstantSource clock,
             RandomGenerator random,
             SecureRandom secureRandom) {
-        var transactions = new Transactions(proposer, states, clock);
+        var transactions = new Transactions(proposer, states, images.signatures(), clock);
         var pins = new ImagePins(new SharedResolver(new LoginResolver(images, states, proposer, clock), states, clock));
         var users = new Users(transactions, new Passwords(secureRandom), clock, random, secureRandom);
         var stacks = new Stacks(transactions, pins, clock, random);

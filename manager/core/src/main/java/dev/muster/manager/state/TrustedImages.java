@@ -40,6 +40,14 @@ public final class TrustedImages {
                 .toList();
     }
 
+    /** The service's own credentials for one of its images. They go to no other registry than that of its main image. */
+    public static String auth(ServiceSpec spec, String image) {
+        var container = spec.getTask().getContainer();
+        return ImageReference.registryOf(image).equals(ImageReference.registryOf(container.getImage()))
+                ? container.getPull().getRegistryAuth()
+                : "";
+    }
+
     /** The names of the services that each rule applies to, by its pattern, counting only the accepted images. */
     public static Map<String, Set<String>> services(ClusterState state, Predicate<String> accepted) {
         var names = new HashMap<String, Set<String>>();

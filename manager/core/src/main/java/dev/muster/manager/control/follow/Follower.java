@@ -75,7 +75,7 @@ public final class Follower {
             RandomGenerator random,
             IntFunction<Executor> threads) {
         var clock = git.clock();
-        var transactions = new Transactions(proposer, states, clock);
+        var transactions = new Transactions(proposer, states, images.signatures(), clock);
         var registries = new SharedResolver(new LoginResolver(images, states, proposer, clock), states, clock);
         var pins = new ImagePins(registries);
         this.tags = new TagUpdates(transactions, new Services(transactions, pins, clock, random), registries);

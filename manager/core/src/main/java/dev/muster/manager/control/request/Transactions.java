@@ -2,6 +2,8 @@ package dev.muster.manager.control.request;
 
 import com.google.protobuf.Message;
 import dev.muster.api.AuditEntry;
+import dev.muster.manager.registry.Signatures;
+import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
@@ -13,6 +15,7 @@ import dev.muster.manager.write.Writer;
 import dev.muster.rpc.RpcCode;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -20,8 +23,15 @@ import java.util.function.Supplier;
 public final class Transactions {
     private final Writer writer;
     private final ClusterStates states;
+    private final Signatures signatures;
 
+    /** Without registries: refuses every image whose signature would have to be looked up. */
     public Transactions(Proposer proposer, ClusterStates states, InstantSource clock) {
+        this(proposer, states, Signatures.NONE, clock);
+    }
+
+    public Transactions(Proposer proposer, ClusterStates states, Signatures signatures, InstantSource clock) {
+        this.signatures = signatures;
         this.writer = new Writer(proposer, states, clock);
         this.states = states;
     }
@@ -47,12 +57,21 @@ public final class Transactions {
 
     /** Commits a decision's change and returns the decision's result. */
     public <T> T commit(String origin, Writer.Decision<T> decision) {
-        return failing(() -> writer.commit(origin, decision));
+        return checked(decision, each -> writer.commit(origin, each));
     }
 
     /** The object that the decision wrote, with the version that it got. */
     public <T extends Message> T write(String origin, Class<T> type, Writer.Decision<T> decision) {
-        return failing(() -> writer.write(origin, type, decision));
+        return checked(decision, each -> writer.write(origin, type, each));
+    }
+
+    /** Changes nothing, and refuses what a commit of the decision would refuse. */
+    public <T> T dryRun(ClusterState state, Supplier<ChangeSetBuilder> scratch, Writer.Decision<T> decision) {
+        return checked(decision, each -> each.decide(state, scratch.get()));
+    }
+
+    private <T> T checked(Writer.Decision<T> decision, Function<Writer.Decision<T>, T> runner) {
+        return failing(() -> new SignatureCheck(signatures).run(decision, runner));
     }
 
     /** Records an action that changes nothing else. */

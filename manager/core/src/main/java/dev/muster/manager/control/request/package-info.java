@@ -1,7 +1,7 @@
 /**
- * What all calls share: transactions, failures, lookups by name, filters.
+ * What all calls share: transactions with their check of signatures, failures, lookups by name, filters.
  *
- * <p>May depend on {@code state}, {@code write}, {@code settings}, {@code dev.muster.api.check} and
+ * <p>May depend on {@code state}, {@code write}, {@code settings}, {@code registry}, {@code dev.muster.api.check} and
  * {@code dev.muster.rpc}. Start reading at {@code Transactions}.
  */
 @NullMarked

@@ -9,6 +9,7 @@ import dev.muster.manager.control.service.ImageResolver.Missing;
 import dev.muster.manager.control.service.ImageResolver.Refused;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.control.service.ImageResolver.Unresolved;
+import dev.muster.manager.state.TrustedImages;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +44,17 @@ public final class ImagePins {
     }
 
     private final ImageResolver resolver;
+    private final SignedTags signed;
 
     public ImagePins(ImageResolver resolver) {
         this.resolver = resolver;
+        this.signed = new SignedTags(resolver);
+    }
+
+    /** If the image's tag is looked up even when a request asks not to: the note that says so. */
+    public Optional<String> forcedLookup(ServiceSpec spec) {
+        return signed.rule(image(spec))
+                .map(_ -> "image " + image(spec) + " needs a signature, so its registry was asked all the same.");
     }
 
     /**
@@ -62,12 +71,15 @@ public final class ImagePins {
         return new Pinned(whole, notes.stream().reduce((first, next) -> first + "\n" + next), pinned.missing());
     }
 
-    /** Pins the shared images that hooks name, since nodes fetch them by digest only. */
+    /** Pins the shared images that hooks name, since nodes fetch them by digest only, and signed ones. */
     public ServiceSpec pinHooks(ServiceSpec spec, Consumer<String> notes) {
         return HookImages.replace(spec, image -> {
             var shared = resolver.shared(image);
             shared.map(ImageResolver.Shared::note).ifPresent(notes);
-            return shared.map(found -> found.resolved().pinned()).orElse(image);
+            return shared.map(ImageResolver.Shared::resolved)
+                    .or(() -> signed.resolve(image, TrustedImages.auth(spec, image)))
+                    .map(Resolved::pinned)
+                    .orElse(image);
         });
     }
 
@@ -80,6 +92,13 @@ public final class ImagePins {
             return Pinned.quietly(spec);
         }
         return local(spec)
+                .or(() -> forcedLookup(spec)
+                        .filter(_ -> !resolve)
+                        .map(note -> new Pinned(
+                                pin(withId(spec, Optional.empty()), registryAuth)
+                                        .spec(),
+                                Optional.of(note),
+                                false)))
                 .orElseGet(() -> resolve
                         ? pin(withId(spec, Optional.empty()), registryAuth).present()
                         : Pinned.quietly(withId(spec, sameImage.flatMap(ImagePins::id))));
@@ -97,7 +116,9 @@ public final class ImagePins {
                 + " asked. Each node uses its own image of that name, if it has one. `muster image share " + image
                 + "` gives all nodes this one; `muster pull " + image
                 + "` returns to the registry's image.";
-        return resolver.localId(image).map(id -> new Pinned(withId(spec, Optional.of(id)), Optional.of(note), false));
+        return resolver.localId(image)
+                .filter(_ -> signed.rule(image).isEmpty())
+                .map(id -> new Pinned(withId(spec, Optional.of(id)), Optional.of(note), false));
     }
 
     private static String image(ServiceSpec spec) {
@@ -128,7 +149,9 @@ public final class ImagePins {
         if (reference.filter(ImageReference::isId).isPresent()) {
             return Pinned.quietly(spec);
         }
-        var resolution = resolver.resolve(image, registryAuth);
+        var resolution = signed.resolve(image, registryAuth)
+                .map(ImageResolver.Resolution.class::cast)
+                .orElseGet(() -> resolver.resolve(image, registryAuth));
         if (reference.flatMap(ImageReference::digest).isPresent()) {
             return Pinned.quietly(resolution instanceof Resolved found ? withPlatforms(spec, found.platforms()) : spec);
         }

@@ -1,7 +1,9 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Platform;
+import dev.muster.api.TrustRule;
 import dev.muster.manager.registry.RegistryAccess;
+import dev.muster.manager.registry.Signatures;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,6 +39,16 @@ public interface ImageResolver {
     /** How logins are checked at the same registries. */
     default RegistryAccess access() {
         return RegistryAccess.NONE;
+    }
+
+    /** How signatures are verified at the same registries. */
+    default Signatures signatures() {
+        return Signatures.NONE;
+    }
+
+    /** The rule by which the image must be signed. */
+    default Optional<TrustRule> trustRule(String image) {
+        return Optional.empty();
     }
 
     /** A shared image, and the sentence that tells the user about it. */

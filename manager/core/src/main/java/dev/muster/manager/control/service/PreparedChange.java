@@ -71,9 +71,10 @@ public final class PreparedChange {
 
     /** Changes nothing, and fails as the call would. */
     public Plan plan() {
-        var state = transactions.read();
-        var changes = new ChangeSetBuilder(clock.instant(), origin);
-        return plan(state, changes, decision.decide(state, changes));
+        return transactions.dryRun(
+                transactions.read(),
+                () -> new ChangeSetBuilder(clock.instant(), origin),
+                (state, changes) -> plan(state, changes, decision.decide(state, changes)));
     }
 
     /** Makes the change, unless it no longer has the plan that the user saw. */

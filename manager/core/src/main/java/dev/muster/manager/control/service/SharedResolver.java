@@ -6,9 +6,11 @@ import dev.muster.api.RoughDuration;
 import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
 import dev.muster.api.Timestamps;
+import dev.muster.api.TrustRule;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.SharedImages;
+import dev.muster.manager.state.TrustedImages;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -40,6 +42,11 @@ public record SharedResolver(ImageResolver registries, ClusterStates states, Ins
                         .map(found -> new Shared(
                                 new Resolved(reference.withDigest(found.getId()).familiar(), found.getPlatformsList()),
                                 note(state, reference, found))));
+    }
+
+    @Override
+    public Optional<TrustRule> trustRule(String image) {
+        return TrustedImages.ruleFor(states.current(), image);
     }
 
     private String note(ClusterState state, ImageReference reference, SharedImage image) {

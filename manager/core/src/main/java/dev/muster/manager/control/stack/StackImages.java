@@ -13,6 +13,7 @@ import dev.muster.manager.control.service.Services;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,7 +27,7 @@ import java.util.concurrent.Future;
 /**
  * Decides which image each service of a stack runs. Asks the registries as the request specifies: once per image, in
  * parallel. A service with an unchanged image keeps its digest if the registry is unreachable, so a registry outage
- * restarts nothing.
+ * restarts nothing. For an image that must be signed, it refuses the deploy.
  */
 public final class StackImages {
     /** The label in which a stack's service keeps its image as written in the stack file. */
@@ -53,16 +54,18 @@ public final class StackImages {
         var answers = new LinkedHashMap<Lookup, Future<ImagePins.Pinned>>();
         var warnings = new LinkedHashSet<String>();
         var local = new HashMap<Integer, ImagePins.Pinned>();
+        var asked = new HashSet<Integer>();
         try (var registries = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var spec : request.getStack().getServicesList()) {
                 var deployed = state.serviceNamed(spec.getAnnotations().getName());
                 var authorized = Services.withAuth(spec, auth(spec, deployed, request.getRegistryAuthsMap()));
-                if (request.getResolveImage() == ResolveImage.NEVER
-                        || asks(request.getResolveImage(), spec, deployed)) {
+                boolean asks = asks(request.getResolveImage(), spec, deployed);
+                if (request.getResolveImage() == ResolveImage.NEVER || asks) {
                     pins.local(authorized).ifPresent(found -> local.put(services.size(), found));
                 }
                 services.add(authorized);
-                if (!local.containsKey(services.size() - 1) && asks(request.getResolveImage(), spec, deployed)) {
+                if (!local.containsKey(services.size() - 1) && asks) {
+                    asked.add(services.size() - 1);
                     answers.computeIfAbsent(lookup(authorized), lookup -> registries.submit(() -> pin(lookup)));
                 }
             }
@@ -73,7 +76,10 @@ public final class StackImages {
                     services.set(i, local.get(i).spec());
                     local.get(i).warning().ifPresent(warnings::add);
 
-                } else if (asks(request.getResolveImage(), spec, deployed)) {
+                } else if (asked.contains(i)) {
+                    pins.forcedLookup(spec)
+                            .filter(_ -> request.getResolveImage() == ResolveImage.NEVER)
+                            .ifPresent(warnings::add);
                     var pinned = answer(Objects.requireNonNull(answers.get(lookup(spec))));
                     if (deployed.filter(service -> sameImage(spec, service)).isEmpty()) {
                         StackCheck.within("service " + spec.getAnnotations().getName(), pinned::present);
@@ -109,11 +115,11 @@ public final class StackImages {
                 || !task.getContainer().getImage().equals(lookup(asked).image());
     }
 
-    private static boolean asks(ResolveImage when, ServiceSpec spec, Optional<Service> deployed) {
+    private boolean asks(ResolveImage when, ServiceSpec spec, Optional<Service> deployed) {
         return switch (when) {
             case ALWAYS -> true;
             case CHANGED -> deployed.filter(service -> sameImage(spec, service)).isEmpty();
-            case NEVER -> false;
+            case NEVER -> pins.forcedLookup(spec).isPresent();
             case UNRECOGNIZED -> throw ControlFailure.invalid("unknown choice of when to resolve images");
         };
     }
@@ -174,6 +180,9 @@ public final class StackImages {
         try {
             return pinned.get();
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof ControlFailure refusal) {
+                throw refusal;
+            }
             throw new IllegalStateException("resolving an image failed", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -62,7 +62,11 @@ public final class Stacks {
         }
         var decided = images.decide(before, BuiltImages.pinned(before, labelled));
         var plan = request.getDryRun()
-                ? plan(before, scratch(), labelled).decide(decided.services(), labelled.getPrune())
+                ? transactions.dryRun(
+                        before,
+                        this::scratch,
+                        (state, changes) ->
+                                plan(state, changes, labelled).decide(decided.services(), labelled.getPrune()))
                 : transactions.commit("ApplyStack", (state, changes) -> {
                     StackRecords.keep(state, changes, labelled);
                     var done = plan(state, changes, labelled).decide(decided.services(), labelled.getPrune());
