@@ -1,6 +1,7 @@
 package dev.muster.worker.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.api.Digests;
 import dev.muster.tar.Compression;
 import dev.muster.tar.TarFailure;
 import dev.muster.tar.TarFile;

@@ -1,5 +1,6 @@
 package dev.muster.worker.image;
 
+import dev.muster.api.Digests;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress.Phase;

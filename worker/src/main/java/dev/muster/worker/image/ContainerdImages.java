@@ -1,5 +1,6 @@
 package dev.muster.worker.image;
 
+import dev.muster.api.Digests;
 import dev.muster.api.ImageReference;
 import dev.muster.blob.BlobStore;
 import dev.muster.containerd.images.Image;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Duration;
+import dev.muster.api.Digests;
 import dev.muster.api.HealthConfig;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.runtime.ImageConfig;

@@ -2,6 +2,7 @@ package dev.muster.worker.image;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.api.Digests;
 import dev.muster.api.ImageReference;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.RegistryRepository.Document;

@@ -1,5 +1,6 @@
 package dev.muster.worker.image;
 
+import dev.muster.api.Digests;
 import dev.muster.containerd.diff.ApplyRequest;
 import dev.muster.containerd.leases.AddResourceRequest;
 import dev.muster.containerd.leases.Resource;

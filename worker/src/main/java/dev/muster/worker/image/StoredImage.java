@@ -1,5 +1,6 @@
 package dev.muster.worker.image;
 
+import dev.muster.api.Digests;
 import dev.muster.containerd.types.Descriptor;
 import dev.muster.worker.image.ImageDocuments.Configuration;
 import dev.muster.worker.image.ImageDocuments.Manifest;

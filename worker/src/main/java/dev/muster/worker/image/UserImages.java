@@ -1,6 +1,7 @@
 package dev.muster.worker.image;
 
 import dev.muster.api.Architectures;
+import dev.muster.api.Digests;
 import dev.muster.api.ImageReference;
 import dev.muster.containerd.images.Image;
 import dev.muster.worker.image.ImageFailure.Kind;

@@ -4,6 +4,7 @@ import static dev.muster.worker.image.ScriptedRegistry.bytes;
 import static dev.muster.worker.image.ScriptedRegistry.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.Digests;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Platform;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Duration;
+import dev.muster.api.Digests;
 import dev.muster.api.HealthConfig;
 import dev.muster.worker.runtime.ImageConfig;
 import java.nio.charset.StandardCharsets;

@@ -3,6 +3,7 @@ package dev.muster.worker.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.Digests;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.RegistryRepository.Document;
 import java.nio.charset.StandardCharsets;

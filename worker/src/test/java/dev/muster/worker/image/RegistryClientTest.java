@@ -5,6 +5,7 @@ import static dev.muster.worker.image.ScriptedRegistry.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.Digests;
 import dev.muster.api.ImageReference;
 import dev.muster.worker.image.ImageFailure.Kind;
 import java.io.BufferedReader;
