@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.api.Digests;
 import dev.muster.containerd.diff.DiffRequest;
 import dev.muster.containerd.types.Mount;
 import dev.muster.worker.image.ImageDocuments.Descriptor;

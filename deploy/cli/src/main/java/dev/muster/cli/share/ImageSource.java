@@ -73,6 +73,13 @@ final class ImageSource {
             return Optional.empty();
         }
         announce(name, tool.name());
+        if (!tool.name().equals("docker")
+                && tool.ask("manifest", "exists", name).status() == 0) {
+            // Neither program can write all platforms to a pipe.
+            console.warn(
+                    "WARNING: " + tool.name() + " saves one platform of " + name + ". For all, share the file that `"
+                            + tool.name() + " manifest push --all " + name + " oci-archive:FILE` writes");
+        }
         // Docker's form keeps the health check, and spends no time compressing layers that the cluster has.
         var arguments =
                 buildah ? List.of("push", "--quiet", name, "docker-archive:/dev/stdout") : List.of("save", name);

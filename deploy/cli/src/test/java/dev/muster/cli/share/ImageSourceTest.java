@@ -30,7 +30,7 @@ class ImageSourceTest {
     void install() throws IOException {
         Files.write(directory.resolve("app.tar"), saved("localhost/app:latest", layer(1000, 256)));
         for (String name : ImageTool.NAMES) {
-            program(name, "case $* in 'save app:latest' | push*) /bin/cat app.tar ;; esac");
+            program(name, "case $* in 'save app:latest' | push*) /bin/cat app.tar ;; manifest*) exit 1 ;; esac");
         }
     }
 
@@ -75,6 +75,14 @@ class ImageSourceTest {
               the node does not have it
             Build or pull it first, or give an archive with --input
             """));
+    }
+
+    @Test
+    void noPlatformOfAManifestListIsDroppedInSilence() throws IOException {
+
+        program("podman", "[ $1 != save ] || /bin/cat app.tar");
+
+        assertThat(share("--from podman app").err()).startsWith("WARNING: podman saves one platform");
     }
 
     @Test
