@@ -112,15 +112,28 @@ class ImageCopierTest {
         assertThat(SharedImages.names(cluster.fixture.state())).isEmpty();
         assertThat(second.files()).isEmpty();
 
-        int proposals = cluster.fixture.proposals();
-        second.spareBytes = -(5 << 20);
-        cluster.pass(Duration.ofMinutes(1));
-        assertThat(cluster.fixture.proposals()).isEqualTo(proposals);
+        cluster.pass(Duration.ZERO);
+        assertThat(SharedImages.all(cluster.fixture.state())).isEmpty();
+        assertThat(first.files()).isEmpty();
 
         second.spareBytes = 1 << 20;
         assertThat(first.share("app", base, top).getImage().getCopyFailuresMap())
                 .isEmpty();
         assertThat(holders()).hasSize(2);
+    }
+
+    @Test
+    void aDiskThatStaysFullAddsNothingToTheLog() throws Exception {
+        first.share("app", base, top);
+        var second = cluster.start("m2");
+        second.spareBytes = 400_000;
+        cluster.pass(Duration.ZERO);
+        int proposals = cluster.fixture.proposals();
+
+        second.spareBytes = -(5 << 20);
+        cluster.pass(Duration.ofMinutes(1));
+        assertThat(holders()).containsExactly(first.id);
+        assertThat(cluster.fixture.proposals()).isEqualTo(proposals);
     }
 
     @Test

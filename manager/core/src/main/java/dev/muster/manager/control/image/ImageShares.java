@@ -115,11 +115,12 @@ public final class ImageShares {
                 wait);
         var copies = copies(transactions.afterwards(), digest);
         if (!copies.possible()) {
-            unaudited((current, changes) -> changes.update(
-                    copies(current, digest).image().toBuilder().clearBusyUntil().build()));
+            unaudited((current, changes) -> SharedImages.referrers(current).containsKey(digest)
+                    ? changes
+                    : changes.delete(copies(current, digest).image()));
             throw ControlFailure.precondition(name.familiar()
                     + " is not shared, because a majority of the managers cannot store it (" + copies.reasons()
-                    + "). Its layers are kept for a day, or until `muster image prune --shared`");
+                    + ")");
         }
         return transactions.commit(
                 "ShareImage", (current, changes) -> moveName(copies(current, digest), changes, name));
