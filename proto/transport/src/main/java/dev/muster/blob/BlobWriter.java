@@ -73,25 +73,16 @@ public final class BlobWriter implements AutoCloseable {
         offset = hashed;
     }
 
-    /**
-     * Checks the blob and gives it its name.
-     *
-     * @param durable whether it must survive a power failure
-     */
-    public Path commit(boolean durable) throws IOException {
+    /** Checks the blob and gives it its name, which survives a power failure. */
+    public void commit() throws IOException {
         hashEarlierPart();
         var digest = Digests.of(hash);
         if (remaining() > 0 || !digest.equals(blob.getDigest())) {
             throw damaged("its " + offset + " bytes have the digest " + digest);
         }
-        if (durable) {
-            file.force(true);
-        }
+        file.force(true);
         Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
-        if (durable) {
-            force(target.resolveSibling("."));
-        }
-        return target;
+        force(target.resolveSibling("."));
     }
 
     static void force(Path directory) throws IOException {

@@ -3,6 +3,7 @@ package dev.muster.worker.image;
 import dev.muster.api.BlobSource;
 import dev.muster.api.FindSourceRequest;
 import dev.muster.api.ReadBlobRequest;
+import dev.muster.blob.PeerInput;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress.Phase;
 import io.grpc.ManagedChannel;

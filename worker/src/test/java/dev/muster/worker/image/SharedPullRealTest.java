@@ -18,6 +18,7 @@ import dev.muster.api.ReadBlobRequest;
 import dev.muster.blob.BlobService;
 import dev.muster.blob.BlobStore;
 import dev.muster.blob.BlobTickets;
+import dev.muster.blob.PeerInput;
 import dev.muster.containerd.leases.DeleteRequest;
 import dev.muster.pki.Caller;
 import dev.muster.pki.PeerIdentity;

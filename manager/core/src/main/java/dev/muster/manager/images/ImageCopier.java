@@ -1,18 +1,19 @@
 package dev.muster.manager.images;
 
-import com.google.protobuf.ByteString;
 import dev.muster.api.Blob;
 import dev.muster.api.Node;
+import dev.muster.api.ReadBlobRequest;
 import dev.muster.api.SharedImage;
-import dev.muster.blob.BlobDownload;
 import dev.muster.blob.BlobFailure;
 import dev.muster.blob.BlobStore;
+import dev.muster.blob.PeerInput;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.write.Writer;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Fetches the images that this manager lacks from the others, and keeps its entry among their holders true. One thread. */
@@ -31,6 +33,8 @@ final class ImageCopier {
     /** How often the files of an image are looked at, and a failed copy is tried again. */
     private static final Duration INTERVAL = Duration.ofSeconds(30);
 
+    private static final Duration STALL = Duration.ofSeconds(20);
+    private static final int BUFFER_BYTES = 256 << 10;
     private static final int MAX_REASON_LENGTH = 300;
 
     private final String nodeId;
@@ -115,7 +119,7 @@ final class ImageCopier {
         report(image.getId(), failure.substring(0, Math.min(failure.length(), MAX_REASON_LENGTH)), isAwaited(image));
     }
 
-    private void fetch(SharedImage image, Blob blob) throws IOException, InterruptedException {
+    private void fetch(SharedImage image, Blob blob) throws IOException {
         uploads.handOver(blob.getDigest());
         if (files.has(blob)) {
             return;
@@ -147,11 +151,21 @@ final class ImageCopier {
                         : "cannot copy " + String.join(", nor ", reasons));
     }
 
-    private void download(ManagedChannel from, Blob blob) throws IOException, InterruptedException {
+    private void download(ManagedChannel from, Blob blob) throws IOException {
         boolean resumed = false;
         try (var to = store.write(blob)) {
             resumed = to.offset() > 0;
-            BlobDownload.run(from, ByteString.EMPTY, to, _ -> {});
+            var request = ReadBlobRequest.newBuilder()
+                    .setDigest(blob.getDigest())
+                    .setOffset(to.offset())
+                    .build();
+            try (var in = new PeerInput(
+                    from, request, blob.getSize(), STALL, () -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))) {
+                var buffer = new byte[BUFFER_BYTES];
+                while (to.remaining() > 0) {
+                    to.append(ByteBuffer.wrap(buffer, 0, in.read(buffer)));
+                }
+            }
             files.commit(to);
         } catch (BlobFailure e) {
             if (!resumed || e.reason() != BlobFailure.Reason.DAMAGED) {

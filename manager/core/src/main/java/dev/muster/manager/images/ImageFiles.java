@@ -224,7 +224,7 @@ public final class ImageFiles {
 
     /** Checks the blob, and makes it survive a power failure. */
     void commit(BlobWriter blob) throws IOException {
-        blob.commit(true);
+        blob.commit();
         var digest = blob.blob().getDigest();
         stamp(digest).ifPresent(stamp -> hashed.put(digest, new Hashed(stamp, clock.instant())));
     }

@@ -1,4 +1,4 @@
-package dev.muster.worker.image;
+package dev.muster.blob;
 
 import dev.muster.api.BlobChunk;
 import dev.muster.api.BlobsGrpc;
@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
 /** A blob as another node sends it, unchecked. {@link EOFException} means that the node lacks it. One thread. */
-final class PeerInput extends InputStream {
+public final class PeerInput extends InputStream {
     /** A node that sends less than this within the timeout has stalled. */
     private static final int MIN_BYTES = 256 << 10;
 
@@ -29,7 +29,7 @@ final class PeerInput extends InputStream {
     private long waitedNanos;
     private long received;
 
-    PeerInput(Channel from, ReadBlobRequest request, long size, Duration timeout, LongSupplier nanos) {
+    public PeerInput(Channel from, ReadBlobRequest request, long size, Duration timeout, LongSupplier nanos) {
         this.call = BlobsGrpc.newBlockingV2Stub(from).read(request);
         this.remaining = size - request.getOffset();
         this.timeout = timeout;
