@@ -165,12 +165,12 @@ class SwarmTest(unittest.TestCase):
 
     def test_build_and_commit(self) -> None:
         built, _ = self.client.images.build(fileobj=io.BytesIO(b"FROM busybox\nENV A=1 B=1"), tag="py-built")
-        self.addCleanup(built.remove)
+        self.addCleanup(self.client.images.remove, built.id)
         self.assertEqual(built.tags, ["py-built:latest"])
         container = self.client.containers.create("py-built", "true")
         self.addCleanup(container.remove)
         committed = container.commit(conf={"Env": ["B=2"]})
-        self.addCleanup(committed.remove)
+        self.addCleanup(self.client.images.remove, committed.id)
         self.assertEqual(committed.attrs["Config"]["Env"][-2:], ["A=1", "B=2"])
 
     def test_private_registry(self) -> None:

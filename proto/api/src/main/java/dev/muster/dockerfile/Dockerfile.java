@@ -21,6 +21,7 @@ public final class Dockerfile {
             Pattern.compile("(?i)(?:#\\s*+\\w++\\s*+=.*+\\R){0,2}#\\s*+escape\\s*+=\\s*+`");
     private static final Pattern FROM =
             Pattern.compile("(?i)FROM\\s++(?:--\\S++\\s++)?(\\S++)(?:\\s++AS\\s++(\\S++))?");
+    private static final Pattern PLATFORM = Pattern.compile("(?i)FROM\\s++--platform=(\\S++)");
     private static final Pattern FLAGS = Pattern.compile("(?i)(?:COPY|RUN)(?:\\s++--\\S++){1,100}");
     private static final Pattern SOURCE = Pattern.compile("[-=,]from=([^\\s,]++)");
     private static final Pattern ARGUMENT = Pattern.compile("\\s(\\w++)(?:=(\"[^\"]*+\"|'[^']*+'|\\S*+))?");
@@ -43,7 +44,7 @@ public final class Dockerfile {
      *
      * @param stage the number of that stage; -1 for an image
      */
-    private record Use(String name, int stage, int line, int start, int end) {}
+    private record Use(String name, String platform, int stage, int line, int start, int end) {}
 
     /** @param target the stage to build; empty: the last one */
     public Dockerfile(String text, Map<String, String> arguments, String target) {
@@ -63,6 +64,14 @@ public final class Dockerfile {
     /** The images that the target needs, in the order of the file. */
     public List<String> images() {
         return needed.reversed().stream().map(Use::name).distinct().toList();
+    }
+
+    /** The platforms for which FROM asks for one of the {@link #images}. */
+    public List<String> platforms(String image) {
+        return needed.stream()
+                .filter(use -> use.name().equals(image) && !use.platform().isEmpty())
+                .map(Use::platform)
+                .toList();
     }
 
     /** The text, with other names for these {@link #images}. */
@@ -116,22 +125,25 @@ public final class Dockerfile {
         var from = FROM.matcher(line);
         var flags = FLAGS.matcher(line);
         if (from.lookingAt()) {
-            stages.add(new ArrayList<>(List.of(use(from, variables))));
+            var flag = PLATFORM.matcher(line);
+            var platform = flag.lookingAt() ? expand(flag.group(1), variables) : "";
+            stages.add(new ArrayList<>(List.of(use(from, platform, variables))));
             stageNumbers.put(String.valueOf(stages.size() - 1), stages.size() - 1);
             if (from.group(2) != null) {
                 stageNumbers.put(LetterCase.lower(from.group(2)), stages.size() - 1);
             }
         } else if (!stages.isEmpty() && flags.lookingAt()) {
             for (var source = SOURCE.matcher(flags.group()); source.find(); ) {
-                stages.getLast().add(use(source, variables));
+                stages.getLast().add(use(source, "", variables));
             }
         }
     }
 
-    private Use use(Matcher found, Map<String, String> variables) {
+    private Use use(Matcher found, String platform, Map<String, String> variables) {
         var name = expand(found.group(1), variables);
         return new Use(
                 name,
+                platform,
                 stageNumbers.getOrDefault(LetterCase.lower(name), -1),
                 lines.size(),
                 found.start(1),

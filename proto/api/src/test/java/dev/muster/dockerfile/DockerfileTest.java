@@ -24,6 +24,8 @@ class DockerfileTest {
         assertThat(new Dockerfile(STAGES, Map.of("V", "2", "REGISTRY", "r.test"), "build").images())
                 .containsExactly("r.test/go:2", "tools");
         assertThat(new Dockerfile(STAGES, Map.of(), "lint").images()).containsExactly("lint");
+        assertThat(new Dockerfile(STAGES, Map.of("BUILDPLATFORM", "linux/arm64"), "").platforms("go:1"))
+                .containsExactly("linux/arm64");
         assertThat(new Dockerfile("", Map.of(), "").images()).isEmpty();
     }
 

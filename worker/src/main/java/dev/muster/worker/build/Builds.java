@@ -165,7 +165,9 @@ public final class Builds {
         var job = buildah.job();
         var bases = new HashMap<String, String>();
         for (var image : dockerfile.images()) {
-            bases.put(image, addBase(image, client, buildah));
+            var id = client.provide(image);
+            dockerfile.platforms(image).forEach(platform -> images.checkPlatform(platform, List.of(id)));
+            bases.put(image, addBase(id, client.registryAuth(image), buildah));
         }
         var command = new ArrayList<>(List.of(
                 "build",
@@ -199,13 +201,12 @@ public final class Builds {
     }
 
     /** Copies an image into the cache unless it is there, and returns buildah's id for it. */
-    private String addBase(String image, Client client, Buildah buildah) throws IOException, InterruptedException {
-        var id = client.provide(image);
+    private String addBase(String id, String registryAuth, Buildah buildah) throws IOException, InterruptedException {
         var cached = images.assembly().configurationId(id);
         if (!buildah.has(cached)) {
             var file = buildah.job().resolve("base.tar");
             reserve.require(2 * images.find(id).bytes());
-            try (var saved = images.save(List.of(id), client.registryAuth(image));
+            try (var saved = images.save(List.of(id), registryAuth);
                     var out = Files.newOutputStream(file)) {
                 saved.writeTo(out);
             }

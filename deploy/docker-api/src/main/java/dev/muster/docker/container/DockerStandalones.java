@@ -96,7 +96,7 @@ record DockerStandalones(
         if (spec.getName().startsWith("buildx_buildkit_")
                 && spec.getContainer().getPrivileged()
                 && !containers.node().allowsPrivileged()) {
-            throw new HttpFailure(403, DockerBuilds.NO_BUILDKIT);
+            throw new HttpFailure(501, DockerBuilds.NO_BUILDKIT);
         }
         var made = make(spec.build());
         var json = DockerJson.object().put("Id", made.getId());

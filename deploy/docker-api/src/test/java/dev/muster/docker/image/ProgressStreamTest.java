@@ -93,4 +93,23 @@ class ProgressStreamTest {
             assertThat(api.ask("GET", "/else").status()).isEqualTo(404);
         }
     }
+
+    @Test
+    void outputThatTheClientCannotFollowIsSkippedButTheResultIsNot() throws IOException {
+        ProgressStream.Work work = messages -> {
+            // Nothing is sent while the lock is held.
+            synchronized (messages) {
+                for (int line = 0; line < 2_000; line++) {
+                    messages.output("line");
+                }
+                messages.text("result");
+            }
+        };
+        try (var api = serve(work)) {
+            assertThat(api.ask("POST", "/work").body())
+                    .hasLineCount(1_002)
+                    .containsOnlyOnce("output skipped")
+                    .contains("result");
+        }
+    }
 }
