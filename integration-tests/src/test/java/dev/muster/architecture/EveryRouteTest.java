@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ImageCalls;
 import dev.muster.api.StorageCalls;
+import dev.muster.api.TrustCalls;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
@@ -86,6 +87,7 @@ class EveryRouteTest {
         List<Route> declared = new ArrayList<>(DeclaredRoutes.declaredBy(ControlCalls.class));
         declared.addAll(DeclaredRoutes.declaredBy(StorageCalls.class));
         declared.addAll(DeclaredRoutes.declaredBy(ImageCalls.class));
+        declared.addAll(DeclaredRoutes.declaredBy(TrustCalls.class));
         assertThat(DeclaredRoutes.ofApi()).containsAll(declared);
         for (Route route : declared) {
             for (UserRole role : List.of(UserRole.values())

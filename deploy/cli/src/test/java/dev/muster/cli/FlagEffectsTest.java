@@ -64,6 +64,7 @@ class FlagEffectsTest {
             "image share --from",
             "image share --input",
             "image share --quiet",
+            "registry trust --key",
             "container stats --no-stream",
             "container attach --sig-proxy",
             "container run --sig-proxy",

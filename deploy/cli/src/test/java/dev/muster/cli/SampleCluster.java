@@ -39,6 +39,7 @@ import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListSharedImagesResponse;
 import dev.muster.api.ListStorageResponse;
 import dev.muster.api.ListTasksResponse;
+import dev.muster.api.ListTrustRulesResponse;
 import dev.muster.api.ListUsersResponse;
 import dev.muster.api.Node;
 import dev.muster.api.NodeCalls;
@@ -62,6 +63,7 @@ import dev.muster.api.SetRegistryLoginResponse;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.StorageCalls;
 import dev.muster.api.StorageResponse;
+import dev.muster.api.TrustCalls;
 import dev.muster.api.UpdateClusterResponse;
 import dev.muster.api.UpdateConfigResponse;
 import dev.muster.api.UpdateNodeResponse;
@@ -291,6 +293,7 @@ final class SampleCluster {
                         message("logins { id: 'r.com' }", ListRegistryLoginsResponse.class))
                 .on(ControlCalls.listUsers(), message("users { name: \"ann\" }", ListUsersResponse.class))
                 .on(ControlCalls.serviceHistory(), message("versions { revision: 2 }", ServiceHistoryResponse.class));
+        daemon.on(TrustCalls.list(), message("entries { rule { pattern: '*' } }", ListTrustRulesResponse.class));
         daemon.on(FollowCalls.follow(), FollowStackResponse.getDefaultInstance());
         daemon.on(RouteCalls.listRoutes(), message("routes { route { host: 'a.test' } }", ListRoutesResponse.class));
         daemon.on(ControlCalls.listClients(), message("clients { name: \"ann\" }", ListClientsResponse.class));

@@ -107,7 +107,7 @@ final class BuildSession {
 
     /** Throws a {@link DaemonFailure} if the cluster would not share an image of this name. */
     void checkShare(ImageReference name) {
-        new Sharing(invocation).check(name.familiar());
+        new Sharing(invocation).checkNewBuild(name.familiar());
     }
 
     /** Returns the digest that the image has in the cluster. */

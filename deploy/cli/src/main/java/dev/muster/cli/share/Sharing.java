@@ -46,6 +46,17 @@ public final class Sharing {
         find(name, List.of());
     }
 
+    /** The same for an image that is yet to be built, and so has no signature. */
+    public void checkNewBuild(String name) {
+        call(
+                invocation,
+                ImageCalls.findLayers(),
+                FindLayersRequest.newBuilder()
+                        .setName(tagged(name))
+                        .setNewBuild(true)
+                        .build());
+    }
+
     /**
      * Shares an image, and prints the progress and the result.
      *

@@ -10,6 +10,7 @@ import dev.muster.api.UnshareImageRequest;
 import dev.muster.api.UnshareImageResponse;
 import dev.muster.blob.BlobStore;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.control.SigningRegistry;
 import dev.muster.manager.control.image.ImageShares;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.loop.Decision;
@@ -43,6 +44,7 @@ import java.util.function.Consumer;
 /** Managers with real stores and gRPC on loopback, over one log in memory. Only the test makes their passes. */
 final class ImageCluster implements AutoCloseable {
     final ControlFixture fixture = new ControlFixture();
+    final SigningRegistry registry = new SigningRegistry();
     final Manager first;
     private final Path root;
     private final List<Manager> running = new ArrayList<>();
@@ -78,7 +80,9 @@ final class ImageCluster implements AutoCloseable {
                     address -> connect(id, NodeRole.ROLE_MANAGER, address),
                     () -> fixture.now);
             shares = new ImageShares(
-                    new Transactions(log, log.states(), () -> fixture.now), Optional.of(store), Duration.ZERO);
+                    new Transactions(log, log.states(), registry.signatures(), () -> fixture.now),
+                    Optional.of(store),
+                    Duration.ZERO);
             server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .addService(store.service())
                     .intercept(new Identify())

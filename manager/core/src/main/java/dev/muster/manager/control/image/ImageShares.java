@@ -81,7 +81,13 @@ public final class ImageShares {
     }
 
     public FindLayersResponse find(FindLayersRequest request) {
-        admit(transactions.read(), ImageCatalog.name(request.getName()));
+        var state = transactions.read();
+        var name = ImageCatalog.name(request.getName());
+        admit(state, name);
+        if (request.getNewBuild()) {
+            SignedOriginal.refuseNewBuild(state, name);
+        }
+        var _ = SignedOriginal.require(state, name, transactions.signatures());
         if (!request.getDiffIdsList().stream().allMatch(BlobStore::isDigest)) {
             throw ControlFailure.invalid("the diff id of a layer must be a SHA-256 digest");
         }
@@ -101,8 +107,13 @@ public final class ImageShares {
         var name = ImageCatalog.name(request.getName());
         var state = transactions.read();
         admit(state, name);
+        var original = SignedOriginal.require(state, name, transactions.signatures());
+        var present = SharedImages.find(state, name)
+                .filter(image -> original.map(signed -> signed.covers(image)).orElse(true));
         var digest = inStore(here -> {
-            var image = stored(here, Manifests.of(request.getVariantsList()), SharedImages.find(state, name));
+            var made = Manifests.of(request.getVariantsList());
+            original.ifPresent(signed -> signed.requireCovers(made.image()));
+            var image = stored(here, made, present);
             unaudited((current, changes) -> announce(current, changes, image, here.nodeId(), request.getRepeat()));
             here.files().release(image.getBlobsList());
             return image.getId();
@@ -123,7 +134,7 @@ public final class ImageShares {
                     + ")");
         }
         return transactions.commit(
-                "ShareImage", (current, changes) -> moveName(copies(current, digest), changes, name));
+                "ShareImage", (current, changes) -> moveName(copies(current, digest), changes, name, original));
     }
 
     /** The image to share, with all its blobs on this manager: the name's present one if it has the same content. */
@@ -171,7 +182,8 @@ public final class ImageShares {
         return before.isEmpty() ? changes.create(next.build()) : changes.update(next.build());
     }
 
-    private static ShareImageResponse moveName(Copies copies, ChangeSetBuilder changes, ImageReference name) {
+    private static ShareImageResponse moveName(
+            Copies copies, ChangeSetBuilder changes, ImageReference name, Optional<SignedOriginal> original) {
         var state = copies.state();
         var response =
                 ShareImageResponse.newBuilder().setManagers(copies.managers().size());
@@ -179,8 +191,10 @@ public final class ImageShares {
             return response.setImage(copies.image()).setPending(true).build();
         }
         admit(state, name);
-        var image =
-                copies.image().toBuilder().clearUnusedSince().clearBusyUntil().build();
+        var image = original.map(signed -> signed.notedOn(copies.image())).orElse(copies.image()).toBuilder()
+                .clearUnusedSince()
+                .clearBusyUntil()
+                .build();
         var next = SharedName.newBuilder()
                 .setId(SharedImages.key(name))
                 .setDigest(image.getId())

@@ -36,6 +36,10 @@ public final class Transactions {
         this.states = states;
     }
 
+    public Signatures signatures() {
+        return signatures;
+    }
+
     /** The state with every acknowledged change in it. */
     public ClusterState read() {
         return failing(writer::read);
