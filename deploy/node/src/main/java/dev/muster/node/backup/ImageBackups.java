@@ -145,7 +145,7 @@ record ImageBackups(Restic restic, Path directory, String clusterId) {
             while (in.read(buffer.clear(), writer.offset()) > 0) {
                 writer.append(buffer.flip());
             }
-            writer.commit(true);
+            writer.commit();
         } catch (BlobFailure e) {
             if (e.reason() != BlobFailure.Reason.DAMAGED) {
                 throw e;

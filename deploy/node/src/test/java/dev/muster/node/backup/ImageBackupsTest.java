@@ -76,7 +76,7 @@ class ImageBackupsTest {
                 .build();
         try (var writer = store("old").write(blob)) {
             writer.append(ByteBuffer.wrap(bytes));
-            writer.commit(false);
+            writer.commit();
         }
         return blob;
     }
