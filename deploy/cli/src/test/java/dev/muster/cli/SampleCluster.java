@@ -175,6 +175,7 @@ final class SampleCluster {
                 .json("/images/nginx/tag", "")
                 .json("/images/nginx", "[{\"Untagged\":\"nginx:1\"}]")
                 .json("/build/prune", "{}")
+                .json("/commit", "{\"Id\":\"sha256:a\"}")
                 .json("/images/prune", "{\"ImagesDeleted\":[{\"Deleted\":\"sha256:a\"}],\"SpaceReclaimed\":1200}")
                 .json("/images/create", "{\"status\":\"Digest: sha256:a\"}")
                 .json("/images/load", "{\"stream\":\"Loaded image: nginx:1\"}")

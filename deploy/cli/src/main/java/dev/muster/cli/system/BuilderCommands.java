@@ -28,7 +28,9 @@ public final class BuilderCommands {
 
     /** Returns the number of bytes that were freed. */
     static long prune(Invocation invocation) {
-        var route = Route.to("/build/prune").filters(Filters.of(invocation.list("filter")));
+        var route = Route.to("/build/prune")
+                .with("all", invocation.is("all"))
+                .filters(Filters.of(invocation.list("filter")));
         var answer = JsonValue.parse(invocation.daemon().json("POST", route, ""));
         Prune.print(invocation.console(), "Deleted build cache objects:", answer.texts("CachesDeleted"));
         return answer.number("SpaceReclaimed");

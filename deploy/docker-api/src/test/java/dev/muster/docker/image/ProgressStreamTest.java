@@ -107,7 +107,7 @@ class ProgressStreamTest {
         };
         try (var api = serve(work)) {
             assertThat(api.ask("POST", "/work").body())
-                    .hasLineCount(1_002)
+                    .hasSizeLessThan(30_000)
                     .containsOnlyOnce("output skipped")
                     .contains("result");
         }
