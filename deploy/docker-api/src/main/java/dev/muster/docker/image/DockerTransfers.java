@@ -147,6 +147,11 @@ public record DockerTransfers(UserImages images, HostEvents events, Function<Ima
         // Fails before the response starts if this node does not have the image.
         images.find(ref.toString());
         messages.status("The push refers to repository [" + ref.name() + "]");
+        if (shared.apply(ref).isPresent()) {
+            messages.status(
+                    "Deploys take the shared image of this name, not the registry's, until `muster image unshare "
+                            + ref.familiar() + "`");
+        }
         PushedImage pushed = images.push(ref, auth, (layer, phase, done, total) -> {
             String id = shortId(layer);
             switch (phase) {
