@@ -84,7 +84,7 @@ clusters() {
 }
 
 # The classes of one job hand their cluster on to each other. The last job has every class that is in no other job.
-of_clients='managers[.]UpgradeIT|(monitoring|workers)[.].*|clients[.](?!Containers|NodeSettings|Ssh).*'
+of_clients='managers[.]UpgradeIT|(images|monitoring|workers)[.].*|clients[.](?!Containers|NodeSettings).*'
 of_managers='clients[.](Containers|NodeSettings)IT|managers[.](?!Upgrade|FullDisk).*|(keys|routes|releases|recovery)[.].*'
 of_packages='(guide|dashboard|trust|faults|life|tutorial)[.].*'
 cluster_clients() { clusters clients "$of_clients"; }

@@ -53,12 +53,20 @@ install_package() {
     if [ -d /usr/lib/jvm ]; then mount -t tmpfs -o ro none /usr/lib/jvm; fi
 }
 
+# buildah's images, and where it finds the cluster's registry.
+own_builder_files() {
+    mkdir -p "$dir/builder" /var/lib/containers
+    mount --bind "$dir/builder" /var/lib/containers
+    mount --bind "$dir/containers" /etc/containers
+}
+
 share_root() {
     fresh_run
     fresh_sys
     if [ -n "${MUSTER_PACKAGE:-}" ]; then install_package "$MUSTER_PACKAGE"; fi
     own_file "$dir/resolv.conf" /etc/resolv.conf
     own_file "$dir/hosts" /etc/hosts
+    own_builder_files
     if [ -e /etc/hostname ]; then
         printf '%s\n' "$name" >/run/hostname
         mount --bind /run/hostname /etc/hostname

@@ -69,9 +69,9 @@ server = "https://myregistry.com"
 EOF
 }
 
-# host_files NAME: the resolv.conf and hosts that NAME's init mounts.
+# host_files NAME: the resolv.conf, hosts and /etc/containers that NAME's init mounts.
 host_files() {
-    local name=$1
+    local name=$1 containers=$dir/hosts/$1/containers
     mkdir -p "$dir/hosts/$name"
     printf 'nameserver %s.1\noptions timeout:1 attempts:1\n' "$net" >"$dir/hosts/$name/resolv.conf"
     {
@@ -79,6 +79,12 @@ host_files() {
         if [ "$name" != outside ]; then printf '%s %s\n' "$(node_address "${name#node-}")" "$name"; fi
         printf '%s myregistry.com\n' "$(registry_address)"
     } >"$dir/hosts/$name/hosts"
+    mkdir -p "$containers/certs.d"
+    ln -sfn "$dir/outside/tls/trust" "$containers/certs.d/myregistry.com"
+    printf '{"default": [{"type": "insecureAcceptAnything"}]}\n' >"$containers/policy.json"
+    # Otherwise buildah leaves a bridge on the host, and its addresses in a folder that all hosts share.
+    printf '[containers]\nnetns = "host"\n' >"$containers/containers.conf"
+    printf '[[registry]]\nprefix = "docker.io"\nlocation = "%s:5000"\ninsecure = true\n' "$web_address" >"$containers/registries.conf"
 }
 
 outside_config() {
@@ -112,7 +118,7 @@ host-record=myregistry.com,$(registry_address)
 $(for i in $(seq "$(number_of_nodes)"); do printf 'address=/routes.test/%s\n' "$(node_address "$i")"; done)
 local=/#/
 EOF
-    cat >"$out/web.conf" <<EOF
+    install -m 600 /dev/stdin "$out/web.conf" <<EOF
 daemon off;
 user root;
 worker_processes 1;
@@ -130,6 +136,16 @@ http {
     server {
         listen $web_address:80;
         location / { return 200 "\$remote_addr\n"; }
+    }
+    # docker.io for builders: the registry, to be read without a login.
+    server {
+        listen $web_address:5000;
+        location / {
+            limit_except GET { deny all; }
+            proxy_pass https://$(registry_address);
+            proxy_buffering off;
+            proxy_set_header Authorization "Basic $(jq -r '.auths[].auth' "$out/push.json")";
+        }
     }
 }
 EOF

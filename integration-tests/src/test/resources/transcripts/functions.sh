@@ -83,3 +83,10 @@ serve() {
 
 # The first three numbers of the addresses of the hosts.
 lan() { hostname -I | cut -d' ' -f1 | cut -d. -f1-3; }
+
+# docker_on HOST ARGUMENT...: Docker's client with the daemon of another host.
+docker_on() {
+    socket=${DOCKER_HOST%/node-*}/node-$1/docker.sock
+    shift
+    docker -H "$socket" "$@"
+}

@@ -28,9 +28,29 @@ final class ComposeFiles {
         http { server { listen PORT; location / { return 200 "nginx of the guide"; } } }
         """;
 
+    /** The last stage fails, so a build must keep to the file's target. */
+    private static final String BACKEND = """
+        FROM myapi AS production
+        COPY version /srv/
+        FROM production AS development
+        RUN false
+        """;
+
+    /** Two stages and a health check, with demo images as the bases. */
+    private static final String FRONTEND = """
+        FROM busybox:1.36 AS builder
+        WORKDIR /app
+        COPY *.txt ./
+        RUN mkdir dist && tr a-z A-Z <page.txt >dist/index.html
+
+        FROM nginx:alpine
+        COPY --from=builder --chown=nginx:nginx /app/dist /usr/share/nginx/html
+        HEALTHCHECK --interval=2s --timeout=20s --start-period=60s CMD wget -qO- 127.0.0.1 || exit 1
+        """;
+
     private static final Map<String, String> IMAGES = Map.of(
             "three-tier",
-            "api: {image: 'myregistry.com/api:v2.0'}\nweb: {image: 'nginx:alpine'}\n",
+            "{}\n",
             "monitoring",
             webServer("prometheus", 9090) + webServer("grafana", 3000) + webServer("node_exporter", 9100)
                     // Not each host has these directories.
@@ -46,8 +66,15 @@ final class ComposeFiles {
     /** Writes them into a new directory, which all hosts see. */
     static Path write(TestCluster cluster) throws IOException {
         Path folder = Files.createTempDirectory(cluster.dir(), "compose");
-        for (String path :
-                List.of("nginx/ssl", "nginx/logs", "auth", "ssl", "grafana/dashboards", "logstash/pipeline")) {
+        for (String path : List.of(
+                "backend",
+                "frontend",
+                "nginx/ssl",
+                "nginx/logs",
+                "auth",
+                "ssl",
+                "grafana/dashboards",
+                "logstash/pipeline")) {
             Files.createDirectories(folder.resolve(path));
         }
         for (var images : IMAGES.entrySet()) {
@@ -57,6 +84,10 @@ final class ComposeFiles {
                     folder.resolve(name + "-images.yml"),
                     "services:\n" + images.getValue().indent(2));
         }
+        Files.writeString(folder.resolve("backend/Dockerfile"), BACKEND);
+        Files.writeString(folder.resolve("backend/version"), "1\n");
+        Files.writeString(folder.resolve("frontend/Dockerfile"), FRONTEND);
+        Files.writeString(folder.resolve("frontend/page.txt"), "built\n");
         Files.writeString(folder.resolve(".env"), DOT_ENV);
         Files.writeString(folder.resolve("init.sql"), "select 1;\n");
         Files.writeString(folder.resolve("prometheus.yml"), "");

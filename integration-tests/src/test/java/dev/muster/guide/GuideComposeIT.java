@@ -54,7 +54,8 @@ class GuideComposeIT {
     private Run deploy(String name, String... services) {
         String line = "cd " + folder + " && muster stack deploy --with-registry-auth -c " + name + ".yml -c " + name
                 + "-images.yml " + name;
-        guide.type(line + " --detach").ok();
+        guide.type(line + " --detach" + (name.equals("three-tier") ? " --build" : ""))
+                .ok();
         for (String service : services) {
             String full = name + "_" + service;
             guide.converged(
@@ -69,14 +70,10 @@ class GuideComposeIT {
 
     @Test
     @Order(1)
-    void aStackWithoutImagesSaysWhatToBuildToPushAndToWrite() {
+    void aStackWhoseImagesWereNeverBuiltNamesTheOption() {
         Run run = guide.type("cd " + folder + " && muster stack deploy -c three-tier.yml three-tier");
         assertThat(run.exit()).isEqualTo(1);
-        assertThat(run.err())
-                .contains("no image specified for api, web")
-                .contains("docker build -t REGISTRY/api:1.0 --target production ./backend && docker push"
-                        + " REGISTRY/api:1.0")
-                .contains("services.web.image: REGISTRY/web:1.0");
+        assertThat(run.err()).contains("api", "--build");
         assertThat(guide.type("muster service ls -q").ok()).isEmpty();
     }
 
@@ -101,6 +98,10 @@ class GuideComposeIT {
                 .isEqualTo("any");
         assertThat(guide.running("three-tier_api").getFirst().variables("DATABASE_URL"))
                 .containsExactly("DATABASE_URL=postgresql://postgres:pw-5521@database:5432/shop");
+        assertThat(guide.running("three-tier_api"))
+                .allSatisfy(api -> assertThat(api.in("sh", "-c", "cat /srv/version && curl -sSf web")
+                                .lines())
+                        .containsExactly("1", "BUILT"));
         for (int host : Guide.hosts()) {
             assertThat(guide.get("http://" + guide.address(host))).isEqualTo("nginx of the guide");
         }

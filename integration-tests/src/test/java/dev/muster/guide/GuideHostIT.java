@@ -3,6 +3,7 @@ package dev.muster.guide;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.muster.cluster.CondaPackage;
+import dev.muster.cluster.SshServer;
 import dev.muster.cluster.TestCluster;
 import dev.muster.cluster.Transcript;
 import java.io.IOException;
@@ -83,6 +84,15 @@ class GuideHostIT {
 
     @Test
     @Order(3)
+    void thePipelinesBuildPushAndDeploy() throws IOException {
+        installCompose();
+        try (var ssh = SshServer.start(cluster, MANAGER, ComposeFiles.write(cluster))) {
+            new Transcript(cluster, ALONE, "docker").play("guide-pipelines", ssh.folder());
+        }
+    }
+
+    @Test
+    @Order(4)
     @Tag("long")
     void composeRunsEachFileOnTheOtherKindsOfHost() throws IOException {
         cluster.restart(MANAGER, "--allow-privileged");
@@ -96,10 +106,16 @@ class GuideHostIT {
         }
     }
 
-    private void compose(String file, int host) throws IOException {
+    private void installCompose() {
         Path program = CondaPackage.file("docker-compose", "bin/docker-compose");
-        cluster.type(host, "mkdir -p $DOCKER_CONFIG/cli-plugins && ln -sf " + program + " $DOCKER_CONFIG/cli-plugins")
+        cluster.type(
+                        MANAGER,
+                        "mkdir -p $DOCKER_CONFIG/cli-plugins && ln -sf " + program + " $DOCKER_CONFIG/cli-plugins")
                 .ok();
+    }
+
+    private void compose(String file, int host) throws IOException {
+        installCompose();
         Path folder = ComposeFiles.write(cluster);
         Files.createSymbolicLink(folder.resolve("compose"), Transcript.FILES.resolve("compose.sh"));
         Files.writeString(

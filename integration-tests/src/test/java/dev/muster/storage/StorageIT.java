@@ -123,6 +123,8 @@ class StorageIT {
     @Order(5)
     void twoCommandsBringEverythingBackAfterAllHostsAreLost() {
         var before = shop.acknowledged();
+        shop.type("docker pull busybox && docker tag busybox own:1 && muster image share --from node own:1")
+                .ok();
         shop.type("docker node update --availability active node-1 && muster volume backup shop_db && muster"
                         + " swarm backup --to-target")
                 .ok();
@@ -137,5 +139,9 @@ class StorageIT {
 
         shop.type("muster volume restore --missing").ok();
         shop.requireWrites(1, before);
+        assertThat(shop.type("docker run --rm own:1 echo shared").ok()).isEqualTo("shared");
+        assertThat(shop.type("muster image ls --shared --format '{{.Name}} {{.Copies}}'")
+                        .ok())
+                .isEqualTo("own:1 1/1");
     }
 }
