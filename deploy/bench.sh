@@ -8,7 +8,8 @@
 #       both clusters do the same work in turns, Muster has three managers too, and only the times are measured.
 #       The hosts use the Debian package with its own Java runtime; the package is built if it is missing or old
 #   bench.sh pull [--rounds N] [--dir DIR]
-#       the time to pull and unpack an image of 400 MB over TLS, in turns with ctr on the same containerd; then over a limited link
+#       the time to pull and unpack an image of 400 MB over TLS, in turns with ctr on the same containerd; then over a limited link.
+#       Then the time until a new image of 100 MB runs on three nodes: shared, in turns with a push and three pulls
 #   bench.sh raft [--writes SECONDS] [--kills N] [--cuts N] [--stops N] [--load SECONDS] [--state MIB] [--dir DIR]
 #       durable changes per second, compared with this disk's own fsync (2 s for each figure); how long three managers
 #       have no leader after the leader is killed (7 times) or cut off (5 times); how long a client waits for a change
@@ -159,7 +160,6 @@ while [ $# -gt 0 ]; do
     shift
 done
 case $name in
-pull) shape=(--managers 1 --workers 0 --no-images) ;;
 start)
     shape=(--managers 1 --workers 2)
     if [ ${#against[@]} -gt 0 ]; then shape=(--managers 3 --workers 0); fi
@@ -167,7 +167,7 @@ start)
 net | routes | releases | soak) shape=(--managers 1 --workers 2) ;;
 metrics | bridge) shape=(--managers 1 --workers 0) ;;
 zero-loss) shape=(--managers 3 --workers 1) ;;
-raft) shape=(--managers 3 --workers 0 --no-images) ;;
+pull | raft) shape=(--managers 3 --workers 0 --no-images) ;;
 exec | logs | volumes) shape=(--managers 1 --workers 1) ;;
 api)
     shape=(--managers 1 --workers 0 --no-images)

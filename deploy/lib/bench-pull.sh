@@ -1,18 +1,28 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
 # The benchmark pull. Sourced by bench.sh. musterd and ctr pull the same image from the cluster's registry into the same containerd.
+# Then new images reach all nodes, with and without that registry.
 
 pull_image=docker.io/library/bench-pull:1
 pull_ctr=(ctr --address /run/muster/containerd.sock --namespace bench)
 pull_link=400mbit
 
+# write_pull_image LAYOUT MEGABYTES SEED
+write_pull_image() {
+    "$JAVA_HOME/bin/java" -cp "$tree/integration-tests/target/test-classes:$(cat "$classpath")" dev.muster.bench.PullImageMain "$@"
+}
+
+# push_layout LAYOUT IMAGE
+push_layout() {
+    on outside skopeo --insecure-policy copy --quiet --authfile "$dir/client/config.json" \
+        "oci:$1" "docker://myregistry.com/${2#docker.io/}" >&2
+}
+
 push_pull_image() {
-    local layout=$dir/outside/pull-image address
+    local layout=$dir/outside/pull-image
     if [ -d "$dir/outside/registry/docker/registry/v2/repositories/library/bench-pull/_manifests" ]; then return; fi
     step "an image of 400 MB"
-    "$JAVA_HOME/bin/java" -cp "$tree/integration-tests/target/test-classes:$(cat "$classpath")" dev.muster.bench.PullImageMain "$layout"
-    address=$("$deploy/cluster.sh" env --dir "$dir" | sed -n 's/^MUSTER_REGISTRY_ADDRESS=//p')
-    on outside skopeo --insecure-policy copy --quiet --authfile "$dir/outside/push.json" --dest-cert-dir "$dir/outside/tls/trust" \
-        "oci:$layout" "docker://$address/${pull_image#docker.io/}" >&2
+    write_pull_image "$layout" 400 0
+    push_layout "$layout" "$pull_image"
     rm -r "$layout"
 }
 
@@ -52,6 +62,60 @@ pull_figures() {
     if [ $# -gt 2 ]; then figure "pull.$1.ratio" "$(quotient "$(pull_median "$1" 1)" "$(pull_median "$3" 1)")" times "by pull.$3"; fi
 }
 
+runs_on_all_nodes() {
+    local socket
+    for socket in "$dir"/node-*/docker.sock; do
+        [[ $(curl -sf --unix-socket "$socket" http://localhost/containers/json) == *bench-spread* ]] || return 1
+    done
+}
+
+# timed_spread CASE WAY: adds a line to the case's file: ms until a new image runs on all nodes, and until it was shared or pushed.
+timed_spread() {
+    local layout=$dir/outside/spread-image seed=$SRANDOM image begin stored socket
+    image=docker.io/library/bench-spread:$seed
+    write_pull_image "$layout" 100 "$seed"
+    tar -cf "$layout.tar" -C "$layout" oci-layout index.json blobs
+    sync -f "$dir"
+    begin=$(date +%s%3N)
+    if [ "$2" = share ]; then on 1 muster image share -i "$layout.tar" "$image" >/dev/null; else push_layout "$layout" "$image"; fi
+    stored=$(date +%s%3N)
+    on 1 muster service create --detach --name bench-spread --mode global --stop-signal KILL \
+        --mount "type=bind,src=$(command -v busybox),dst=/sleep,ro" "$image" /sleep 1000 >"$dir/pull.output" 2>&1 || die "$(cat "$dir/pull.output")"
+    wait_until 200 runs_on_all_nodes || die "the image does not run: $(on 1 muster service ps --no-trunc bench-spread)"
+    echo $(($(date +%s%3N) - begin)) $((stored - begin)) >>"$dir/pull.$1.$2"
+    on 1 muster service rm bench-spread >/dev/null
+    if [ "$2" = share ]; then on 1 muster image unshare "$image" >/dev/null; fi
+    for socket in "$dir"/node-*/docker.sock; do
+        wait_until 60 remove_spread_image "$socket" || die "the image stays in ${socket%/*}"
+    done
+    wait_until 60 store_is_empty || die "containerd keeps layers of $image"
+    rm -r "$layout" "$layout.tar"
+}
+
+# remove_spread_image SOCKET: fails while a container has it.
+remove_spread_image() {
+    docker -H "unix://$1" images -q --no-trunc bench-spread | xargs -r docker -H "unix://$1" rmi >/dev/null 2>&1
+}
+
+# spread_figures CASE CONTEXT
+spread_figures() {
+    figure "pull.$1.push" "$(pull_median "$1.push" 1)" ms "$2; skopeo's push takes $(pull_median "$1.push" 2) ms of it"
+    figure "pull.$1.share" "$(pull_median "$1.share" 1)" ms "in turns with it; image share takes $(pull_median "$1.share" 2) ms of it"
+    figure "pull.$1.share.ratio" "$(quotient "$(pull_median "$1.share" 1)" "$(pull_median "$1.push" 1)")" times "by pull.$1.push"
+}
+
+compare_share_with_push() {
+    step "new images of 100 MB on all nodes: the first, then $rounds rounds"
+    timed_spread first-spread share
+    timed_spread first-spread push
+    for _ in $(seq "$rounds"); do
+        timed_spread spread share
+        timed_spread spread push
+    done
+    spread_figures spread "until 100 MB run on all nodes, median of $rounds"
+    spread_figures first-spread "the first time"
+}
+
 bench_pull() {
     rm -f "$dir"/pull.*
     push_pull_image
@@ -71,5 +135,6 @@ bench_pull() {
     on outside tc qdisc delete dev p-node-1 root
     pull_figures limited.ctr "over a link of $pull_link, once"
     pull_figures limited.muster "the same" limited.ctr
+    compare_share_with_push
     rm "$dir"/pull.*
 }

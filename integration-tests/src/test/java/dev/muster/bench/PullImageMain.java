@@ -25,13 +25,12 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * {@code PullImageMain DIRECTORY} writes the image of {@code bench.sh pull} as an OCI layout: four layers of 100 MB,
- * always the same. As in the images of distributions, most files are small, most bytes are in large files, and gzip
- * leaves about two fifths.
+ * {@code PullImageMain DIRECTORY MEGABYTES SEED} writes an image of {@code bench.sh pull} as an OCI layout: four layers
+ * with that size together, when compressed. As in the images of distributions, most files are small, most bytes are in
+ * large files, and gzip leaves about two fifths. It has no program.
  */
 public final class PullImageMain {
     private static final int LAYERS = 4;
-    private static final long LAYER_BYTES = 100_000_000;
     private static final int FILES_PER_DIRECTORY = 12;
 
     /** Files are parts of one text of this size. gzip looks back only 32 KB, so it gains nothing from that. */
@@ -44,14 +43,15 @@ public final class PullImageMain {
     public static void main(String[] args) throws Exception {
         Path layout = Path.of(args[0]);
         Path blobs = Files.createDirectories(layout.resolve("blobs/sha256"));
-        byte[] text = text(new Random(0));
+        long layerBytes = Long.parseLong(args[1]) * 1_000_000 / LAYERS;
+        byte[] text = text(new Random(Long.parseLong(args[2])));
         List<String> descriptors = new ArrayList<>();
         List<String> diffIds = new ArrayList<>();
         try (var threads = Executors.newFixedThreadPool(LAYERS)) {
             List<Future<Layer>> layers = new ArrayList<>();
             for (int i = 1; i <= LAYERS; i++) {
                 int number = i;
-                layers.add(threads.submit(() -> layer(blobs, number, text)));
+                layers.add(threads.submit(() -> layer(blobs, number, layerBytes, text)));
             }
             for (Future<Layer> layer : layers) {
                 descriptors.add(layer.get().descriptor());
@@ -81,14 +81,15 @@ public final class PullImageMain {
         return text.array();
     }
 
-    private static Layer layer(Path blobs, int number, byte[] text) throws IOException, NoSuchAlgorithmException {
+    private static Layer layer(Path blobs, int number, long bytes, byte[] text)
+            throws IOException, NoSuchAlgorithmException {
         var random = new Random(number);
         Path file = blobs.resolve("layer-" + number);
         var diffId = MessageDigest.getInstance("SHA-256");
         try (var out = new DigestOutputStream(fastGzip(Files.newOutputStream(file)), diffId)) {
             var tar = new TarWriter(out);
             tar.add(directory("usr/"), new ByteArrayInputStream(text));
-            for (int i = 0; Files.size(file) < LAYER_BYTES; i++) {
+            for (int i = 0; Files.size(file) < bytes; i++) {
                 String directory = "usr/package-" + number + "-" + i / FILES_PER_DIRECTORY + "/";
                 if (i % FILES_PER_DIRECTORY == 0) {
                     tar.add(directory(directory), new ByteArrayInputStream(text));
