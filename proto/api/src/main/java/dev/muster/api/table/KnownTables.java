@@ -58,6 +58,7 @@ public final class KnownTables {
                     CSI_WORK,
                     PROXY,
                     VIRTUAL_HOST,
+                    SHARED_IMAGE,
                     ITEM_NOT_SET -> Optional.empty();
         };
     }

@@ -80,6 +80,7 @@ public final class TablePart {
                     CSI_WORK,
                     PROXY,
                     VIRTUAL_HOST,
+                    SHARED_IMAGE,
                     ITEM_NOT_SET ->
                 throw new IllegalArgumentException("no row of a network's table: " + row.getItemCase());
         };
