@@ -55,7 +55,7 @@ install_package() {
 
 # buildah's images, and where it finds the cluster's registry.
 own_builder_files() {
-    mkdir -p "$dir/builder" /var/lib/containers
+    mkdir -p "$dir/builder" /var/lib/containers /etc/containers
     mount --bind "$dir/builder" /var/lib/containers
     mount --bind "$dir/containers" /etc/containers
 }
