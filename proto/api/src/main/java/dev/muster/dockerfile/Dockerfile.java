@@ -1,8 +1,10 @@
 package dev.muster.dockerfile;
 
 import dev.muster.api.LetterCase;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,6 +61,27 @@ public final class Dockerfile {
                 }
             }
         }
+    }
+
+    /**
+     * The text of a Dockerfile or a .dockerignore. Builders read only UTF-8, but comments may have any bytes.
+     *
+     * @throws IllegalArgumentException if another encoding would change its meaning
+     */
+    public static String decode(String name, byte[] bytes) {
+        var text = new String(bytes, StandardCharsets.UTF_8);
+        if (text.indexOf(0) >= 0) {
+            throw new IllegalArgumentException(name + " is UTF-16, or no text: save it as UTF-8");
+        }
+        var lines = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)
+                ? List.<String>of()
+                : text.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).contains("\uFFFD") && !lines.get(i).strip().startsWith("#")) {
+                throw new IllegalArgumentException(name + ":" + (i + 1) + ": the text is not UTF-8: save it as UTF-8");
+            }
+        }
+        return text.replaceFirst("^\uFEFF", "");
     }
 
     /** The images that the target needs, in the order of the file. */

@@ -1,7 +1,9 @@
 package dev.muster.dockerfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +19,17 @@ class DockerfileTest {
         COPY --from=0 /b /b
         COPY --chown=1 --from=nginx:1 /c /c
         """;
+
+    @Test
+    void anotherEncodingIsNamedUnlessOnlyCommentsHaveIt() {
+        var text = "# caf\u00e9\nFROM a\nENV A=\u00e9\n";
+        assertThat(Dockerfile.decode("f", ("\uFEFF" + text).getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(text);
+        assertThatThrownBy(() -> Dockerfile.decode("f", text.getBytes(StandardCharsets.ISO_8859_1)))
+                .hasMessageStartingWith("f:3: the text is not UTF-8");
+        assertThatThrownBy(() -> Dockerfile.decode("f", text.getBytes(StandardCharsets.UTF_16)))
+                .hasMessageStartingWith("f is UTF-16");
+    }
 
     @Test
     void listsTheImagesThatTheTargetNeeds() {

@@ -1,7 +1,7 @@
 package dev.muster.worker.build;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.dockerfile.Dockerfile;
 import dev.muster.tar.Compression;
 import dev.muster.tar.TarEntry;
 import dev.muster.worker.files.TreeWriter;
@@ -74,7 +74,9 @@ final class BuildContext {
             if (Files.size(file.path()) > MAX_TEXT_BYTES) {
                 throw invalid("has a " + name + " of more than 1 MiB");
             }
-            return Optional.of(new String(Files.readAllBytes(file.path()), UTF_8));
+            return Optional.of(Dockerfile.decode(name, Files.readAllBytes(file.path())));
+        } catch (IllegalArgumentException e) {
+            throw invalid("cannot be read: " + e.getMessage());
         }
     }
 

@@ -148,7 +148,7 @@ final class BuildFlags {
                         "with - as the context, --file must name a file in an archive on standard input");
             }
         }
-        String inline = file.equals("-") ? Dockerfiles.text(in) : "";
+        String inline = file.equals("-") ? Dockerfiles.text("the Dockerfile", in) : "";
         file = file.equals("-") ? "" : file;
         if (!BuildContexts.isUrl(context)) {
             context = directory.resolve(context).toString();

@@ -110,13 +110,18 @@ final class Buildah implements Builder {
                 Optional<ImageReference> reference = ImageReference.find(image);
                 if (reference.isPresent()
                         && build.values("build-context").stream().noneMatch(other -> other.startsWith(image + "="))) {
-                    bases.put(image, base(reference.get(), platform, pull));
+                    // An id stands for one platform, whichever FROM asks for.
+                    boolean foreign = file.get().platforms(image).stream()
+                            .map(BuildFlags::platform)
+                            .anyMatch(other -> !other.equals(platform));
+                    bases.put(image, foreign ? reference.get().toString() : base(reference.get(), platform, pull));
                 }
             }
             line.add("--file=" + workspace.write("Dockerfile", file.get().withImages(bases)));
-            Path ignored = Path.of(Dockerfiles.path(build) + ".dockerignore");
-            if (build.inline().isEmpty() && Files.exists(ignored)) {
-                line.add("--ignorefile=" + ignored);
+            // A copy, because buildah takes a byte order mark for a part of the first pattern.
+            Optional<String> ignored = Dockerfiles.ignored(build);
+            if (ignored.isPresent()) {
+                line.add("--ignorefile=" + workspace.write("ignore", ignored.get()));
             }
         } else if (!build.dockerfile().isEmpty()) {
             line.add("--file=" + build.dockerfile());

@@ -1,5 +1,6 @@
 package dev.muster.cli.build;
 
+import dev.muster.api.Architectures;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.dockerfile.Dockerfile;
 import dev.muster.stack.convert.ImageBuild;
@@ -7,7 +8,6 @@ import dev.muster.stack.load.BuildContexts;
 import dev.muster.stack.load.LoadContext;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -46,6 +46,9 @@ final class Dockerfiles {
         String[] parts = (platform + "/").split("/", -1);
         var arguments = new HashMap<>(Map.of(
                 "TARGETPLATFORM", platform, "TARGETOS", parts[0], "TARGETARCH", parts[1], "TARGETVARIANT", parts[2]));
+        arguments.put("BUILDPLATFORM", "linux/" + Architectures.ofThisMachine());
+        arguments.put("BUILDARCH", Architectures.ofThisMachine());
+        arguments.put("BUILDOS", "linux");
         build.values("build-arg").stream()
                 .map(pair -> pair.split("=", 2))
                 .forEach(pair -> arguments.put(pair[0], pair[1]));
@@ -53,19 +56,35 @@ final class Dockerfiles {
         return Optional.of(new Dockerfile(text, arguments, String.join("", build.values("target"))));
     }
 
+    /** The patterns of the files that stay out of the context; empty if there are none. */
+    static Optional<String> ignored(ImageBuild build) {
+        return Stream.of(
+                        Path.of(path(build) + ".dockerignore"),
+                        Path.of(build.context(), ".containerignore"),
+                        Path.of(build.context(), ".dockerignore"))
+                .skip(build.inline().isEmpty() ? 0 : 1)
+                .filter(Files::exists)
+                .findFirst()
+                .map(file -> file.toFile().length() == 0 ? "" : text(file));
+    }
+
     private static String text(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return text(in);
+            return text(file.toString(), in);
         } catch (IOException failure) {
             throw new CommandFailure(LoadContext.reason(file.toString(), failure));
         }
     }
 
-    static String text(InputStream in) throws IOException {
+    static String text(String name, InputStream in) throws IOException {
         byte[] bytes = in.readNBytes(MAX_BYTES + 1);
         if (bytes.length == 0 || bytes.length > MAX_BYTES) {
-            throw new CommandFailure("the Dockerfile is " + (bytes.length == 0 ? "empty" : "larger than 1 MiB"));
+            throw new CommandFailure(name + " is " + (bytes.length == 0 ? "empty" : "larger than 1 MiB"));
         }
-        return new String(bytes, StandardCharsets.UTF_8);
+        try {
+            return Dockerfile.decode(name, bytes);
+        } catch (IllegalArgumentException failure) {
+            throw new CommandFailure(String.valueOf(failure.getMessage()));
+        }
     }
 }

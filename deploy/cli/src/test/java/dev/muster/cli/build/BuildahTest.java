@@ -64,6 +64,20 @@ class BuildahTest {
     }
 
     @Test
+    void leavesOutWhatAnIgnoreFileFromWindowsNames() throws IOException {
+        lab.write("base/Dockerfile", "FROM scratch\nCOPY . /");
+        lab.write("base/.dockerignore", "\uFEFF.env\r\n");
+        lab.write("base/.env", "private words");
+        lab.write("base/page", "public words");
+
+        lab.ok("build --builder buildah base", "");
+
+        assertThat(lab.daemon.requests().getLast().body().toStringUtf8())
+                .contains("public words")
+                .doesNotContain("private words");
+    }
+
+    @Test
     void takesABaseImageFromTheNodeOnce() {
         lab.ok("build --builder buildah base", "");
         byte[] archive = lab.daemon.requests().getLast().body().toByteArray();
