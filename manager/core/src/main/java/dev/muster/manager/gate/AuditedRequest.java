@@ -73,7 +73,8 @@ record AuditedRequest(Route route, Exchange exchange, Optional<byte[]> start) {
 
     /** The name that an image gets; empty for other calls. */
     String newName() {
-        return route.rule().type() == ObjectType.IMAGE && route.method().equals("POST")
+        return (route.rule().type() == ObjectType.IMAGE || route.rule().key().equals("container"))
+                        && route.method().equals("POST")
                 ? AuditText.shortened(inQuery("repo"))
                 : "";
     }
@@ -82,7 +83,7 @@ record AuditedRequest(Route route, Exchange exchange, Optional<byte[]> start) {
     private String inQuery(String parameter) {
         String names = String.join(" ", exchange.queryAll(parameter));
         String tag = exchange.query("tag").orElse("");
-        return names.isEmpty() || tag.isEmpty() ? names : names + ":" + tag;
+        return names.isEmpty() || tag.isEmpty() || parameter.equals("container") ? names : names + ":" + tag;
     }
 
     /** A text of the body's JSON object; empty if there is none. The body may be cut off after it. */
