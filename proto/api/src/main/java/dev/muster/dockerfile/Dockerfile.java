@@ -19,6 +19,10 @@ import java.util.stream.Collectors;
  * for the builder to say. Immutable.
  */
 public final class Dockerfile {
+    /** What users read when {@link #mountsFiles} costs them the cache. */
+    public static final String NO_CACHE =
+            "no cache is used, because buildah would miss changes in the files of RUN --mount=type=bind. COPY them instead";
+
     private static final Pattern BACKTICK =
             Pattern.compile("(?i)(?:#\\s*+\\w++\\s*+=.*+\\R){0,2}#\\s*+escape\\s*+=\\s*+`");
     private static final Pattern FROM =
@@ -26,6 +30,7 @@ public final class Dockerfile {
     private static final Pattern PLATFORM = Pattern.compile("(?i)FROM\\s++--platform=(\\S++)");
     private static final Pattern FLAGS = Pattern.compile("(?i)(?:COPY|RUN)(?:\\s++--\\S++){1,100}");
     private static final Pattern SOURCE = Pattern.compile("[-=,]from=([^\\s,]++)");
+    private static final Pattern BIND = Pattern.compile("--mount=(?!\\S{0,1024}type=(?:cache|secret|ssh|tmpfs))");
     private static final Pattern ARGUMENT = Pattern.compile("\\s(\\w++)(?:=(\"[^\"]*+\"|'[^']*+'|\\S*+))?");
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:(\\w++)|\\{(\\w++)(?::?([-+])([^${}]*+))?})");
     private static final Pattern HERE_DOCUMENT = Pattern.compile("\\s<<-?[\"']?([A-Za-z_]\\w*+)");
@@ -95,6 +100,14 @@ public final class Dockerfile {
                 .filter(use -> use.name().equals(image) && !use.platform().isEmpty())
                 .map(Use::platform)
                 .toList();
+    }
+
+    /** Whether a step has a bind mount, whose files are not in the key of buildah's cache. */
+    public boolean mountsFiles() {
+        return lines.stream()
+                .map(FLAGS::matcher)
+                .anyMatch(flags ->
+                        flags.lookingAt() && BIND.matcher(flags.group()).find());
     }
 
     /** The text, with other names for these {@link #images}. */

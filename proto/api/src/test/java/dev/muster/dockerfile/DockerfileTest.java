@@ -32,6 +32,23 @@ class DockerfileTest {
     }
 
     @Test
+    void knowsTheMountsThatHaveFiles() {
+        Map.of(
+                        "--mount=type=bind,target=/m",
+                        true,
+                        "--mount=type=cache,target=/c --mount=target=/m",
+                        true,
+                        "--mount=id=a,type=secret",
+                        false,
+                        "echo --mount=target=/m",
+                        false)
+                .forEach((flags, files) -> assertThat(
+                                new Dockerfile("FROM a\nRUN " + flags + " x", Map.of(), "").mountsFiles())
+                        .as(flags)
+                        .isEqualTo(files));
+    }
+
+    @Test
     void listsTheImagesThatTheTargetNeeds() {
         assertThat(new Dockerfile(STAGES, Map.of(), "").images()).containsExactly("go:1", "tools", "nginx:1");
         assertThat(new Dockerfile(STAGES, Map.of("V", "2", "REGISTRY", "r.test"), "build").images())

@@ -184,6 +184,10 @@ public final class Builds {
         bases.values().forEach(id -> command.add("--build-context=" + id + "=container-image://" + id));
         order.arguments().forEach((name, value) -> command.add("--build-arg=" + name + "=" + value));
         command.addAll(order.flags());
+        if (dockerfile.mountsFiles()) {
+            client.print("[Warning] " + Dockerfile.NO_CACHE + "\n");
+            command.add("--no-cache");
+        }
         command.addAll(sandbox.open(order, job));
         command.add(job.resolve("context").toString());
         buildah.run(command, text -> client.print(withNames(text, bases)));

@@ -4,7 +4,6 @@ import dev.muster.api.ImageReference;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.share.ImageTool;
-import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.dockerfile.Dockerfile;
 import dev.muster.stack.convert.ImageBuild;
 import java.io.IOException;
@@ -118,7 +117,10 @@ final class Buildah implements Builder {
                 }
             }
             line.add("--file=" + workspace.write("Dockerfile", file.get().withImages(bases)));
-            // A copy, because buildah takes a byte order mark for a part of the first pattern.
+            if (file.get().mountsFiles() && build.values("no-cache").isEmpty()) {
+                console.warn("WARNING: " + Dockerfile.NO_CACHE);
+                line.add("--no-cache");
+            }
             Optional<String> ignored = Dockerfiles.ignored(build);
             if (ignored.isPresent()) {
                 line.add("--ignorefile=" + workspace.write("ignore", ignored.get()));
@@ -156,13 +158,8 @@ final class Buildah implements Builder {
             return "localhost/" + image.familiar();
         }
         if (id.isEmpty() && ofNode) {
-            try {
-                node.pull(image);
-                id = node.id(image.familiar());
-            } catch (DaemonFailure | CommandFailure failure) {
-                console.warn("The daemon cannot get " + image.familiar() + ", so " + name + " looks for it: "
-                        + failure.getMessage());
-            }
+            node.pull(image);
+            id = node.id(image.familiar());
         }
         return id.isPresent() ? imported(id.get()) : image.toString();
     }

@@ -10,6 +10,7 @@ import dev.muster.cli.transport.Route;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +76,23 @@ class BuildahTest {
         assertThat(lab.daemon.requests().getLast().body().toStringUtf8())
                 .contains("public words")
                 .doesNotContain("private words");
+    }
+
+    @Test
+    void seesAChangeOfAMountedFile() throws IOException {
+        lab.environment.put("BUILDAH_ISOLATION", "chroot");
+        Files.copy(Path.of("/bin/busybox"), directory.resolve("base/cp"));
+        lab.write(
+                "base/Dockerfile",
+                "FROM scratch\nCOPY cp /\nRUN --mount=type=bind,source=page,target=/m [\"/cp\", \"/m\", \"/page\"]");
+
+        for (var text : List.of("the first page", "the second page")) {
+            lab.write("base/page", text);
+            lab.ok("build --builder buildah base", "");
+            assertThat(lab.daemon.requests().getLast().body().toStringUtf8().contains(text))
+                    .as(text)
+                    .isTrue();
+        }
     }
 
     @Test
