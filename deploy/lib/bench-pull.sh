@@ -11,10 +11,10 @@ write_pull_image() {
     "$JAVA_HOME/bin/java" -cp "$tree/integration-tests/target/test-classes:$(cat "$classpath")" dev.muster.bench.PullImageMain "$@"
 }
 
-# push_layout LAYOUT IMAGE
-push_layout() {
+# push_image SOURCE IMAGE
+push_image() {
     on outside skopeo --insecure-policy copy --quiet --authfile "$dir/client/config.json" \
-        "oci:$1" "docker://myregistry.com/${2#docker.io/}" >&2
+        "$1" "docker://myregistry.com/${2#docker.io/}" >&2
 }
 
 push_pull_image() {
@@ -22,7 +22,7 @@ push_pull_image() {
     if [ -d "$dir/outside/registry/docker/registry/v2/repositories/library/bench-pull/_manifests" ]; then return; fi
     step "an image of 400 MB"
     write_pull_image "$layout" 400 0
-    push_layout "$layout" "$pull_image"
+    push_image "oci:$layout" "$pull_image"
     rm -r "$layout"
 }
 
@@ -71,13 +71,19 @@ runs_on_all_nodes() {
 
 # timed_spread CASE WAY: adds a line to the case's file: ms until a new image runs on all nodes, and until it was shared or pushed.
 timed_spread() {
-    local layout=$dir/outside/spread-image seed=$SRANDOM image begin stored socket
+    local layout=$dir/outside/spread-image seed=$SRANDOM image source begin stored socket
     image=docker.io/library/bench-spread:$seed
     write_pull_image "$layout" 100 "$seed"
-    tar -cf "$layout.tar" -C "$layout" oci-layout index.json blobs
+    if [ "$1" = built ]; then
+        source=docker-archive:$layout.tar
+        skopeo --insecure-policy copy --quiet "oci:$layout" "$source"
+    else
+        source=oci:$layout
+        tar -cf "$layout.tar" -C "$layout" oci-layout index.json blobs
+    fi
     sync -f "$dir"
     begin=$(date +%s%3N)
-    if [ "$2" = share ]; then on 1 muster image share -i "$layout.tar" "$image" >/dev/null; else push_layout "$layout" "$image"; fi
+    if [ "$2" = share ]; then on 1 muster image share -i "$layout.tar" "$image" >/dev/null; else push_image "$source" "$image"; fi
     stored=$(date +%s%3N)
     on 1 muster service create --detach --name bench-spread --mode global --stop-signal KILL \
         --mount "type=bind,src=$(command -v busybox),dst=/sleep,ro" "$image" /sleep 1000 >"$dir/pull.output" 2>&1 || die "$(cat "$dir/pull.output")"
@@ -111,8 +117,11 @@ compare_share_with_push() {
     for _ in $(seq "$rounds"); do
         timed_spread spread share
         timed_spread spread push
+        timed_spread built share
+        timed_spread built push
     done
     spread_figures spread "until 100 MB run on all nodes, median of $rounds"
+    spread_figures built "the same from uncompressed layers, as builders write them"
     spread_figures first-spread "the first time"
 }
 
