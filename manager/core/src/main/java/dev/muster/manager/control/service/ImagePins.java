@@ -71,6 +71,14 @@ public final class ImagePins {
         return new Pinned(whole, notes.stream().reduce((first, next) -> first + "\n" + next), pinned.missing());
     }
 
+    /** The age of the shared image to which a spec is pinned, and whether it is lost. */
+    Optional<String> sharedNote(ServiceSpec spec) {
+        return Optional.of(image(spec))
+                .filter(image -> image.contains("@"))
+                .flatMap(resolver::shared)
+                .map(ImageResolver.Shared::note);
+    }
+
     /** Pins the shared images that hooks name, since nodes fetch them by digest only, and signed ones. */
     public ServiceSpec pinHooks(ServiceSpec spec, Consumer<String> notes) {
         return HookImages.replace(spec, image -> {

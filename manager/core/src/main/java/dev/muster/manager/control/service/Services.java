@@ -284,7 +284,9 @@ public final class Services {
             Dependents.update(state, changes, service, change.service().getSpec(), clock.instant());
             return put(state, changes, change);
         });
-        return updated(written).build();
+        var response = updated(written);
+        pins.sharedNote(written.getSpec()).ifPresent(response::addWarnings);
+        return response.build();
     }
 
     private UpdateServiceResponse.Builder updated(Service written) {

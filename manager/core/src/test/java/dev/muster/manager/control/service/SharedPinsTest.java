@@ -11,6 +11,7 @@ import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
 import dev.muster.api.StackSpec;
 import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.stack.StackImages;
 import dev.muster.manager.state.FeatureLevels;
@@ -104,6 +105,23 @@ class SharedPinsTest {
 
         assertThat(pinned.spec()).isEqualTo(pinnedTo(OLD));
         assertThat(pinned.warning().orElseThrow()).endsWith("share it again.");
+    }
+
+    @Test
+    void aRollbackToALostImageWarns() {
+        var services = fixture.control.services();
+        var created = fixture.service(spec("web", "app@" + OLD));
+        var request = UpdateServiceRequest.newBuilder()
+                .setId(created.getId())
+                .setVersion(created.getMeta().getVersion());
+        var updated =
+                services.update(request.setSpec(spec("web", "app")).build()).getService();
+
+        var back = services.update(request.setVersion(updated.getMeta().getVersion())
+                .setRollback(true)
+                .build());
+
+        assertThat(back.getWarningsList()).singleElement().asString().endsWith("share it again.");
     }
 
     @Test
