@@ -50,6 +50,37 @@ class LostPredecessorScenarioTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void whenABadUpdateArrivesAtAnyMomentOfAHandover(boolean rollback, boolean hook) {
+        for (int millis = 0; millis < 3000; millis += 250) {
+            var own = new Simulation(8);
+            own.nodes(2);
+            own.agents().image("gone", new ToyAgents.Behaviour.IsRejected());
+            new Web(own).create(1, Specs.update(1, Duration.ZERO));
+            own.update("web", spec -> Specs.image(spec, "v2"));
+            if (rollback) {
+                own.run(A_WHILE);
+                own.rollBack("web");
+            }
+            own.run(Duration.ofMillis(millis));
+            own.update("web", spec -> {
+                if (hook) {
+                    spec.getTaskBuilder()
+                            .getContainerBuilder()
+                            .getHooksBuilder()
+                            .addPreStartBuilder()
+                            .addCommand("migrate");
+                }
+                return Specs.image(spec, "gone");
+            });
+            own.run(A_WHILE);
+            assertThat(new Web(own).running())
+                    .as("after %d ms: %s", millis, own.tasks("web"))
+                    .hasSize(1);
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"STOP_FIRST,5,false", "STOP_FIRST,0,true", "START_FIRST,1,false", "START_FIRST,5,true"})
     void whenTheNewTaskLosesItsNodeAndFindsNoOther(UpdateConfig.Order order, long historyLimit, boolean drained) {
         crashDuringPreparation(order, historyLimit);
