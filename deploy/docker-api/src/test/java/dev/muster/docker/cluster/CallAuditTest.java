@@ -12,6 +12,7 @@ import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetUnlockKeyRequest;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.RemoveServiceRequest;
+import dev.muster.docker.container.DockerCommits;
 import dev.muster.docker.image.DockerImages;
 import dev.muster.docker.volume.DockerVolumes;
 import dev.muster.http.Access;
@@ -50,6 +51,7 @@ class CallAuditTest {
         var real = new Router(Access.ROOT);
         new DockerVolumes(null, null, null, null).addTo(real);
         new DockerImages(null, null, null, null).addTo(real);
+        new DockerCommits(null, null).addTo(real);
         return real.routes().stream()
                 .filter(route -> route.name().equals(name))
                 .findFirst()
@@ -63,6 +65,7 @@ class CallAuditTest {
         router.add(Route.of(NodeCalls.backup()), exchange -> exchange.respond(200))
                 .add(declared("POST /volumes/create"), exchange -> exchange.respond(201, "", exchange.bodyBytes(100)))
                 .add(declared("POST /images/{name...}/tag"), exchange -> exchange.respond(201))
+                .add(declared("POST /commit"), exchange -> exchange.respond(201))
                 .add(declared("DELETE /images/{name...}"), _ -> {
                     throw new HttpFailure(409, "it is in use");
                 });
@@ -153,12 +156,14 @@ class CallAuditTest {
         var body = "{\"Name\":\"data\",\"DriverOpts\":{\"o\":\"password=hunter2\"}}";
         assertThat(ask("POST", "/volumes/create", Map.of(), body).answer()).isEqualTo(body);
         ask("POST", "/images/team/app:1/tag?repo=team/app&tag=2");
+        ask("POST", "/commit?container=cc&repo=app&tag=1");
         ask("DELETE", "/images/team/app:1");
 
         assertThat(entries())
                 .containsExactly(
                         "CreateVolume|volume data|on elm|done",
                         "TagImage|image team/app:1|as team/app:2, on elm|done",
+                        "CommitContainer|container cc|as app:1, on elm|done",
                         "RemoveImage|image team/app:1||failed: conflict");
     }
 
