@@ -59,7 +59,7 @@
             button = "Unshare",
             fields = Map.of("image", name.text(), "digest", row.digest()),
             content = @`
-              <p>The next deploy looks for this name in its registry.</p>
+              <p>Where a stack or a command names this image, its registry is asked from now on.</p>
               @if(!row.users().isNone())
                 <p>The image stays for <b>${row.users().text()}</b>. No task restarts.</p>
               @elseif(!row.keptFor().isNone())

@@ -149,8 +149,8 @@ public final class ShareCommands {
         if (!services.isEmpty()) {
             invocation
                     .console()
-                    .warn("The image is kept for " + String.join(", ", services) + ". The next deploy looks for " + name
-                            + " in its registry.");
+                    .warn("The image is kept for " + String.join(", ", services) + ". Where a stack or a command names "
+                            + name + ", its registry is asked from now on.");
         }
     }
 }

@@ -78,10 +78,11 @@ class SharedListTest {
         daemon.on(ImageCalls.unshareImage(), message("services: 'web'", UnshareImageResponse.class));
 
         assertThat(daemon.run("image unshare app"))
-                .isEqualTo(new Run(
-                        0,
-                        "Unshared: app:latest\n",
-                        "The image is kept for web. The next deploy looks for app:latest in its registry.\n"));
+                .isEqualTo(
+                        new Run(
+                                0,
+                                "Unshared: app:latest\n",
+                                "The image is kept for web. Where a stack or a command names app:latest, its registry is asked from now on.\n"));
         assertThat(daemon.sent(ImageCalls.unshareImage()).getName()).isEqualTo("app:latest");
     }
 
