@@ -1,6 +1,5 @@
 package dev.muster.worker.build;
 
-
 import dev.muster.dockerfile.Dockerfile;
 import dev.muster.tar.Compression;
 import dev.muster.tar.TarEntry;
