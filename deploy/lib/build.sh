@@ -31,8 +31,8 @@ build_muster() {
         step "build: up to date"
         return
     fi
-    step "build: Maven, without tests (the first time it also downloads the libraries)"
-    build_with package -Dmaven.test.skip=true
+    step "build: Maven, without tests and linters (the first time it also downloads the libraries)"
+    build_with package -Dmaven.test.skip=true -DskipLinters
 }
 
 # With these arguments, each module's target/test.classpath names what its tests need.
@@ -41,7 +41,7 @@ write_classpaths=(dependency:build-classpath -Dmdep.outputFile=target/test.class
 # build_tests PHASE: also compiles tests and benchmarks, but runs none.
 build_tests() {
     step "build: Maven, with the tests' classes"
-    build_with "$1" -DskipTests "${write_classpaths[@]}"
+    build_with "$1" -DskipTests -DskipLinters "${write_classpaths[@]}"
 }
 
 # build_with MAVEN-ARGUMENTS…
