@@ -158,7 +158,7 @@ class NativeInterfaceTest {
                 new ProcessBuilder(command).redirectError(errors.toFile()).start();
         try {
             assertThat(compiler.waitFor(2, TimeUnit.MINUTES))
-                    .as("time limit: the compiler ends")
+                    .as("the compiler ends")
                     .isTrue();
             return compiler.exitValue() == 0
                     ? ""

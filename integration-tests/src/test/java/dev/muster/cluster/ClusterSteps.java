@@ -98,7 +98,6 @@ final class ClusterSteps implements ParameterResolver, ExecutionCondition, TestE
         if (lease != null) {
             lease.failed = true;
             failure.addSuppressed(new Logs(lease.cluster));
-            throw lease.cluster.lastCommand().explain(failure);
         }
         throw failure;
     }

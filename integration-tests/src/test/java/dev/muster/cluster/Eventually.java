@@ -6,9 +6,6 @@ import org.awaitility.Awaitility;
 
 /** Waits for a condition, with a timeout. */
 public final class Eventually {
-    /** Begins the message of a failure for which {@code deploy/test.sh} runs a class again. */
-    public static final String TIME_LIMIT = "time limit: ";
-
     /** The pauses grow: most conditions hold soon, and frequent checks of the others would take the daemons' processors. */
     private static final Duration STEP = Duration.ofMillis(100);
 
@@ -42,7 +39,7 @@ public final class Eventually {
                     });
         } catch (AssertionError | Exception last) {
             throw new AssertionError(
-                    TIME_LIMIT + "still so after " + bound.toSeconds() + " s: " + last.getMessage(), last);
+                    "still so after " + bound.toSeconds() + " s: " + last.getMessage(), last);
         }
     }
 }

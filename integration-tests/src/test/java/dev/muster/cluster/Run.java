@@ -7,13 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
+
 
 /** The result of a command. */
 public record Run(List<String> command, int exit, String out, String err) {
-    private static final Pattern GAVE_UP_WAITING =
-            Pattern.compile("(?i)timed out|timeout was reached|deadline.exceeded|in time\\b");
-
     /** Standard output without the line end; throws if the command failed. */
     public String ok() {
         if (exit != 0) {
@@ -24,23 +21,7 @@ public record Run(List<String> command, int exit, String out, String err) {
 
     /** This outcome as the failure of a test, followed by further text. */
     AssertionError failure(String more) {
-        return new AssertionError((gaveUpWaiting() ? Eventually.TIME_LIMIT : "") + this + more);
-    }
-
-    /**
-     * Marks a failure as a time limit if this command gave up waiting, and the failure quotes its error. A failure that
-     * wraps another stays as it is: the life test reports broken promises that way.
-     */
-    Throwable explain(Throwable failure) {
-        String message = String.valueOf(failure.getMessage());
-        boolean quoted = !err.isBlank() && err.lines().allMatch(line -> message.contains(line.strip()));
-        return gaveUpWaiting() && quoted && failure.getCause() == null && !message.startsWith(Eventually.TIME_LIMIT)
-                ? new AssertionError(Eventually.TIME_LIMIT + message, failure)
-                : failure;
-    }
-
-    private boolean gaveUpWaiting() {
-        return exit == 124 || (exit != 0 && GAVE_UP_WAITING.matcher(err).find());
+        return new AssertionError(this + more);
     }
 
     public List<String> lines() {

@@ -28,7 +28,7 @@ public final class TestCluster implements AutoCloseable {
     private final Path dir;
     private final boolean empty;
     private final Map<String, String> environment = new HashMap<>();
-    private volatile Run lastCommand = new Run(List.of(), 0, "", "");
+
 
     private TestCluster(Path dir, boolean empty) {
         this.dir = dir;
@@ -244,13 +244,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private Run exec(String where, Duration bound, String... command) {
-        Run run = Run.command(bound, words(where, command));
-        lastCommand = run;
-        return run;
-    }
-
-    Run lastCommand() {
-        return lastCommand;
+        return Run.command(bound, words(where, command));
     }
 
     /**

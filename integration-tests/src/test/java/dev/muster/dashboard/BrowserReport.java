@@ -2,7 +2,7 @@ package dev.muster.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.cluster.Eventually;
+
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -24,8 +24,7 @@ record BrowserReport(int exitCode, String output) {
         return results.stream()
                 .map(result -> DynamicTest.dynamicTest(result.group(2), () -> {
                     if (!passed(result)) {
-                        boolean late = result.group().contains("\n  name: 'TimeoutError'");
-                        throw new AssertionError((late ? Eventually.TIME_LIMIT : "") + result.group());
+                        throw new AssertionError(result.group());
                     }
                 }))
                 .toList();

@@ -27,13 +27,6 @@ class BrowserReportTest {
     }
 
     @Test
-    void aWaitThatRanOutIsATimeLimit() {
-        var tests = new BrowserReport(1, "not ok 1 - one\n  name: 'TimeoutError'\n1..1\n").tests();
-
-        assertThatThrownBy(tests.getFirst().getExecutable()::execute).hasMessageStartingWith("time limit: not ok 1");
-    }
-
-    @Test
     void anIncompleteReportOrAnUnexplainedExitCodeFails() {
         assertThatThrownBy(new BrowserReport(0, "\n1..0\n")::tests).isInstanceOf(AssertionError.class);
         assertThatThrownBy(new BrowserReport(0, "ok 1 - one\n")::tests).isInstanceOf(AssertionError.class);

@@ -55,8 +55,6 @@ class TutorialIT {
         Run run = cluster.on(1, COMMAND, "bash", "-o", "pipefail", "-c", "exec >&2; " + command);
         System.out.println("$ " + command + "\n" + run.err());
         if (run.exit() != exit) {
-            // This failure tells a time limit from a wrong result.
-            run.ok();
             fail("the page shows the exit code %d, but: %s", exit, run);
         }
         return run.err();

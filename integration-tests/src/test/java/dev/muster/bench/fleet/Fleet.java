@@ -116,7 +116,7 @@ final class Fleet implements AutoCloseable {
                 var state =
                         sum + " of " + wanted + " " + what + "; failed calls so far: " + ask(_ -> failures.toString());
                 if (now - begin > limit.toNanos()) {
-                    throw new IllegalStateException("time limit: after " + limit.toSeconds() + " s, " + state);
+                    throw new IllegalStateException("after " + limit.toSeconds() + " s, " + state);
                 }
                 System.err.println(state);
             }

@@ -65,7 +65,7 @@ final class FleetBench {
         var step = new Step();
         while (leader.liveHeapBytes() == 0) {
             if (step.seconds() > SETTLING.toSeconds()) {
-                throw new IOException("time limit: the leader has not counted its objects");
+                throw new IOException("the leader has not counted its objects");
             }
             pause(Duration.ofSeconds(1));
         }
@@ -265,7 +265,7 @@ final class FleetBench {
             }
             pause(Duration.ofMillis(50));
         }
-        throw new IOException("time limit: " + problem);
+        throw new IOException(problem);
     }
 
     static List<Node> managerNodes(UnixHttp api) throws IOException {

@@ -142,7 +142,7 @@ final class StorageLab implements AutoCloseable {
             });
             var report = reports.poll(DEADLINE.toSeconds(), TimeUnit.SECONDS);
             session.shutdownNow();
-            assertThat(report).as("time limit: a report").isNotNull();
+            assertThat(report).as("a report").isNotNull();
             return report.getError();
         }
     }
