@@ -19,23 +19,42 @@ import java.util.function.Function;
 public final class RequiredAttachments {
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
+    /** A commit takes milliseconds. Without managers, a container's end must not be held up for long. */
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(5);
+
     private final StateLock lock = new StateLock();
 
     /** The requests, oldest first, each with the manager's answer. */
     private final Map<ContainerAttachment, Optional<Answer>> attachments = new LinkedHashMap<>();
 
     private long version;
+
+    /** The newest version that a manager has stored. */
+    private long confirmed;
+
+    /** How many sessions report. One that has ended may not have noticed it yet. */
+    private int sessions;
+
     private volatile String lastError = "this node is not in a swarm, or cannot reach a manager";
 
-    /** Sets all attachments that a container's run needs from now on. */
+    /**
+     * Sets all attachments that a container's run needs from now on. If it gives one up during a session, this waits until
+     * the manager has stored that: a user may remove the network as soon as the container is gone.
+     */
     public void set(String run, List<ContainerAttachment> wanted) {
-        change(() -> {
+        try (var _ = lock.hold()) {
             boolean fewer =
                     attachments.keySet().removeIf(request -> request.getRun().equals(run) && !wanted.contains(request));
             int before = attachments.size();
             wanted.forEach(request -> attachments.putIfAbsent(request, Optional.empty()));
-            return fewer || attachments.size() > before;
-        });
+            change(() -> fewer || attachments.size() > before);
+            if (fewer) {
+                long released = version;
+                lock.await(() -> sessions == 0 || confirmed >= released, RELEASE_TIMEOUT);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void change(BooleanSupplier change) {
@@ -65,7 +84,17 @@ public final class RequiredAttachments {
      */
     public void report(boolean managerHasSome, Function<List<ContainerAttachment>, List<Answer>> manager)
             throws InterruptedException {
-        long reported = managerHasSome ? -1 : 0;
+        lock.update(() -> sessions++);
+        try {
+            reportAfter(managerHasSome ? -1 : 0, manager);
+        } finally {
+            lock.update(() -> sessions--);
+        }
+    }
+
+    private void reportAfter(long known, Function<List<ContainerAttachment>, List<Answer>> manager)
+            throws InterruptedException {
+        long reported = known;
         while (true) {
             var update = after(reported);
             try {
@@ -74,6 +103,7 @@ public final class RequiredAttachments {
                     for (int i = 0; i < answers.size(); i++) {
                         attachments.replace(update.wanted().get(i), Optional.of(answers.get(i)));
                     }
+                    confirmed = Math.max(confirmed, update.version());
                     return false;
                 });
                 reported = update.version();
