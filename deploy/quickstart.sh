@@ -144,7 +144,8 @@ show_answers() {
     answer=$(fetch --cacert "$dir/client/guide.crt" "https://${addresses[0]}/")
     printf 'https://%s/ (node-1):  %s\n' "${addresses[0]}" "$answer"
     # The database runs, but may need some seconds until it accepts connections. Until then the API responds with 503.
-    fetch --retry 30 --retry-delay 1 -X POST --data "written by the quickstart" "http://${addresses[0]}/api/rows" >/dev/null
+    fetch --retry 30 --retry-delay 1 "http://${addresses[0]}/api/rows" >/dev/null
+    fetch -X POST --data "written by the quickstart" "http://${addresses[0]}/api/rows" >/dev/null
     answer=$(fetch "http://${addresses[1]}/api/rows")
     grep -q "written by the quickstart" <<<"$answer" || die "the row written through node-1 is not read through node-2: $answer"
     printf 'http://%s/api/rows (node-2, from the database):  %s\n' "${addresses[1]}" "$answer"

@@ -150,7 +150,7 @@ class ContainersIT {
                         .err())
                 .contains("in use by container served on node-4");
         type(WORKER, "docker rm -f served always unless never watcher");
-        soon(1, "muster network rm open", "open");
+        assertThat(type(1, "muster network rm open")).isEqualTo("open");
     }
 
     @Test

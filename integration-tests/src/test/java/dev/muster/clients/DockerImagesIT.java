@@ -56,8 +56,8 @@ class DockerImagesIT {
         assertThat(type("docker volume prune --all --force")).doesNotContain("scratch");
         assertThat(type("docker system df")).contains("Local Volumes");
         type("docker service rm writer");
-        Eventually.within(
-                SOON, () -> assertThat(type("muster volume rm scratch")).isEqualTo("scratch"));
+        Eventually.within(SOON, () -> assertThat(type("docker volume ls -q -f dangling=true").lines()).contains("scratch"));
+        assertThat(type("muster volume rm scratch")).isEqualTo("scratch");
         assertThat(run("docker volume inspect scratch").err()).contains("no such volume");
     }
 
@@ -122,8 +122,8 @@ class DockerImagesIT {
         type("docker service scale user=0");
         assertThat(type("muster image prune --all --force")).doesNotContain("tool");
         type("docker service rm user");
-        Eventually.within(
-                SOON, () -> assertThat(type("muster image prune --all --force")).contains("Untagged: " + OWN));
+        Eventually.within(SOON, () -> assertThat(type("docker ps -aq -f name=user.1")).isEmpty());
+        assertThat(type("muster image prune --all --force")).contains("Untagged: " + OWN);
         assertThat(type("muster system prune --force")).contains("Total reclaimed space:");
         assertThat(type("muster logout myregistry.com; muster logout myregistry.com"))
                 .isEqualTo("Removing login credentials for myregistry.com\nNot logged in to myregistry.com");

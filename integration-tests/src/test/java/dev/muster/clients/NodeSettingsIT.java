@@ -52,14 +52,14 @@ class NodeSettingsIT {
 
         soon("DOCKER_HOST= docker exec set.1 sh -c 'ulimit -n; ulimit -Hn' | xargs", "777 888");
         soon("docker inspect -f '{{.HostConfig.LogConfig}}' set.1", "{local map[max-file:2]}");
-        soon(
+        prints(
                 "docker run --rm busybox sh -c 'ulimit -n; ip route' | grep -oE '^777|via 172.30.0.1' | xargs",
                 "777 via 172.30.0.1");
-        soon("docker run --rm busybox timeout 5 wget -qO- http://web.outside.test/", cluster.address(WORKER));
+        prints("docker run --rm busybox timeout 5 wget -qO- http://web.outside.test/", cluster.address(WORKER));
         soon("docker exec set.1 grep search /etc/resolv.conf", "search outside.test");
-        soon("docker run --rm --network host busybox grep search /etc/resolv.conf", "search outside.test");
-        soon("docker run --rm --dns-search own.test busybox grep search /etc/resolv.conf", "search own.test");
-        soon("docker run --rm -h 'bad host!' busybox true 2>&1 | grep -o 'invalid hostname'", "invalid hostname");
+        prints("docker run --rm --network host busybox grep search /etc/resolv.conf", "search outside.test");
+        prints("docker run --rm --dns-search own.test busybox grep search /etc/resolv.conf", "search own.test");
+        prints("docker run --rm -h 'bad host!' busybox true 2>&1 | grep -o 'invalid hostname'", "invalid hostname");
         soon(
                 "DOCKER_CERT_PATH=" + own + " docker --tlsverify -H tcp://localhost:2376 info -f '{{.LoggingDriver}}'",
                 "local");
@@ -70,7 +70,7 @@ class NodeSettingsIT {
         cluster.type(1, "muster service rm set").ok();
         soon("docker ps -aq -f name=set", "");
         cluster.restart(WORKER, "");
-        soon("docker run --rm busybox timeout 5 wget -qO- http://web.outside.test/", cluster.address(WORKER));
+        prints("docker run --rm busybox timeout 5 wget -qO- http://web.outside.test/", cluster.address(WORKER));
     }
 
     @Test
@@ -85,8 +85,10 @@ class NodeSettingsIT {
     }
 
     private void soon(String line, String expected) {
-        Eventually.within(
-                Duration.ofSeconds(60),
-                () -> assertThat(cluster.type(WORKER, line).ok()).isEqualTo(expected));
+        Eventually.within(Duration.ofSeconds(60), () -> prints(line, expected));
+    }
+
+    private void prints(String line, String expected) {
+        assertThat(cluster.type(WORKER, line).ok()).isEqualTo(expected);
     }
 }

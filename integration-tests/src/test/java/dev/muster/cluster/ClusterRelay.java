@@ -24,10 +24,10 @@ final class ClusterRelay implements AutoCloseable {
         muster swarm update --dispatcher-heartbeat 5s --max-snapshots 0 --snapshot-interval 10000
         """;
 
-    /** Tasks keep using their networks for a moment after their service is removed. */
+    /** With force, because a network that a stack has given up disappears by itself. */
     private static final String REMOVE_NETWORKS = """
         networks=$(docker network ls --filter driver=overlay --format '{{.Name}}' | grep -vx ingress) || exit 0
-        docker network rm $networks
+        docker network rm --force $networks
         """;
 
     private @Nullable Waiting waiting;
@@ -62,7 +62,7 @@ final class ClusterRelay implements AutoCloseable {
     void leave(TestCluster cluster, OnCluster shape) {
         try {
             cluster.type(1, REMOVE).ok();
-            Eventually.within(SOON, () -> cluster.type(1, REMOVE_NETWORKS).ok());
+            cluster.type(1, REMOVE_NETWORKS).ok();
             Eventually.within(SOON, () -> assertThat(standings(cluster)).isEqualTo(standings(shape)));
             cluster.requireCleanLogs();
         } catch (AssertionError e) {

@@ -48,6 +48,14 @@ public record SwarmView(TestCluster cluster) {
                         .anyMatch(line -> line.matches("node-" + host + " Ready (Reachable|Leader)")));
     }
 
+    /** Waits until a host knows that it is no longer a manager. */
+    public void awaitWorker(Duration bound, int host) {
+        Eventually.within(
+                bound,
+                () -> assertThat(cluster.type(host, "docker node ls").err())
+                        .contains("Worker nodes can't be used to view or modify cluster state"));
+    }
+
     /** A field below {@code .Swarm} of what a host's daemon says of itself. */
     public String info(int host, String field) {
         return cluster.type(host, "docker info --format '{{.Swarm." + field + "}}'")

@@ -162,9 +162,7 @@ class DashboardIT {
     @Test
     @Order(8)
     void aTokenReadsMetricsAndNothingElse() throws IOException {
-        Eventually.within(
-                Duration.ofMinutes(1),
-                () -> cluster.type(1, "muster service rm web").ok());
+        cluster.type(1, "muster service rm web").ok();
         cluster.type(1, "muster registry logout myregistry.com").ok();
         var swarm = new SwarmView(cluster);
         new Transcript(cluster, swarm.leader(1), "muster").play("metrics-token");

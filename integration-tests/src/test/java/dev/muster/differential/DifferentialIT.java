@@ -105,7 +105,7 @@ class DifferentialIT {
         var caller = new Conversation.Caller(swarm, InstantSource.system());
         var known = KnownDifferences.read(RECORDED.resolve("api/differences.md"));
         for (Exchange exchange : conversation.exchanges()) {
-            if (exchange.call().startsWith("GET ") || exchange.call().startsWith("DELETE ")) {
+            if (exchange.asks()) {
                 Eventually.within(SOON, () -> same(exchange, caller, known));
             } else if (!exchange.remark()) {
                 same(exchange, caller, known);

@@ -189,7 +189,8 @@ class GuideStackLifeIT {
     @Order(3)
     void aRowSurvivesTheDeathOfTheDatabase() {
         String rows = "http://" + guide.address(3) + "/api/rows";
-        Eventually.within(SOON, () -> guide.get(rows, "-X", "POST", "-d", "kept-8841"));
+        Eventually.within(SOON, () -> guide.get(rows));
+        guide.get(rows, "-X", "POST", "-d", "kept-8841");
         TaskView before = guide.running("myapp_database").getFirst();
         String volume = volume(before);
         // Its daemon is the one that was killed: it must have re-adopted the container to notice this exit.

@@ -137,12 +137,13 @@ class SharedImagesIT {
     @Order(5)
     void aRollbackBringsTheImageFromAWorkerToAWorkerThatLacksIt() {
         demoted = swarm.leader(1) == 3 ? 2 : 3;
-        Eventually.within(
-                SOON,
-                () -> cluster.type(1, "docker node demote node-" + demoted).ok());
+        Eventually.within(SOON, () -> assertThat(swarm.managers(1)).hasSize(3));
+        cluster.type(1, "docker node demote node-" + demoted).ok();
         Eventually.within(SOON, () -> assertThat(files(demoted)).isEmpty());
-        Eventually.within(
-                SOON, () -> cluster.type(demoted, "docker rmi " + firstImage).ok());
+        String unused = "curl -sSf --unix-socket ${DOCKER_HOST#unix://} 'http://d/system/df?type=image' | jq -e"
+                + " 'any(.Images[]; .Id == \"" + firstImage + "\" and .Containers > 0) | not'";
+        Eventually.within(SOON, () -> cluster.type(demoted, unused).ok());
+        cluster.type(demoted, "docker rmi " + firstImage).ok();
 
         long sent = underlay.bytes("node-" + WORKER, "node-" + demoted, () -> {
             cluster.type(1, "docker service rollback -d shop_web").ok();
@@ -155,9 +156,7 @@ class SharedImagesIT {
     @Test
     @Order(6)
     void aPromotedManagerFetchesAllImages() {
-        Eventually.within(
-                SOON,
-                () -> cluster.type(1, "docker node promote node-" + demoted).ok());
+        cluster.type(1, "docker node promote node-" + demoted).ok();
         swarm.awaitReachable(SOON, demoted, 1);
 
         Eventually.within(SOON, () -> assertThat(files(demoted)).isNotEmpty().isEqualTo(files(1)));
@@ -218,12 +217,7 @@ class SharedImagesIT {
         cluster.host("poweroff", 1);
 
         Eventually.within(SOON, () -> assertThat(swarm.leader(2)).isNotEqualTo(1));
-        // Docker's client does not repeat an update that has met a newer version of the service.
-        Eventually.within(
-                SOON,
-                () -> assertThat(cluster.type(2, "docker stack deploy -c " + ssh.folder() + "/named.yml shop 2>&1")
-                                .ok())
-                        .doesNotContain("could not be accessed"));
+        assertThat(cluster.type(2, "docker stack deploy -c " + ssh.folder() + "/named.yml shop 2>&1").ok()).doesNotContain("could not be accessed");
         awaitPage(3, List.of(2, 3, WORKER));
         cluster.host("start", 1);
         awaitPage(3, List.of(1));

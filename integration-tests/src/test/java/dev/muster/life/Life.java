@@ -31,6 +31,9 @@ final class Life {
     /** Between two settled states, a warning that occurs more often than this is repeated without end. */
     private static final int MAX_SAME_WARNINGS = 10;
 
+    /** Only a few events lie between two settled states, and each pauses an update once at most. */
+    private static final int MAX_RESUMES = 8;
+
     private static final String SET_UP = """
         set -e
         muster network create --attachable front
@@ -142,16 +145,32 @@ final class Life {
         return Reported.by(cluster, model.manager());
     }
 
-    /** Waits until all promises hold at once, and returns the containers of that moment. */
+        /** Waits until all promises hold at once, and returns the containers of that moment. */
     List<Container> settle() {
         var containers = new ArrayList<Container>();
-        await(() -> containers.addAll(check().containers()));
+        for (int resumed = 0; !awaitPromisesOrResume(containers); resumed++) {
+            assertThat(resumed).as("how often updates were resumed").isLessThan(MAX_RESUMES);
+        }
         model.updating.clear();
         checkLogs();
         return containers;
     }
 
-    /** Unlike {@link Eventually}, counts the time of the checks, and reports a wrong result: no run repeats it. */
+    /** Adds the containers and returns true if all promises hold. Returns false if it has resumed an update instead. */
+    private boolean awaitPromisesOrResume(List<Container> containers) {
+        var resumes = new ArrayList<Runnable>();
+        await(() -> {
+            var reported = reported();
+            resumes.addAll(resumes(reported));
+            if (resumes.isEmpty()) {
+                containers.addAll(check(reported).containers());
+            }
+        });
+        resumes.forEach(Runnable::run);
+        return resumes.isEmpty();
+    }
+
+    /** Unlike {@link Eventually}, counts the time of the checks, and reports what it is still waiting for. */
     void await(Runnable assertions) {
         long start = nanos.getAsLong();
         Duration report = REPORT_EVERY;
@@ -176,9 +195,7 @@ final class Life {
     }
 
     /** The cheap checks come first. */
-    private Census check() {
-        var reported = reported();
-        resumePausedUpdates(reported);
+    private Census check(Reported reported) {
         var census = census();
         var tasks = new TaskPromises(model, census, reported, cluster.dir());
         var statements = new Statements(cluster, model, census);
@@ -196,12 +213,15 @@ final class Life {
     }
 
     /** An update rightly pauses when a later event ends one of its new tasks. An operator then resumes it. */
-    private void resumePausedUpdates(Reported reported) {
+    private List<Runnable> resumes(Reported reported) {
+        var resumes = new ArrayList<Runnable>();
         for (Service service : model.updating) {
             if (reported.updateState(service).endsWith("paused")) {
-                type("muster service update -d " + service).ok();
+                resumes.add(() -> type("muster service update -d " + service).ok());
             }
         }
+        releases.resume(reported).ifPresent(resumes::add);
+        return resumes;
     }
 
     private void checkLogs() {
@@ -222,9 +242,7 @@ final class Life {
         type("muster stack rm shop && muster service rm $(muster service ls -q)")
                 .ok();
         await(() -> assertThat(census().containers()).isEmpty());
-        for (String object : List.of("network rm front", "network rm back", "secret rm token", "config rm probe")) {
-            await(() -> type("muster " + object).ok());
-        }
+        type("muster network rm front back && muster secret rm token && muster config rm probe").ok();
         for (int host : Model.HOSTS) {
             routes.awaitNoProxy(host);
             await(() -> assertThat(HostContents.of(cluster, host).changesSince(empty.get(host - 1)))

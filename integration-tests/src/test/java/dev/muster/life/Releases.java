@@ -1,5 +1,6 @@
 package dev.muster.life;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.InstantSource;
@@ -87,11 +88,7 @@ final class Releases {
     }
 
     void check(Census census, Reported reported) {
-        String state = reported.updateState(BLOG);
-        if (mayLoseTasks) {
-            recover(state);
-        }
-        assertThat(state)
+        assertThat(reported.updateState(BLOG))
                 .as("the update of blog")
                 .isIn(onTrial() ? List.of("updating") : List.of("", "completed", "rollback_completed"));
         for (var client : census.of(Service.EDGE)) {
@@ -104,12 +101,17 @@ final class Releases {
     }
 
     /** A lost task may rightly pause an update or end a trial. An operator then tries again. */
-    private void recover(String state) {
-        if (onTrial() && List.of("paused", "rollback_completed").contains(state)) {
-            deploy("--force --env-add VERSION=" + canary);
-        } else if (state.endsWith("paused")) {
-            life.type("muster service update -d blog").ok();
+    Optional<Runnable> resume(Reported reported) {
+        if (!mayLoseTasks) {
+            return Optional.empty();
         }
+        String state = reported.updateState(BLOG);
+        if (onTrial() && List.of("paused", "rollback_completed").contains(state)) {
+            return Optional.of(() -> deploy("--force --env-add VERSION=" + canary));
+        }
+        return state.endsWith("paused")
+                ? Optional.of(() -> life.type("muster service update -d blog").ok())
+                : Optional.empty();
     }
 
     private void deploy(String options) {

@@ -352,8 +352,10 @@ class ManagersIT {
                 .boxed()
                 .toList();
         // A manager that was demoted may not have heard of it yet.
-        two.forEach(host ->
-                Eventually.within(SOON, () -> type(host, "muster swarm leave").ok()));
+        for (int host : two) {
+            swarm.awaitWorker(SOON, host);
+            type(host, "muster swarm leave").ok();
+        }
         String join = "muster swarm join --token "
                 + type(first, "muster swarm join-token -q manager").ok() + " " + cluster.address(first) + ":2377";
 

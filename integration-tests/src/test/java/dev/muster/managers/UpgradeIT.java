@@ -1,5 +1,9 @@
 package dev.muster.managers;
 
+import dev.muster.api.GetClusterRequest;
+import dev.muster.api.ControlCalls;
+import dev.muster.cluster.UnixHttp;
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.ConfigWriter;
@@ -45,6 +49,13 @@ class UpgradeIT {
                 .contains("it rises by itself when every manager runs a version that knows it");
     }
 
+    private int featureLevel() throws IOException {
+        return new UnixHttp(Path.of(cluster.variable("MUSTER_NODE_1_SOCKET")))
+                .call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance())
+                .getCluster()
+                .getFeatureLevel();
+    }
+
     /** The leader goes first, and again whoever leads then: an upgraded one leads when the last is away. */
     private int next(List<Integer> old) {
         int leader = swarm.leader(old.getFirst());
@@ -54,6 +65,7 @@ class UpgradeIT {
     @Test
     void theLevelRisesWithTheLastManagerAndNothingIsLost() throws IOException {
         MANAGERS.forEach(this::isRefusedThrough);
+        int oldLevel = featureLevel();
         Files.delete(cluster.daemonOptions());
         var old = new TreeSet<>(MANAGERS);
         var acknowledged = new TreeSet<String>();
@@ -71,7 +83,8 @@ class UpgradeIT {
                 swarm.awaitReachable(SOON, host, other);
                 old.remove(host);
             }
-            Eventually.within(SOON, () -> cluster.type(1, NEW).ok());
+            Eventually.within(SOON, () -> assertThat(featureLevel()).isGreaterThan(oldLevel));
+            cluster.type(1, NEW).ok();
             // A node of the old version could no longer become a manager.
             cluster.host("stop", WORKER);
             cluster.host("start", WORKER);
