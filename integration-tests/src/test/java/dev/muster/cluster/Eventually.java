@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 
-/** Waits for a condition, with a timeout. */
+/** Waits for a condition, with a timeout. The condition must be {@link ReadOnly}. */
 public final class Eventually {
     /** The pauses grow: most conditions hold soon, and frequent checks of the others would take the daemons' processors. */
     private static final Duration STEP = Duration.ofMillis(100);
@@ -24,6 +24,10 @@ public final class Eventually {
      * that the assertions take themselves comes on top.
      */
     public static void within(Duration bound, Assertions assertions) {
+        ReadOnly.run(() -> poll(bound, assertions));
+    }
+
+    private static void poll(Duration bound, Assertions assertions) {
         var attempts = new AtomicLong(bound.dividedBy(STEP.multipliedBy(MAX_STEPS)) + MAX_STEPS);
         try {
             Awaitility.await()
@@ -32,11 +36,13 @@ public final class Eventually {
                     .pollInterval((count, _) -> STEP.multipliedBy(Math.min(count, MAX_STEPS)))
                     .pollInSameThread()
                     .dontCatchUncaughtExceptions()
-                    .ignoreExceptionsMatching((Throwable _) -> attempts.decrementAndGet() > 0)
+                    .ignoreExceptionsMatching((Throwable failure) -> !(failure instanceof ReadOnly.ChangeInWait) && attempts.decrementAndGet() > 0)
                     .until(() -> {
                         assertions.check();
                         return true;
                     });
+        } catch (ReadOnly.ChangeInWait mistake) {
+            throw mistake;
         } catch (AssertionError | Exception last) {
             throw new AssertionError(
                     "still so after " + bound.toSeconds() + " s: " + last.getMessage(), last);

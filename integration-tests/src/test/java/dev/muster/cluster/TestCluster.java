@@ -251,6 +251,7 @@ public final class TestCluster implements AutoCloseable {
      * Does what {@code cluster.sh exec} does, without the cost of loading the script: tests run hundreds of commands.
      */
     private List<String> words(String where, String... command) {
+        ReadOnly.check(String.join(" ", command));
         String host = where.equals(OUTSIDE) ? where : "node-" + where;
         List<String> words = new ArrayList<>(List.of("nsenter", "--target", init(host), "--net", "--mount", "--uts"));
         if (empty && !where.equals(OUTSIDE)) {

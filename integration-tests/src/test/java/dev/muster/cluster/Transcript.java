@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Commands and what they print, from a file in {@code transcripts}. A line that begins with {@code $} is run once; a
- * line with {@code ~} is repeated until its output is right. The expected output follows the line, errors included;
- * {@code …} stands for any text, and {@code exit N} for a failure.
+ * line with {@code ~} must change nothing, and is repeated until its output is right. The expected output follows the
+ * line, errors included; {@code …} stands for any text, and {@code exit N} for a failure.
  *
  * @param client what {@code $CLIENT} stands for: docker or muster
  */

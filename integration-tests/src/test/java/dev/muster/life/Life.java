@@ -1,5 +1,6 @@
 package dev.muster.life;
 
+import dev.muster.cluster.ReadOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.Eventually;
@@ -176,7 +177,7 @@ final class Life {
         Duration report = REPORT_EVERY;
         while (true) {
             try {
-                assertions.run();
+                ReadOnly.run(assertions);
                 return;
             } catch (AssertionError broken) {
                 var waited = Duration.ofNanos(nanos.getAsLong() - start);
