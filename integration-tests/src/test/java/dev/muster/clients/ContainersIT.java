@@ -43,7 +43,7 @@ class ContainersIT {
                 1,
                 "muster service create -d --name box --init --limit-memory 64m --constraint node.hostname==node-4"
                         + " busybox sh -c 'echo out; echo err >&2; exec sleep 86400'");
-        soon(1, "muster service ls --filter name=box --format '{{.Replicas}}'", "1/1");
+        soon(1, "docker service ls --filter name=box --format '{{.Replicas}}'", "1/1");
         new Transcript(cluster, WORKER, "docker").play("task-container");
         new Transcript(cluster, 2, "docker").play("task-container");
         new Transcript(cluster, 3, "muster").play("task-container");
@@ -110,7 +110,7 @@ class ContainersIT {
                 1,
                 "muster network create --attachable open && muster network create closed && muster service create -d --init"
                         + " --name pages --hostname pages-1 --network open --constraint node.hostname==node-2 busybox httpd -f -h /etc");
-        soon(1, "muster node inspect -f '{{.Status.State}}' node-4", "ready");
+        soon(1, "docker node inspect -f '{{.Status.State}}' node-4", "ready");
         new Transcript(cluster, WORKER, "docker").play("attached");
         new Transcript(cluster, 1, "muster").play("attached");
     }

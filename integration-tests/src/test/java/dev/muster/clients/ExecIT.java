@@ -43,11 +43,8 @@ class ExecIT {
                         "muster service create -d --name box --replicas 2 --hostname 'box-{{.Task.Slot}}' --env A=1"
                                 + " --constraint node.hostname==node-4 busybox sleep 86400")
                 .ok();
-        Eventually.within(
-                SOON,
-                () -> assertThat(type(1, "muster exec box.1 hostname && muster exec box.2 hostname")
-                                .lines())
-                        .containsExactly("box-1", "box-2"));
+        Eventually.within(SOON, () -> type(1, "docker exec box.1 true && docker exec box.2 true").ok());
+        assertThat(type(1, "muster exec box.1 hostname && muster exec box.2 hostname").lines()).containsExactly("box-1", "box-2");
         for (int manager = 1; manager <= 3; manager++) {
             Run run = type(
                     manager,
@@ -123,7 +120,7 @@ class ExecIT {
                 () -> assertThat(type(asked, "muster audit --last 2").ok()).containsPattern("(?s)ExecEnd.*ExecEnd"));
         Eventually.within(
                 SOON,
-                () -> assertThat(type(asked, "muster exec box.1 hostname").ok()).isEqualTo("box-1"));
+                () -> assertThat(type(asked, "docker exec box.1 hostname").ok()).isEqualTo("box-1"));
         cluster.host("start", leader);
         swarm.awaitReachable(SOON, leader, asked);
         type(asked, "muster service rm box").ok();

@@ -46,7 +46,7 @@ final class Guide implements AutoCloseable {
         }
         Eventually.within(
                 CONVERGED,
-                () -> assertThat(type("muster node ls --format '{{.Status}}'").lines())
+                () -> assertThat(type("docker node ls --format '{{.Status}}'").lines())
                         .containsExactly("Ready", "Ready", "Ready"));
         label("environment=production", "node-1");
         label("type=database", "node-2");

@@ -135,7 +135,7 @@ class GuideStackLifeIT {
         assertThat(processes(before)).isEqualTo(processes);
         Eventually.within(
                 SOON,
-                () -> assertThat(guide.type("muster node ls --format '{{.Status}}'")
+                () -> assertThat(guide.type("docker node ls --format '{{.Status}}'")
                                 .lines())
                         .containsOnly("Ready"));
         assertThat(stack.tasks()).isEqualTo(before);

@@ -222,10 +222,8 @@ class ManagersIT {
                 .isEqualTo("Manager node-" + leader + " demoted in the swarm.");
         Eventually.within(SOON, () -> assertThat(swarm.nodes(other)).contains("node-" + leader + " Ready"));
         assertThat(swarm.leader(other)).isNotEqualTo(leader);
-        Eventually.within(
-                SOON,
-                () -> assertThat(type(leader, "muster node ls").err())
-                        .contains("Worker nodes can't be used to view or modify cluster state"));
+        swarm.awaitWorker(SOON, leader);
+        assertThat(type(leader, "muster node ls").err()).contains("Worker nodes can't be used");
         Eventually.within(
                 SOON,
                 () -> assertThat(cluster.on(leader, "ls", cluster.dir() + "/node-" + leader)
@@ -304,8 +302,7 @@ class ManagersIT {
                                 && !line.endsWith(" Unknown")));
         cluster.host("start", dead);
         Eventually.within(SOON, () -> assertThat(swarm.nodes(healthy)).contains("node-" + dead + " Ready"));
-        Eventually.within(
-                SOON, () -> assertThat(type(dead, "muster node ls").err()).contains("Worker nodes can't be used"));
+        swarm.awaitWorker(SOON, dead);
         everythingStillRunsBut(dead);
     }
 

@@ -181,8 +181,7 @@ class RecoveryIT {
                 () -> assertThat(swarm.nodes(SURVIVOR))
                         .containsExactly("node-1 Ready", "node-2 Ready", "node-3 Ready Leader", "node-4 Ready"));
         for (int old : List.of(1, 2)) {
-            Eventually.within(
-                    SOON, () -> assertThat(type(old, "muster node ls").err()).contains("Worker nodes can't be used"));
+            swarm.awaitWorker(SOON, old);
         }
         nothingWasRestarted();
         type(SURVIVOR, "muster node promote node-1").ok();

@@ -133,7 +133,7 @@ class WorkersIT {
     }
 
     private String mortal() {
-        return type(1, "muster service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' mortal")
+        return type(1, "docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' mortal")
                 .ok();
     }
 
