@@ -82,12 +82,13 @@ class PeerLinksTest {
         }
     }
 
-    /** gRPC's own pauses grow to two minutes: by the tenth attempt this test would be over. */
+    /** With gRPC's own pauses, the tenth attempt would come after more than a minute. The looks take 20 s at most. */
     @Test
     void aManagerThatIsAwayIsTriedAtEachLook() throws IOException {
         try (var away = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             away.setSoTimeout(50);
-            for (int attempts = 0; attempts < 10; ) {
+            int attempts = 0;
+            for (int looks = 0; looks < 400 && attempts < 10; looks++) {
                 links.keep(Set.of("127.0.0.1:" + away.getLocalPort()));
                 try {
                     away.accept().close();
@@ -96,6 +97,8 @@ class PeerLinksTest {
                     // The channel has not noticed yet that the last attempt failed.
                 }
             }
+
+            assertThat(attempts).isEqualTo(10);
         }
     }
 }

@@ -234,10 +234,13 @@ class ServiceAdmissionTest {
     void aServiceThatNoNodeCanRunCanBeScaledDown() {
         var spec = spec("web", "nginx");
         spec.getTaskBuilder().getContainerBuilder().setStopSignal("NOSUCH");
+        spec.getReplicatedBuilder().setReplicas(2);
         var service = stored(spec);
 
         spec.getReplicatedBuilder().setReplicas(0);
         update(service, spec.build());
+
+        assertThat(fixture.state().service("svc").orElseThrow().getSpec().getReplicated().getReplicas()).isZero();
     }
 
     @Test
