@@ -1,5 +1,6 @@
 package dev.muster.clients;
 
+import dev.muster.cluster.Transcript;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.Eventually;
@@ -78,11 +79,9 @@ class ExecIT {
     @Test
     @Order(2)
     void aShellHasATerminal() {
-        // The shell asks for the cursor's position. Answering is the job of a terminal, not of Muster.
-        Run run = type(
-                2,
-                "(sleep 4; echo 'tty; stty size'; sleep 2; echo 'exit 7'; sleep 3) |"
-                        + " script -qec 'stty rows 33 cols 99; muster exec -it box.1 sh' /dev/null");
+        // The size may arrive after the first prompt.
+        String keys = "until stty size | grep -q 33; do sleep 0.1; done; tty; stty size; exit 7\\r";
+        Run run = type(2, ". " + Transcript.FILES + "/functions.sh; terminal 'stty rows 33 cols 99; muster exec -it box.1 sh' '# ' '" + keys + "'");
         assertThat(run.out()).contains("/dev/pts/0\r\n33 99\r\n");
         assertThat(run.exit()).isEqualTo(7);
     }
