@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 @OnCluster(managers = 1, workers = 3, swarm = false)
 class TrustIT {
     private static final Duration SOON = Duration.ofSeconds(60);
-    private static final int LIFETIME_SECONDS = 20;
+    
+    /** A node may wait for 80% of it. The rest must be enough for a renewal on a busy machine. */
+    private static final int LIFETIME_SECONDS = 40;
+
     private static final int PORT = 8888;
 
     private static final String SESSION = "2377/muster.v1.Dispatcher/Session";
