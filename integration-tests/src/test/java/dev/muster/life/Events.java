@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Random;
+
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -19,8 +19,8 @@ import java.util.random.RandomGenerator;
  * each of them once. Choices depend on the seed alone, except for which host leads. Not thread-safe.
  */
 final class Events {
-    /** One event in so many does not settle before the next begins. */
-    private static final int OVERLAP_ONE_IN = 3;
+    /** So many events of a round do not settle before the next begins. It is fixed, because settling takes most of the time. */
+    private static final int OVERLAPS = 6;
 
     /** They begin with all hosts up and settled, so they end a round, and meet what the other events have left. */
     private static final Set<EventKind> LAST_OF_ROUND =
@@ -30,6 +30,7 @@ final class Events {
     private final Model model;
     private final SplittableRandom seeds;
     private final List<EventKind> round = new ArrayList<>();
+    private Set<EventKind> overlapping = Set.of();
 
     /** The services whose containers the events since the last settled state may have replaced. */
     private final Set<Service> touched = EnumSet.noneOf(Service.class);
@@ -64,11 +65,13 @@ final class Events {
         random = seeds.split();
         if (round.isEmpty()) {
             round.addAll(EnumSet.complementOf(EnumSet.copyOf(LAST_OF_ROUND)));
-            Collections.shuffle(round, new Random(seeds.nextLong()));
+            Collections.shuffle(round, seeds);
+            overlapping = EnumSet.copyOf(round.subList(0, OVERLAPS));
+            Collections.shuffle(round, seeds);
             round.addAll(0, LAST_OF_ROUND);
         }
         EventKind kind = round.removeLast();
-        boolean overlaps = random.nextInt(OVERLAP_ONE_IN) == 0;
+        boolean overlaps = overlapping.contains(kind);
         life.note(number + ". " + kind + (overlaps ? ", and the next event follows at once" : ""));
         // A host stays away for two events on average.
         if (random.nextBoolean() && !model.allHostsActive()) {
@@ -310,6 +313,10 @@ final class Events {
     }
 
     private void redeploy() {
+        // An app that has just lost its host would rightly wait for the update of a cache that cannot start.
+        if (!settled && !model.allHostsActive()) {
+            settle();
+        }
         lastVersion++;
         Service.OF_STACK.forEach(service -> model.versions.put(service, lastVersion));
         deployStack();

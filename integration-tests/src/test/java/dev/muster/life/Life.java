@@ -64,6 +64,8 @@ final class Life {
 
     /** Throws at the first broken promise, with the seed and the events so far. */
     void run(long seed, int count) {
+        String origin = "seed %1$d (deploy/life.sh --seed %1$d --events %2$d)".formatted(seed, count);
+        progress.accept(origin);
         try (var _ = cluster.outsideInBackground("exec python3 " + Probe.PROGRAM + " " + outside.socket())) {
             openDashboard();
             var empty = Model.HOSTS.stream()
@@ -81,7 +83,7 @@ final class Life {
             removeAll(empty);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
-                    "seed " + seed + ": " + e.getMessage() + "\nthe events:\n" + String.join("\n", journal), e);
+                    origin + ": " + e.getMessage() + "\nthe events:\n" + String.join("\n", journal), e);
         }
     }
 

@@ -1,16 +1,16 @@
 package dev.muster.life;
 
+import java.util.SplittableRandom;
 import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.TestCluster;
 import org.junit.jupiter.api.Test;
 
-/** A short life, with each kind of event once. {@code deploy/life.sh} runs any number, from any seed. */
+/** A short life, with each kind of event once, in the order that the seed gives. {@code deploy/life.sh} runs longer ones. */
 @OnCluster(managers = Model.MANAGERS, workers = 1, daemons = Life.DAEMON_OPTIONS)
 class LifeIT {
-    private static final long SEED = 1;
-
     @Test
     void everyPromiseHoldsAfterEveryEvent(TestCluster cluster) {
-        new Life(cluster, System::nanoTime, System.out::println).run(SEED, EventKind.values().length);
+        long seed = Long.getLong("muster.seed", new SplittableRandom().nextInt(Integer.MAX_VALUE));
+        new Life(cluster, System::nanoTime, System.out::println).run(seed, EventKind.values().length);
     }
 }
