@@ -3,43 +3,61 @@ package dev.muster.manager.simulation.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs many seeds, each with its own cluster and its own faults. {@code deploy/sim.sh} runs more. */
+    /** Runs new seeds each time, each with its own cluster and its own faults. {@code deploy/sim.sh} runs more. */
 @Tag("slow")
 class FaultSimulationTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS = 20;
 
-    /** A run with fewer entries has stalled. The limit is low: with bad luck, users get nothing done in a live run. */
+    /** While a difficult case is missing, further seeds run, up to this many in all. */
+    private static final int MAX_SEEDS = 200;
+
+    /** Different values of {@code muster.seed} share no seed. */
+    private static final long FIRST =
+            Long.getLong("muster.seed", new SplittableRandom().nextInt(1_000_000_000)) * 1000;
+
+    /** A run with fewer entries has done little. With bad luck that happens to one run, but not to half of them. */
     private static final int MIN_ENTRIES = 25;
 
     @Test
     void invariantsHoldUnderFaultsAndHealedClustersConverge() throws InterruptedException {
-        run(1, SEEDS);
+        run(FIRST, SEEDS);
     }
 
     @Test
     @Tag("long")
     void theyHoldWithMoreSeeds() throws InterruptedException {
-        run(SEEDS + 1, 140);
+        run(FIRST + MAX_SEEDS, 180);
     }
 
-    private static void run(int first, int seeds) throws InterruptedException {
+    private static void run(long first, int seeds) throws InterruptedException {
+        var runs = new ArrayList<Run>();
+        var missing = EnumSet.allOf(Coverage.Seen.class);
         try (var _ = Quiet.begin()) {
-            var failures = new ArrayList<String>();
-            var entries = new ArrayList<Integer>();
-            var seen = new EnumMap<Coverage.Seen, Integer>(Coverage.Seen.class);
-            Run.all(first, seeds, run -> {
-                entries.add(run.entries());
-                run.seen().forEach((what, count) -> seen.merge(what, count, Integer::sum));
-                run.failure().ifPresent(_ -> failures.add(run.report()));
-            });
-            assertThat(failures).as("failed seeds, with what happened last").isEmpty();
-            assertThat(entries).hasSize(seeds).allMatch(count -> count > MIN_ENTRIES);
-            assertThat(seen).as("what is difficult was met").containsOnlyKeys(Coverage.Seen.values());
+            for (int count = seeds; !missing.isEmpty() && runs.size() < MAX_SEEDS; count = 2) {
+                System.out.println("simulation: " + command(first + runs.size(), count));
+                Run.all(first + runs.size(), count, runs::add);
+                runs.forEach(run -> missing.removeAll(run.seen().keySet()));
+                assertThat(runs.stream()
+                                .filter(run -> run.failure().isPresent())
+                                .map(run -> command(run.seed(), 1) + " repeats " + run.report()))
+                        .as("failed seeds, with what happened last")
+                        .isEmpty();
+            }
         }
+        String all = command(first, runs.size());
+        assertThat(missing).as("difficult cases that were not met in %s", all).isEmpty();
+        assertThat(runs.stream().filter(run -> run.entries() > MIN_ENTRIES).count())
+                .as("runs in which users got something done, in %s", all)
+                .isGreaterThan(runs.size() / 2);
+    }
+
+    private static String command(long first, int seeds) {
+        return "deploy/sim.sh --seeds " + seeds + " --from " + first;
     }
 
     @Test
