@@ -185,7 +185,11 @@ class DockerClientIT {
     @Order(8)
     void aWorkerLeavesAndJoinsAgain() {
         assertThat(cluster.type(4, "docker swarm leave").ok()).isEqualTo("Node left the swarm.");
-        Eventually.within(SOON, () -> assertThat(type("docker node inspect --format '{{.Status.State}}' node-4").ok()).isEqualTo("down"));
+        Eventually.within(
+                SOON,
+                () -> assertThat(type("docker node inspect --format '{{.Status.State}}' node-4")
+                                .ok())
+                        .isEqualTo("down"));
         type("docker node rm node-4").ok();
         var token = type("docker swarm join-token -q worker").ok();
         var manager = type("docker node inspect --format '{{.ManagerStatus.Addr}}' self")

@@ -235,7 +235,11 @@ class DockerCommandsIT {
         assertThat(cluster.type(1, "docker network connect rows none").err()).contains("none");
         assertThat(cluster.type(1, "docker network disconnect rows none").err()).contains("none");
         // A prune leaves the network alone until the tasks of the removed service have stopped.
-        Eventually.within(SOON, () -> assertThat(type("docker network ls -f dangling=true --format '{{.Name}}'").lines()).contains("rows"));
+        Eventually.within(
+                SOON,
+                () -> assertThat(type("docker network ls -f dangling=true --format '{{.Name}}'")
+                                .lines())
+                        .contains("rows"));
         assertThat(type("docker network prune -f")).contains("Deleted Networks:", "rows");
         assertThat(type("docker network ls -q -f name=rows -f scope=swarm")).isEmpty();
         assertThat(cluster.type(1, "docker network rm -f rows").exit()).isZero();

@@ -56,7 +56,10 @@ class DockerImagesIT {
         assertThat(type("docker volume prune --all --force")).doesNotContain("scratch");
         assertThat(type("docker system df")).contains("Local Volumes");
         type("docker service rm writer");
-        Eventually.within(SOON, () -> assertThat(type("docker volume ls -q -f dangling=true").lines()).contains("scratch"));
+        Eventually.within(
+                SOON,
+                () -> assertThat(type("docker volume ls -q -f dangling=true").lines())
+                        .contains("scratch"));
         assertThat(type("muster volume rm scratch")).isEqualTo("scratch");
         assertThat(run("docker volume inspect scratch").err()).contains("no such volume");
     }
@@ -122,7 +125,8 @@ class DockerImagesIT {
         type("docker service scale user=0");
         assertThat(type("muster image prune --all --force")).doesNotContain("tool");
         type("docker service rm user");
-        Eventually.within(SOON, () -> assertThat(type("docker ps -aq -f name=user.1")).isEmpty());
+        Eventually.within(
+                SOON, () -> assertThat(type("docker ps -aq -f name=user.1")).isEmpty());
         assertThat(type("muster image prune --all --force")).contains("Untagged: " + OWN);
         assertThat(type("muster system prune --force")).contains("Total reclaimed space:");
         assertThat(type("muster logout myregistry.com; muster logout myregistry.com"))

@@ -1,6 +1,5 @@
 package dev.muster.clients;
 
-import dev.muster.cluster.Transcript;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.Eventually;
@@ -8,6 +7,7 @@ import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.Run;
 import dev.muster.cluster.SwarmView;
 import dev.muster.cluster.TestCluster;
+import dev.muster.cluster.Transcript;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Order;
@@ -44,8 +44,13 @@ class ExecIT {
                         "muster service create -d --name box --replicas 2 --hostname 'box-{{.Task.Slot}}' --env A=1"
                                 + " --constraint node.hostname==node-4 busybox sleep 86400")
                 .ok();
-        Eventually.within(SOON, () -> type(1, "docker exec box.1 true && docker exec box.2 true").ok());
-        assertThat(type(1, "muster exec box.1 hostname && muster exec box.2 hostname").lines()).containsExactly("box-1", "box-2");
+        Eventually.within(
+                SOON,
+                () -> type(1, "docker exec box.1 true && docker exec box.2 true")
+                        .ok());
+        assertThat(type(1, "muster exec box.1 hostname && muster exec box.2 hostname")
+                        .lines())
+                .containsExactly("box-1", "box-2");
         for (int manager = 1; manager <= 3; manager++) {
             Run run = type(
                     manager,
@@ -81,7 +86,11 @@ class ExecIT {
     void aShellHasATerminal() {
         // The size may arrive after the first prompt.
         String keys = "until stty size | grep -q 33; do sleep 0.1; done; tty; stty size; exit 7\\r";
-        Run run = type(2, ". " + Transcript.FILES + "/functions.sh; terminal 'stty rows 33 cols 99; muster exec -it box.1 sh' '# ' '" + keys + "'");
+        Run run = type(
+                2,
+                ". " + Transcript.FILES
+                        + "/functions.sh; terminal 'stty rows 33 cols 99; muster exec -it box.1 sh' '# ' '" + keys
+                        + "'");
         assertThat(run.out()).contains("/dev/pts/0\r\n33 99\r\n");
         assertThat(run.exit()).isEqualTo(7);
     }

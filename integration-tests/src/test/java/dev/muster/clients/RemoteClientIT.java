@@ -141,7 +141,8 @@ class RemoteClientIT {
     void aRemovedClientIsOutAtOnce() {
         try (Background events = cluster.typeInBackground(1, docker("viewer", "events --since 10m"))) {
             // With --since, the update shows even if it comes before the stream is open.
-            cluster.type(1, "docker node update --label-add a=b node-4 && docker node update --label-rm a node-4").ok();
+            cluster.type(1, "docker node update --label-add a=b node-4 && docker node update --label-rm a node-4")
+                    .ok();
             Eventually.within(SOON, () -> assertThat(events.out()).contains("node update"));
             assertThat(events.running()).isTrue();
 

@@ -61,8 +61,8 @@ public final class Background implements AutoCloseable {
     /** Waits until the command ends by itself, and returns its exit code; fails on a timeout. */
     public int awaitExit(Duration bound) {
         if (!endsWithin(bound)) {
-            throw new AssertionError(String.join(" ", command) + " did not end within "
-                    + bound.toSeconds() + " s\n" + out());
+            throw new AssertionError(
+                    String.join(" ", command) + " did not end within " + bound.toSeconds() + " s\n" + out());
         }
         return process.exitValue();
     }

@@ -36,7 +36,8 @@ public final class Eventually {
                     .pollInterval((count, _) -> STEP.multipliedBy(Math.min(count, MAX_STEPS)))
                     .pollInSameThread()
                     .dontCatchUncaughtExceptions()
-                    .ignoreExceptionsMatching((Throwable failure) -> !(failure instanceof ReadOnly.ChangeInWait) && attempts.decrementAndGet() > 0)
+                    .ignoreExceptionsMatching((Throwable failure) ->
+                            !(failure instanceof ReadOnly.ChangeInWait) && attempts.decrementAndGet() > 0)
                     .until(() -> {
                         assertions.check();
                         return true;
@@ -44,8 +45,7 @@ public final class Eventually {
         } catch (ReadOnly.ChangeInWait mistake) {
             throw mistake;
         } catch (AssertionError | Exception last) {
-            throw new AssertionError(
-                    "still so after " + bound.toSeconds() + " s: " + last.getMessage(), last);
+            throw new AssertionError("still so after " + bound.toSeconds() + " s: " + last.getMessage(), last);
         }
     }
 }

@@ -13,9 +13,10 @@ public final class ReadOnly {
     private static final String OPTION = "-\\S+(?: \\S+://\\S+)?";
     private static final String OBJECT =
             "backup|client|config|container|image|network|node|registry|secret|service|stack|swarm|system|user|volume";
-    private static final String VERB = "add|backup|build|ca --rotate|connect|create|demote|deploy|detach|disconnect|down"
-            + "|import|init|join|kill|leave|load|login|logout|move|pause|promote|prune|pull|push|remove|rename|restart"
-            + "|restore|rm|rmi|rollback|run|scale|share|start|stop|tag|trust|unlock|unpause|unshare|untrust|up|update";
+    private static final String VERB =
+            "add|backup|build|ca --rotate|connect|create|demote|deploy|detach|disconnect|down"
+                    + "|import|init|join|kill|leave|load|login|logout|move|pause|promote|prune|pull|push|remove|rename|restart"
+                    + "|restore|rm|rmi|rollback|run|scale|share|start|stop|tag|trust|unlock|unpause|unshare|untrust|up|update";
     private static final Pattern CHANGE = Pattern.compile(
             "(?<![\\w-])%s(?: +%s)*(?: +(?:%s))? +(?:%s)(?![\\w-])".formatted(CLIENT, OPTION, OBJECT, VERB));
 
@@ -24,8 +25,8 @@ public final class ReadOnly {
         private static final long serialVersionUID = 1;
 
         private ChangeInWait(String change, String line) {
-            super("a wait must not repeat '" + change + "': wait for its precondition with a read, then run it once. The"
-                    + " line: " + line);
+            super("a wait must not repeat '" + change
+                    + "': wait for its precondition with a read, then run it once. The" + " line: " + line);
         }
     }
 

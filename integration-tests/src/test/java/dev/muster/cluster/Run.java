@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-
 /** The result of a command. */
 public record Run(List<String> command, int exit, String out, String err) {
     /** Standard output without the line end; throws if the command failed. */

@@ -29,7 +29,6 @@ public final class TestCluster implements AutoCloseable {
     private final boolean empty;
     private final Map<String, String> environment = new HashMap<>();
 
-
     private TestCluster(Path dir, boolean empty) {
         this.dir = dir;
         this.empty = empty;

@@ -2,7 +2,6 @@ package dev.muster.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;

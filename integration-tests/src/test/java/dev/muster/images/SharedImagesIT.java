@@ -217,7 +217,9 @@ class SharedImagesIT {
         cluster.host("poweroff", 1);
 
         Eventually.within(SOON, () -> assertThat(swarm.leader(2)).isNotEqualTo(1));
-        assertThat(cluster.type(2, "docker stack deploy -c " + ssh.folder() + "/named.yml shop 2>&1").ok()).doesNotContain("could not be accessed");
+        assertThat(cluster.type(2, "docker stack deploy -c " + ssh.folder() + "/named.yml shop 2>&1")
+                        .ok())
+                .doesNotContain("could not be accessed");
         awaitPage(3, List.of(2, 3, WORKER));
         cluster.host("start", 1);
         awaitPage(3, List.of(1));

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;

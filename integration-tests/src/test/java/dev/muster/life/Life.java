@@ -1,10 +1,10 @@
 package dev.muster.life;
 
-import dev.muster.cluster.ReadOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.Eventually;
 import dev.muster.cluster.HostContents;
+import dev.muster.cluster.ReadOnly;
 import dev.muster.cluster.Run;
 import dev.muster.cluster.TestCluster;
 import dev.muster.life.Census.Container;
@@ -148,7 +148,7 @@ final class Life {
         return Reported.by(cluster, model.manager());
     }
 
-        /** Waits until all promises hold at once, and returns the containers of that moment. */
+    /** Waits until all promises hold at once, and returns the containers of that moment. */
     List<Container> settle() {
         var containers = new ArrayList<Container>();
         for (int resumed = 0; !awaitPromisesOrResume(containers); resumed++) {
@@ -245,7 +245,8 @@ final class Life {
         type("muster stack rm shop && muster service rm $(muster service ls -q)")
                 .ok();
         await(() -> assertThat(census().containers()).isEmpty());
-        type("muster network rm front back && muster secret rm token && muster config rm probe").ok();
+        type("muster network rm front back && muster secret rm token && muster config rm probe")
+                .ok();
         for (int host : Model.HOSTS) {
             routes.awaitNoProxy(host);
             await(() -> assertThat(HostContents.of(cluster, host).changesSince(empty.get(host - 1)))

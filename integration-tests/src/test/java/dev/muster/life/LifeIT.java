@@ -1,8 +1,8 @@
 package dev.muster.life;
 
-import java.util.SplittableRandom;
 import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.TestCluster;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** A short life, with each kind of event once, in the order that the seed gives. {@code deploy/life.sh} runs longer ones. */

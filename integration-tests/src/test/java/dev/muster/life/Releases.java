@@ -1,12 +1,12 @@
 package dev.muster.life;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A blog that is released all the time, with hooks and a canary, and a job that runs every minute. A release takes one

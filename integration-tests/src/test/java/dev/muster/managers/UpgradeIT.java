@@ -1,18 +1,18 @@
 package dev.muster.managers;
 
-import dev.muster.api.GetClusterRequest;
-import dev.muster.api.ControlCalls;
-import dev.muster.cluster.UnixHttp;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.ControlCalls;
+import dev.muster.api.GetClusterRequest;
 import dev.muster.cluster.ConfigWriter;
 import dev.muster.cluster.Eventually;
 import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.SwarmView;
 import dev.muster.cluster.TestCluster;
+import dev.muster.cluster.UnixHttp;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;

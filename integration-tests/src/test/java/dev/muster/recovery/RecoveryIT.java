@@ -108,7 +108,8 @@ class RecoveryIT {
         // The other two are a majority. The read waits until the survivor has caught up.
         assertThat(swarm.configs(SURVIVOR)).contains("large-1_c1", "large-2_c7", "large-3_c15");
         // The kernels make the connection, so a gap in the network shows in its time. The answer needs a processor.
-        load = cluster.outsideInBackground("while true; do if curl -sf --connect-timeout 2 -m 30 -o /dev/null http://" + cluster.address(WORKER)
+        load = cluster.outsideInBackground(
+                "while true; do if curl -sf --connect-timeout 2 -m 30 -o /dev/null http://" + cluster.address(WORKER)
                         + ":8080/; then echo y; else echo n; fi >>" + cluster.dir() + "/answers; sleep 0.2; done");
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @OnCluster(managers = 1, workers = 3, swarm = false)
 class TrustIT {
     private static final Duration SOON = Duration.ofSeconds(60);
-    
+
     /** A node may wait for 80% of it. The rest must be enough for a renewal on a busy machine. */
     private static final int LIFETIME_SECONDS = 40;
 

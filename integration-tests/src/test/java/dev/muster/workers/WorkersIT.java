@@ -90,7 +90,8 @@ class WorkersIT {
     @Test
     @Order(1)
     void aCutShorterThanTheGraceReschedulesNothing() {
-        // The worker may take two periods to notice the cut, and counts as down after three. It must be back in between.
+        // The worker may take two periods to notice the cut, and counts as down after three. It must be back in
+        // between.
         type(1, "muster swarm update --dispatcher-heartbeat 10s").ok();
         type(1, "muster network create --driver overlay mesh").ok();
         type(1, "muster service create -d --name web --network mesh --replicas 2" + ON_BOTH + "nginx:alpine")

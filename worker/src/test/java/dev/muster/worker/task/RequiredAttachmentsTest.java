@@ -54,7 +54,8 @@ class RequiredAttachmentsTest {
     private Thread.State beginRelease() {
         release.start();
         TaskLab.await(
-                "the release ends or waits", () -> !release.isAlive() || release.getState() == Thread.State.TIMED_WAITING);
+                "the release ends or waits",
+                () -> !release.isAlive() || release.getState() == Thread.State.TIMED_WAITING);
         return release.getState();
     }
 

@@ -240,7 +240,13 @@ class ServiceAdmissionTest {
         spec.getReplicatedBuilder().setReplicas(0);
         update(service, spec.build());
 
-        assertThat(fixture.state().service("svc").orElseThrow().getSpec().getReplicated().getReplicas()).isZero();
+        assertThat(fixture.state()
+                        .service("svc")
+                        .orElseThrow()
+                        .getSpec()
+                        .getReplicated()
+                        .getReplicas())
+                .isZero();
     }
 
     @Test

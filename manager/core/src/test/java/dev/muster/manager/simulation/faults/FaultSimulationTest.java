@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-    /** Runs new seeds each time, each with its own cluster and its own faults. {@code deploy/sim.sh} runs more. */
+/** Runs new seeds each time, each with its own cluster and its own faults. {@code deploy/sim.sh} runs more. */
 @Tag("slow")
 class FaultSimulationTest {
     private static final int SEEDS = 20;
@@ -17,8 +17,7 @@ class FaultSimulationTest {
     private static final int MAX_SEEDS = 200;
 
     /** Different values of {@code muster.seed} share no seed. */
-    private static final long FIRST =
-            Long.getLong("muster.seed", new SplittableRandom().nextInt(1_000_000_000)) * 1000;
+    private static final long FIRST = Long.getLong("muster.seed", new SplittableRandom().nextInt(1_000_000_000)) * 1000;
 
     /** A run with fewer entries has done little. With bad luck that happens to one run, but not to half of them. */
     private static final int MIN_ENTRIES = 25;
