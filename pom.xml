@@ -66,7 +66,12 @@
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
         <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
 
-        <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</errorprone.plugin>
+        <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</errorprone.plugin>
+        <errorprone.generated>.*/target/generated-(test-)?sources/.*</errorprone.generated>
+        <!-- The test sources that Error Prone leaves out. deploy/test.sh names those that are the same as in the last release. -->
+        <errorprone.skippedTests>${errorprone.generated}</errorprone.skippedTests>
+        <!-- With a commit, the formatter looks only at the files that have changed since. -->
+        <spotless.since>NONE</spotless.since>
 
         <!-- The build scripts give the abbreviated commit as -Dmuster.commit. -->
         <muster.commit>unknown</muster.commit>
@@ -487,14 +492,6 @@
                 <configuration>
                     <proc>none</proc>
                     <parameters>true</parameters>
-                    <showWarnings>true</showWarnings>
-                    <showDeprecation>true</showDeprecation>
-                    <compilerArgs>
-                        <!-- Off: classfile (libraries name annotations that they do not ship), serial (nothing here is
-                             serialized by Java), processing (there are no processors). -->
-                        <arg>-Xlint:all,-classfile,-processing,-serial</arg>
-                        <arg>-Werror</arg>
-                    </compilerArgs>
                 </configuration>
             </plugin>
             <plugin>
@@ -520,6 +517,7 @@
                 <artifactId>spotless-maven-plugin</artifactId>
                 <version>3.11.0</version>
                 <configuration>
+                    <ratchetFrom>${spotless.since}</ratchetFrom>
                     <java>
                         <includes>
                             <include>src/main/java/**/*.java</include>
@@ -551,7 +549,7 @@
 
     <profiles>
         <profile>
-            <!-- Error Prone and NullAway run with the compiler, unless -DskipLinters is given. -->
+            <!-- Warnings are errors, and Error Prone and NullAway run with the compiler, unless -DskipLinters is given. -->
             <id>linters</id>
             <activation>
                 <property>
@@ -564,7 +562,13 @@
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-compiler-plugin</artifactId>
                         <configuration>
-                            <compilerArgs combine.children="append">
+                            <showWarnings>true</showWarnings>
+                            <showDeprecation>true</showDeprecation>
+                            <compilerArgs>
+                                <!-- Off: classfile (libraries name annotations that they do not ship), serial (nothing here is
+                                     serialized by Java), processing (there are no processors). -->
+                                <arg>-Xlint:all,-classfile,-processing,-serial</arg>
+                                <arg>-Werror</arg>
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
                             </compilerArgs>
@@ -587,7 +591,7 @@
                                 <id>default-compile</id>
                                 <configuration>
                                     <compilerArgs combine.children="append">
-                                        <arg>${errorprone.plugin} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</arg>
+                                        <arg>${errorprone.plugin} -XepExcludedPaths:${errorprone.generated} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</arg>
                                     </compilerArgs>
                                 </configuration>
                             </execution>
@@ -596,7 +600,7 @@
                                 <id>default-testCompile</id>
                                 <configuration>
                                     <compilerArgs combine.children="append">
-                                        <arg>${errorprone.plugin} -Xep:NullAway:OFF</arg>
+                                        <arg>${errorprone.plugin} -XepExcludedPaths:${errorprone.skippedTests} -Xep:NullAway:OFF</arg>
                                     </compilerArgs>
                                 </configuration>
                             </execution>
