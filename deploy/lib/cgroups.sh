@@ -81,7 +81,21 @@ cgroup_try_remove() {
     return "$left"
 }
 
-# cgroup_remove PATTERN: processes that were just killed may take a moment to leave.
+# cgroup_seconds PATTERN: a line for each such group, with the processor time that it has used.
+cgroup_seconds() {
+    local group
+    for group in /sys/fs/cgroup/{,cpuacct/}$1; do
+        if [ -e "$group/cpuacct.usage" ]; then
+            awk '{ print $1 / 1e9 }' "$group/cpuacct.usage"
+        elif [ -e "$group/cpu.stat" ]; then
+            awk '$1 == "usage_usec" { print $2 / 1e6 }' "$group/cpu.stat"
+        fi
+    done
+}
+
+# cgroup_remove PATTERN: processes that were just killed may take a moment to leave. The groups' processor time is added
+# to the file $MUSTER_CPU_FILE, if that is set.
 cgroup_remove() {
+    if [ -n "${MUSTER_CPU_FILE:-}" ]; then cgroup_seconds "$1" >>"$MUSTER_CPU_FILE"; fi
     wait_until 15 cgroup_try_remove "$1" || say "some cgroups $1 could not be removed: still in use"
 }

@@ -1,14 +1,24 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
 # Runs jobs side by side: a cluster test spends much of its time waiting. Needs $results; sourced after tally.sh.
 
-# job FUNCTION: its output is printed in one piece, when it has ended.
+# record_processor_time PROCESS: its own, and that of the processes that it has waited for.
+record_processor_time() {
+    awk -v hertz="$(getconf CLK_TCK)" '{ sub(/.*[)] /, ""); print ($12 + $13 + $14 + $15) / hertz }' "/proc/$1/stat" >>"$MUSTER_CPU_FILE"
+}
+
+# job FUNCTION: its output is printed in one piece, when it has ended. Its processor time is that of its own processes
+# and of its clusters' hosts.
 job() {
     local began=$SECONDS log=$results/$1.log
+    local -x MUSTER_CPU_FILE=$results/$1.cpu
     step "begins: $1"
     # In the background, because `set -e` has no effect in a function on the left of ||.
-    "$1" >"$log" 2>&1 &
+    (
+        trap 'record_processor_time $BASHPID' EXIT
+        "$1"
+    ) >"$log" 2>&1 &
     wait $! || fail "$1 ended with status $?"
-    printf '%4d %s\n' $((SECONDS - began)) "$1" >>"$results/times"
+    printf '%5d %5d  %s\n' "$(sum "$MUSTER_CPU_FILE")" $((SECONDS - began)) "$1" >>"$results/times"
     touch "$results/$1.done"
     flock "$results/times" cat "$log" >&2
 }
