@@ -1,8 +1,10 @@
 #!/bin/bash
 # Sets everything up, then runs all tests: scripts, unit tests, real clusters, the quickstart.
-#   test.sh               prints at the end the slowest classes, what was skipped and why, and "N passed, N failed, N skipped"
-#   test.sh --all         also other versions of containerd, more checks of the package, and the tests with the tag "long"
+#   test.sh               prints at the end the time of each job, what was skipped and why, and "N passed, N failed, N skipped"
+#   test.sh --all         also all groups, other versions of containerd, more checks of the package, and the tests with the tag "long"
 #   test.sh --no-cluster  without the tests that start clusters (counted as skipped)
+# Each run draws a seed for the tests that use chance, and takes one of three groups of further tests. It prints both.
+# MUSTER_SEED=N repeats a run. MUSTER_GROUP=1, 2, 3 or all chooses the group.
 
 set -euo pipefail
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
@@ -10,7 +12,7 @@ deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 tree=$(cd "$deploy/.." && pwd)
 # shellcheck disable=SC2034 # used by the sourced scripts
 results=$deploy/target/test-results
-for part in say jdk cgroups build test/{tally,jobs,junit,lint,hosts,package,daemon-cache}; do
+for part in say jdk cgroups build test/{tally,jobs,junit,unsteady,lint,hosts,package,daemon-cache}; do
     # shellcheck source=/dev/null
     . "$deploy/lib/$part.sh"
 done
@@ -24,39 +26,49 @@ for argument in "$@"; do
     esac
 done
 
-build_images() { "$tree/integration-tests/images/build.sh"; }
+seed=${MUSTER_SEED:-$RANDOM}
+number MUSTER_SEED "$seed"
+group=${all:+all}
+group=${group:-${MUSTER_GROUP:-$((10#$seed % 3 + 1))}}
 
-# The tests that `mvn verify` leaves out, as tag expressions.
-long='!long'
-if [ -n "$all" ]; then long='(any()|none())'; fi
-tagged="(kernel|slow)&!cluster&$long"
-on_cluster="cluster&$long"
+# The tests of this run, as tag expressions.
+case $all,$group in
+yes,*) chosen='(any()|none())' ;;
+,all) chosen='!long' ;;
+,[123]) chosen="!long&(group$group|!(group1|group2|group3))" ;;
+*) die "MUSTER_GROUP must be 1, 2, 3 or all, not '$group'" ;;
+esac
+without_cluster="!cluster&$chosen"
+on_cluster="cluster&$chosen"
+
+# in_group NUMBER: whether this run takes that group.
+in_group() { [[ $group == all || $group == "$1" ]]; }
+
+build_images() { "$tree/integration-tests/images/build.sh"; }
 
 of_simulation='manager[.]simulation[.].*'
 # Only these get the optimizing compiler. They seal hundreds of MB, at 16 MB/s without it.
 sealing_much='manager[.](raft[.](SlowFollower|FullDisk)|assembly[.]FullDiskManagers)Test'
 test_manager() {
-    junit manager manager/core "$tagged" "(?!$of_simulation|$sealing_much).*"
-    junit manager-sealing manager/core "$tagged" "$sealing_much"
+    junit manager manager/core "$without_cluster" "(?!$of_simulation|$sealing_much).*"
+    junit manager-sealing manager/core "$without_cluster" "$sealing_much"
 }
-test_worker() { junit worker worker "$tagged" '.*'; }
-test_overlay() { junit overlay-net overlay-net "$tagged" '.*'; }
+test_worker() { junit worker worker "$without_cluster" '.*'; }
+test_overlay() { junit overlay-net overlay-net "$without_cluster" '.*'; }
 
 test_other_modules() {
     local module
     for module in $(modules | grep -vxE 'manager/core|worker|overlay-net'); do
-        junit_if_any "${module//\//-}" "$module" "$tagged" '.*'
+        junit "${module//\//-}" "$module" "$without_cluster" '.*'
     done
 }
 
 test_simulation() {
-    lower_priority
-    junit simulation manager/core "$tagged" "$of_simulation"
+    junit simulation manager/core "$without_cluster" "$of_simulation"
 }
 
 # Checks that sim.sh works, with other seeds than those of the tests.
 test_sim_script() {
-    lower_priority
     if "$deploy/sim.sh" --seeds 2 --from 10001 --no-build; then pass; else fail "sim.sh --seeds 2 --from 10001"; fi
 }
 
@@ -80,7 +92,7 @@ test_other_runtimes() {
 clusters() {
     await_job build_daemon_cache
     await_job cluster_life
-    with_cached_daemons junit "$1" integration-tests "$on_cluster" "$2"
+    with_cached_daemons junit_if_any "$1" integration-tests "$on_cluster" "$2"
 }
 
 # The classes of one job hand their cluster on to each other. The last job has every class that is in no other job.
@@ -94,7 +106,7 @@ cluster_dashboard() { clusters browser 'dashboard[.].*'; }
 cluster_trust() { clusters trust 'trust[.].*'; }
 cluster_faults() { clusters faults 'faults[.].*'; }
 cluster_tutorial() {
-    await_job test_package_build
+    await_job build_package
     clusters tutorial 'tutorial[.].*'
 }
 # The optimizing compiler would cost each start of a daemon six seconds of processor time.
@@ -108,27 +120,31 @@ cluster_others() {
 }
 
 # In each list the longest job comes first, so that the lanes end together. The package is built first, because two jobs wait for it.
-linters="test_scripts test_other_languages test_monitoring test_jdk test_repetition"
-computing="test_package_build test_simulation test_sim_script"
-units="test_manager test_worker test_overlay ${all:+test_other_runtimes} test_other_modules"
-on_clusters="cluster_managers cluster_clients cluster_tutorial cluster_guide cluster_dashboard cluster_others cluster_faults cluster_trust test_package"
+linters="test_scripts test_other_languages test_monitoring test_jdk test_unsteady"
+units="test_manager test_worker test_other_modules test_overlay ${all:+test_other_runtimes}"
+computing="test_simulation test_sim_script"
+on_clusters="cluster_managers cluster_clients cluster_tutorial cluster_guide cluster_dashboard cluster_others cluster_faults cluster_trust test_packages"
 
 need_root
+say "seed $seed, group $group"
 "$deploy/host-setup.sh" "--${all:+all-}tests"
 find_jdk
 start_tally
-side_by_side build_and_verify "$linters ${with_clusters:+build_images test_hosts}"
+side_by_side build_and_lint "$linters ${with_clusters:+build_images test_hosts build_release}"
 if grep -q ^build_ "$results/failed"; then
     skip "all tests of the program" "the build failed"
 elif [ -n "$with_clusters" ]; then
-    side_by_side "cluster_life $on_clusters $units" "build_daemon_cache $computing $on_clusters $units" "$units $on_clusters"
-    job late_classes_alone
-    job test_quickstart
+    side_by_side "cluster_life $on_clusters $units" "build_daemon_cache build_package $units $on_clusters" "$units $on_clusters"
+    # The quickstart's test compares the whole machine before and after, so only computing goes on beside it.
+    side_by_side test_quickstart "$computing"
+    job repeat_unsteady_classes
 else
-    side_by_side "$units" "test_simulation test_sim_script $units"
-    job late_classes_alone
+    side_by_side "$units $computing" "$units $computing"
+    job repeat_unsteady_classes
     skip "real clusters, package, quickstart.sh" "--no-cluster was given"
 fi
+if [ "$group" != all ]; then skip "the tests of the other two groups" "this run took group $group"; fi
 if [ -z "$all" ]; then skip "other versions of containerd, more checks of the package, and tests with the tag long" "--all was not given"; fi
 slowest_classes >"$results/slowest"
+say "to repeat this run: MUSTER_SEED=$seed MUSTER_GROUP=$group deploy/test.sh${*:+ $*}"
 print_tally

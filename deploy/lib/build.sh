@@ -1,6 +1,10 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
 # Builds Muster from source with Maven. Needs $deploy; sourced after say.sh and jdk.sh.
 
+# Tests upgrade from this commit, and some linters check only what has changed since.
+# shellcheck disable=SC2034 # used by the callers
+last_release=72c0b80b
+
 source_tree() { (cd "$deploy/.." && pwd); }
 
 # Whether the last build is of another commit, which its jars name, or a source or a build file is newer.

@@ -1,5 +1,26 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
-# Linters and type checkers for everything that is not Java. Needs $deploy and $tree; sourced after tally.sh.
+# Linters and type checkers. Needs $deploy, $tree and $all; sourced after tally.sh, build.sh and junit.sh.
+
+# Maven's arguments that keep the formatter, and for test sources Error Prone, to the files that differ from the last
+# release. None with --all, or without the history.
+only_changed_files() {
+    local names
+    if [ -n "$all" ] || ! git -C "$tree" cat-file -e "$last_release" 2>/dev/null; then return; fi
+    names=$(cd "$tree" && { git diff --name-only "$last_release" && git ls-files --others --exclude-standard; } |
+        sed -n 's#.*/src/test/.*/\(.*\)[.]java$#\1#p' | sort -u | paste -sd '|')
+    printf '%s\n' "-Dspotless.since=$(git -C "$tree" rev-parse "$last_release")" "-Derrorprone.skippedTests=.*/(?!($names)[.]java)[^/]*"
+}
+
+# Builds the programs and the tests. The linters for Java run with the compiler.
+build_and_lint() {
+    local module scope
+    step "mvn verify, without running tests"
+    # Otherwise Maven would keep the classes of a build without linters.
+    for module in $(modules); do rm -rf "$tree/$module/target/maven-status"; done
+    mapfile -t scope < <(only_changed_files)
+    build_with verify -DskipTests "${scope[@]}" "${write_classpaths[@]}"
+    pass
+}
 
 scripts() {
     local file

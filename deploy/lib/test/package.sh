@@ -6,16 +6,18 @@
 dist=$deploy/dist/target
 own=$(own_architecture)
 
-test_package_build() {
+build_package() {
     lower_priority
     step "dist/build.sh"
     rm -rf "$dist"
     if "$deploy/dist/build.sh" && (cd "$dist" && sha256sum muster*.deb muster*.tar.gz >sums); then pass; else fail "dist/build.sh"; fi
     if [ -n "$all" ]; then test_second_build; fi
-    step "lintian"
-    if lintian --fail-on error "$dist"/muster*.deb >&2; then pass; else fail "lintian"; fi
-    check_package "$own"
-    test_other_architecture
+}
+
+# The packages from which a cluster is upgraded. Without the history, the test that needs them says that it is skipped.
+build_release() {
+    lower_priority
+    "$deploy/dist/released.sh" || [ $? -eq 3 ]
 }
 
 test_second_build() {
@@ -82,9 +84,14 @@ test_laptop_archive() {
     rm -rf "$root"
 }
 
-# Uses what test_package_build has made.
-test_package() {
-    await_job test_package_build
+# Uses what build_package has made.
+test_packages() {
+    in_group 1 || return 0
+    await_job build_package
+    step "lintian"
+    if lintian --fail-on error "$dist"/muster*_{"$own",all}.deb >&2; then pass; else fail "lintian"; fi
+    check_package "$own"
+    test_other_architecture
     step "the archive for laptops"
     test_laptop_archive
     step "install.sh of the archive"

@@ -12,10 +12,17 @@ fail() {
 # skip WHAT REASON
 skip() { printf '%s: %s\n' "$1" "$2" >>"$results/skipped"; }
 
+# sum FILE: of its numbers, one in each line.
+sum() { awk '{ sum += $1 } END { printf "%d\n", sum }' "$1"; }
+
+# The processor time that this machine has used since it started.
+busy_seconds() { awk -v hertz="$(getconf CLK_TCK)" '$1 == "cpu" { printf "%d\n", ($2 + $3 + $4 + $7 + $8) / hertz }' /proc/stat; }
+
 start_tally() {
     rm -rf "$results"
     mkdir -p "$results"
     touch "$results"/{passed,failed,skipped,repeated,again,times}
+    busy_at_start=$(busy_seconds)
 }
 
 # list FILE TITLE
@@ -27,13 +34,15 @@ list() {
 
 # Fails if a test has failed.
 print_tally() {
-    list times "seconds of each job"
+    sort -rn -o "$results/times" "$results/times"
+    list times "seconds of each job: processor time, duration"
+    say "processor time: $(sum "$results/times") s in all jobs, $(($(busy_seconds) - busy_at_start)) s on the whole machine"
     list slowest "seconds of the ten slowest classes"
     list skipped skipped
-    list repeated "REPEATED (ran into a time limit beside other jobs, and ran again alone)"
+    list repeated "REPEATED (failed in a way that deploy/lib/test/unsteady.txt names, and ran again alone)"
     list failed FAILED
     step "done; the logs are in $results"
-    printf '%d passed, %d failed, %d skipped\n' "$(awk '{ sum += $1 } END { print sum + 0 }' "$results/passed")" \
+    printf '%d passed, %d failed, %d skipped\n' "$(sum "$results/passed")" \
         "$(wc -l <"$results/failed")" "$(wc -l <"$results/skipped")"
     [ ! -s "$results/failed" ]
 }
