@@ -25,8 +25,7 @@ public final class ReadOnly {
         private static final long serialVersionUID = 1;
 
         private ChangeInWait(String change, String line) {
-            super("a wait must not repeat '" + change
-                    + "': wait for its precondition with a read, then run it once. The" + " line: " + line);
+            super("a wait must not repeat '" + change + "': wait with a read, then run it once. The line: " + line);
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
  * each of them once. Choices depend on the seed alone, except for which host leads. Not thread-safe.
  */
 final class Events {
-    /** So many events of a round do not settle before the next begins. It is fixed, because settling takes most of the time. */
+    /** How many events of a round do not settle before the next begins. Fixed, because settling takes most time. */
     private static final int OVERLAPS = 6;
 
     /** They begin with all hosts up and settled, so they end a round, and meet what the other events have left. */
