@@ -52,6 +52,9 @@ final class AgentSession {
     /** A heartbeat is sent early by a random fraction up to this, so that the nodes' heartbeats spread out. */
     private static final double JITTER = 0.2;
 
+    /** How soon a shorter period ends the wait for a heartbeat. Not at once, or all nodes would beat together. */
+    private static final Duration PERIOD_CHECK = Duration.ofSeconds(2);
+
     /** The agent's callbacks for the session. */
     interface Owner {
         void registered(String sessionId, SessionMessage message);
@@ -73,7 +76,8 @@ final class AgentSession {
     private final CountDownLatch over = new CountDownLatch(1);
     private final AtomicReference<RuntimeException> failure = new AtomicReference<>();
     private final List<Thread> threads = new ArrayList<>();
-    private volatile Duration period = DEFAULT_PERIOD;
+    private volatile Duration announcedPeriod = DEFAULT_PERIOD;
+    private volatile Duration answeredPeriod = DEFAULT_PERIOD;
 
     AgentSession(ManagerLink link, ManagerLinks links, Owner owner, ManagerConnection.Parts parts) {
         this.link = link;
@@ -94,7 +98,7 @@ final class AgentSession {
         try (var stream = link.session(request)) {
             var first = register(stream);
             var sessionId = first.getSessionId();
-            shortenPeriod(first.getHeartbeatPeriod());
+            notePeriod(first);
             owner.registered(sessionId, first);
             loop("session", () -> followSession(stream));
             loop("heartbeat", () -> sendHeartbeats(sessionId));
@@ -148,20 +152,22 @@ final class AgentSession {
     }
 
     /**
-     * Applies a changed heartbeat period if it is shorter. A longer period applies only when it comes in a heartbeat
-     * response: until the next heartbeat, the manager still uses the period that was valid at the last one.
+     * A changed heartbeat period applies at once if it is shorter. A longer period applies only when it comes in a
+     * heartbeat response: until the next heartbeat, the manager still uses the period that was valid at the last one.
      */
-    private void shortenPeriod(com.google.protobuf.Duration announced) {
-        var current = period;
-        var now = Durations.positive(announced, current);
-        period = now.compareTo(current) < 0 ? now : current;
+    private Duration period() {
+        return Durations.min(announcedPeriod, answeredPeriod);
+    }
+
+    private void notePeriod(SessionMessage message) {
+        announcedPeriod = Durations.positive(message.getHeartbeatPeriod(), DEFAULT_PERIOD);
     }
 
     private void followSession(MessageStream<SessionRequest, SessionMessage> stream) throws InterruptedException {
         try {
             while (true) {
                 var message = stream.take();
-                shortenPeriod(message.getHeartbeatPeriod());
+                notePeriod(message);
                 owner.changed(message);
             }
         } catch (LinkFailure e) {
@@ -170,18 +176,28 @@ final class AgentSession {
     }
 
     private void sendHeartbeats(String sessionId) throws InterruptedException {
-        while (true) {
-            var current = period;
-            long wait = (long) (current.toNanos() * (1 - JITTER * parts.random().nextDouble()));
-            if (over.await(wait, TimeUnit.NANOSECONDS)) {
-                return;
-            }
+        while (awaitNextHeartbeat()) {
             var heartbeat = HeartbeatRequest.newBuilder().setSessionId(sessionId);
             usage.addTo(heartbeat);
             heartbeat.addAllTraffic(parts.proxy().takeTraffic());
-            var answer = link.heartbeat(heartbeat.build(), atLeastASecond(current));
-            period = Durations.positive(answer.getPeriod(), DEFAULT_PERIOD);
+            var answer = link.heartbeat(heartbeat.build(), atLeastASecond(period()));
+            answeredPeriod = Durations.positive(answer.getPeriod(), DEFAULT_PERIOD);
         }
+    }
+
+    /** Waits for about one period, which may get shorter meanwhile. False if the session is over. */
+    private boolean awaitNextHeartbeat() throws InterruptedException {
+        double share = 1 - JITTER * parts.random().nextDouble();
+        long waited = 0;
+        long step;
+        do {
+            step = Math.min((long) (period().toNanos() * share) - waited, PERIOD_CHECK.toNanos());
+            if (over.await(step, TimeUnit.NANOSECONDS)) {
+                return false;
+            }
+            waited += step;
+        } while (step == PERIOD_CHECK.toNanos());
+        return true;
     }
 
     /** Looks for changes once in each period, and at once when the proxy's status changes: certificates wait for that. */
@@ -191,7 +207,7 @@ final class AgentSession {
         while (!over.await(paused.toNanos(), TimeUnit.NANOSECONDS)) {
             parts.proxy()
                     .awaitChange(
-                            sent.hasProxy() ? Optional.of(sent.getProxy()) : Optional.empty(), period.minus(paused));
+                            sent.hasProxy() ? Optional.of(sent.getProxy()) : Optional.empty(), period().minus(paused));
             paused = Duration.ZERO;
             var now = parts.description().get();
             if (!now.equals(sent)) {

@@ -302,6 +302,22 @@ class AgentConnectionTest {
     }
 
     @Test
+    void aShorterPeriodEndsTheWaitForTheNextHeartbeat() throws Exception {
+        var manager = node.manager();
+        node.connect(manager.address());
+        awaitSession(manager);
+        manager.period = Duration.ofHours(1);
+        manager.tell(manager.message());
+        await("the long period", () -> manager.answeredPeriod.equals(manager.period));
+        int beats = manager.heartbeats.get();
+
+        manager.period = Duration.ofMillis(200);
+        manager.tell(manager.message());
+
+        await("the next heartbeats", () -> manager.heartbeats.get() > beats + 1);
+    }
+
+    @Test
     void passesOnWhatTheManagerSaysOfNodeAndRoot() throws Exception {
         var manager = node.manager();
         node.connect(manager.address());

@@ -104,6 +104,7 @@ public final class FakeManager implements AutoCloseable {
     public final AtomicInteger restarts = new AtomicInteger();
     public final AtomicInteger heartbeats = new AtomicInteger();
     public volatile Duration period = Duration.ofMillis(200);
+    public volatile Duration answeredPeriod = Duration.ZERO;
     public volatile List<Peer> managers = List.of();
     public volatile Optional<String> redirect = Optional.empty();
     public volatile Optional<Status> refusal = Optional.empty();
@@ -240,8 +241,10 @@ public final class FakeManager implements AutoCloseable {
             if (request.hasUsage()) {
                 usages.add(request);
             }
+            var answer = period;
+            answeredPeriod = answer;
             response.onNext(HeartbeatResponse.newBuilder()
-                    .setPeriod(Durations.of(period))
+                    .setPeriod(Durations.of(answer))
                     .build());
             response.onCompleted();
         }
