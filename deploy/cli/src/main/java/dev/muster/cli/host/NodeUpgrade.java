@@ -35,15 +35,18 @@ public final class NodeUpgrade {
     private final UpgradePlan plan;
     private final Nodes nodes;
     private final Report report;
+    private final RaisedHeartbeat heartbeat;
 
     /** Empty without autolock. It is read first, because a locked cluster cannot tell it. */
     private final String unlockKey;
 
-    private NodeUpgrade(Invocation invocation, UpgradePlan plan, Nodes nodes, Report report) {
+    private NodeUpgrade(
+            Invocation invocation, UpgradePlan plan, Nodes nodes, Report report, RaisedHeartbeat heartbeat) {
         this.invocation = invocation;
         this.plan = plan;
         this.nodes = nodes;
         this.report = report;
+        this.heartbeat = heartbeat;
         this.unlockKey = Queries.cluster(invocation).getSpec().getAutolock()
                 ? invocation
                         .call(ControlCalls.getUnlockKey(), GetUnlockKeyRequest.getDefaultInstance())
@@ -81,9 +84,11 @@ public final class NodeUpgrade {
             var hosts = new UpgradeHosts(invocation.daemon().address(), self, user);
             List<Way> ways = targets.isEmpty() ? hosts.ofNodes(all) : hosts.ofArguments(targets);
             try (var report = new Report(
-                    invocation.console(), ways.stream().map(Way::name).toList())) {
-                var upgrade = new NodeUpgrade(invocation, plan, nodes, report);
+                            invocation.console(), ways.stream().map(Way::name).toList());
+                    var heartbeat = new RaisedHeartbeat(nodes, invocation.console())) {
+                var upgrade = new NodeUpgrade(invocation, plan, nodes, report, heartbeat);
                 upgrade.upgrade(upgrade.check(ways, all, Nodes.managerIp(self)));
+                heartbeat.restore();
             }
             return 0;
         }
@@ -161,6 +166,9 @@ public final class NodeUpgrade {
 
     private String upgrade(Step step, Way way) {
         report.progress(way.name(), "upgrading");
+        if (step.restart()) {
+            heartbeat.raise();
+        }
         Node before = nodes.awaitAll(all -> UpgradePlan.obstacle(step, all)).stream()
                 .filter(node -> node.getId().equals(step.node().getId()))
                 .findFirst()

@@ -1,12 +1,16 @@
 package dev.muster.cli.host;
 
+import dev.muster.api.Cluster;
+import dev.muster.api.ClusterSpec;
 import dev.muster.api.ControlCalls;
+import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetNodeRequest;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.Reachability;
+import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
@@ -16,6 +20,7 @@ import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonAddress;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
+import dev.muster.stack.grammar.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +30,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The cluster's nodes, as the manager that the command talks to knows them. Threads share its one connection. */
 final class Nodes implements AutoCloseable {
@@ -40,8 +46,12 @@ final class Nodes implements AutoCloseable {
     private final Daemon shared;
 
     Nodes(Invocation invocation) {
-        address = invocation.daemon().address();
-        nanos = invocation.console().nanos();
+        this(invocation.daemon().address(), invocation.console().nanos());
+    }
+
+    Nodes(DaemonAddress address, LongSupplier nanos) {
+        this.address = address;
+        this.nanos = nanos;
         shared = connect();
     }
 
@@ -78,12 +88,31 @@ final class Nodes implements AutoCloseable {
         });
     }
 
+    /** Changes the cluster's settings. Writes nothing if they stay the same. The change may run several times. */
+    synchronized void changeCluster(UnaryOperator<ClusterSpec> change) {
+        ReadModifyWrite.make(() -> {
+            var read = GetClusterRequest.newBuilder().setWithoutTokens(true).build();
+            Cluster cluster = shared.call(ControlCalls.getCluster(), read).getCluster();
+            ClusterSpec changed = change.apply(cluster.getSpec());
+            var request = UpdateClusterRequest.newBuilder()
+                    .setVersion(cluster.getMeta().getVersion())
+                    .setSpec(changed);
+            return changed.equals(cluster.getSpec())
+                    ? cluster
+                    : shared.call(ControlCalls.updateCluster(), request.build()).getCluster();
+        });
+    }
+
     /** Waits until there is no problem any more. Daemons may restart and managers may elect a leader meanwhile. */
     void await(Supplier<Optional<String>> problem) {
+        await(WAIT_LIMIT, problem);
+    }
+
+    void await(Duration limit, Supplier<Optional<String>> problem) {
         long start = nanos.getAsLong();
         for (Optional<String> last = ask(problem); last.isPresent(); last = ask(problem)) {
-            if (nanos.getAsLong() - start > WAIT_LIMIT.toNanos()) {
-                throw new CommandFailure("after " + WAIT_LIMIT.toMinutes() + " minutes: " + last.get());
+            if (nanos.getAsLong() - start > limit.toNanos()) {
+                throw new CommandFailure("after " + GoDuration.format(limit) + ": " + last.get());
             }
             LockSupport.parkNanos(POLL.toNanos());
         }

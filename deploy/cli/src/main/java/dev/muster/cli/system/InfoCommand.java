@@ -15,6 +15,7 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.host.HeartbeatPlan;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.node.NodeNames;
 import dev.muster.cli.output.Bytes;
@@ -68,6 +69,8 @@ public final class InfoCommand {
         node.getWarningsList()
                 .forEach(warning ->
                         invocation.console().warn(warning.startsWith("WARNING") ? warning : "WARNING: " + warning));
+        HeartbeatPlan.warning(node.getCluster().getSpec())
+                .ifPresent(warning -> invocation.console().warn("WARNING: " + warning));
         return 0;
     }
 
