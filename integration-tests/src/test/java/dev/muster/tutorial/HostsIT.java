@@ -2,25 +2,20 @@ package dev.muster.tutorial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.cluster.Background;
-import dev.muster.cluster.Eventually;
 import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.Run;
 import dev.muster.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** {@code node add} and {@code node upgrade}, run on the first of three new hosts. The cluster has autolock. */
+/** {@code node add}, run on the first of three new hosts. The cluster has autolock. */
 @OnCluster(managers = 1, workers = 2, empty = true)
 class HostsIT {
-    private static final Duration SOON = Duration.ofSeconds(60);
-    private static final Duration UPGRADE = Duration.ofMinutes(6);
     private static final String NODES = "muster node ls --format '{{.Hostname}} {{.Status}} {{.ManagerStatus}}'";
     private static final String DAEMON = "systemctl show --property MainPID --value musterd";
 
@@ -118,61 +113,6 @@ class HostsIT {
 
     @Test
     @Order(5)
-    void anUpgradeLosesNoRequestAndKeepsTheContainers() throws IOException {
-        cluster.type(1, "muster service create --quiet --name web --mode global --publish 80:80 nginx:alpine")
-                .ok();
-        String later = makeLaterPackages();
-        // The first host cannot log in to itself, and root cannot log in to the second.
-        cluster.type(1, "rm /root/.ssh/authorized_keys /home/deploy/.ssh/authorized_keys")
-                .ok();
-        cluster.type(2, "rm /root/.ssh/authorized_keys").ok();
-        List<String> containers = onEachHost("pgrep --oldest nginx");
-        List<String> daemons = onEachHost(DAEMON);
-
-        Run refused = cluster.type(1, "muster node upgrade --package later");
-        assertThat(refused.exit()).as("%s", refused).isEqualTo(1);
-        assertThat(refused.out()).startsWith("node-2   cannot be upgraded: ").contains("Permission denied");
-        assertThat(onEachHost(DAEMON)).isEqualTo(daemons);
-
-        String command = "muster node upgrade --package later --ssh-user deploy";
-        String urls = "http://{%s,%s,%s}/".formatted(cluster.address(1), cluster.address(2), cluster.address(3));
-        Eventually.within(
-                SOON,
-                () -> cluster.outside("curl", "-sf", "-m", "5", "--fail-early", urls)
-                        .ok());
-        Path stop = cluster.dir().resolve("load-stop");
-        try (Background load = cluster.outsideInBackground(
-                        "until [ -e %s ]; do curl -s -m 10 --rate 30/s -H 'Connection: close' -w '\\n= %%{http_code}\\n' '%s?[1-10]'; done; true"
-                                .formatted(stop, urls));
-                Background upgrade = cluster.typeInBackground(1, command)) {
-            upgrade.ends(UPGRADE);
-            Files.createFile(stop);
-            load.ends(SOON);
-            String upgraded = "   upgraded from " + version + " to " + later;
-            assertThat(upgrade.out().lines())
-                    .containsExactly("node-3" + upgraded, "node-1" + upgraded, "node-2" + upgraded);
-            List<String> answers =
-                    load.out().lines().filter(line -> line.startsWith("= ")).toList();
-            System.out.println("requests during the upgrade: " + answers.size());
-            assertThat(answers).isNotEmpty().containsOnly("= 200");
-        }
-        assertThat(onEachHost("pgrep --oldest nginx")).isEqualTo(containers);
-        assertThat(onEachHost("dpkg-query --show --showformat '${Version}' muster"))
-                .containsOnly(later);
-        assertThat(cluster.type(1, "dpkg-query --show --showformat '${Version}' muster-docker")
-                        .ok())
-                .isEqualTo(later);
-        List<String> restarted = onEachHost(DAEMON);
-        IntStream.range(0, 3).forEach(i -> assertThat(restarted.get(i)).isNotEqualTo(daemons.get(i)));
-
-        assertThat(cluster.type(1, command).lines())
-                .hasSize(3)
-                .allMatch(line -> line.endsWith("runs " + later + " already"));
-        assertThat(onEachHost(DAEMON)).isEqualTo(restarted);
-    }
-
-    @Test
-    @Order(6)
     void musterDockerProvidesDockersGroupUnitAndDirectories() {
         assertThat(cluster.type(1, DAEMON.replace("musterd", "docker")).ok())
                 .isEqualTo(cluster.type(1, DAEMON).ok());
@@ -203,22 +143,5 @@ class HostsIT {
         return IntStream.rangeClosed(1, 3)
                 .mapToObj(host -> cluster.type(host, line).ok())
                 .toList();
-    }
-
-    /** Copies both packages to /root/later, with a higher version, which it returns. */
-    private String makeLaterPackages() {
-        String later = version + "+later";
-        cluster.type(1, """
-            set -e
-            mkdir later
-            for old in muster*.deb; do
-                new=later/$(echo "$old" | sed 's/%1$s/%2$s/')
-                rm -rf control && dpkg-deb --control "$old" control
-                sed -i 's/%1$s/%2$s/' control/control
-                tar -C control -cJf control.tar.xz .
-                cp "$old" "$new" && ar r "$new" control.tar.xz
-            done
-            """.formatted(version, later)).ok();
-        return later;
     }
 }

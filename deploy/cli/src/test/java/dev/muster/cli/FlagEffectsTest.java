@@ -35,7 +35,7 @@ class FlagEffectsTest {
     /** The flags of these commands change the user's files: ContextCommandsTest checks them. */
     private static final Set<String> WITHOUT_DAEMON = Set.of("context create", "context rm", "context update");
 
-    /** The flags of these commands take effect on other hosts: HostsIT tries them. */
+    /** The flags of these commands take effect on other hosts: HostsIT and UpgradeFromReleaseIT try them. */
     private static final Set<String> OVER_SSH = Set.of("node add", "node upgrade");
 
     /** Commands wait between two polls, and {@code stats} waits for a second: several clients wait at the same time. */
