@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetClusterRequest;
+import dev.muster.api.NetworkFeatures;
 import dev.muster.cluster.ConfigWriter;
 import dev.muster.cluster.Eventually;
 import dev.muster.cluster.OnCluster;
@@ -21,10 +22,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
- * Managers of a version without any of the later features are upgraded one after the other while clients write. New
+ * Managers with the feature level of an earlier release (eeb9e9d5) are upgraded one after the other while clients write. New
  * features stay off until the last manager is upgraded.
  */
-@OnCluster(managers = 3, workers = 1, daemons = "--feature-level 0", handsOn = true)
+@OnCluster(managers = 3, workers = 1, daemons = "--feature-level 5", handsOn = true)
 @Order(10)
 class UpgradeIT {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -32,7 +33,8 @@ class UpgradeIT {
     private static final int WORKER = 4;
 
     /** A feature that older managers do not know. */
-    private static final String NEW = "muster swarm ca --rotate --detach";
+    private static final String NEW =
+            "docker network create --driver overlay --opt " + NetworkFeatures.VNI + "=5000 fixed";
 
     private final TestCluster cluster;
     private final SwarmView swarm;
@@ -45,7 +47,7 @@ class UpgradeIT {
     private void isRefusedThrough(int host) {
         assertThat(cluster.type(host, NEW).err())
                 .as("through node-" + host)
-                .contains("and the cluster has level 0")
+                .contains("and the cluster has level 5")
                 .contains("it rises by itself when every manager runs a version that knows it");
     }
 
@@ -95,10 +97,9 @@ class UpgradeIT {
         for (int host : MANAGERS) {
             assertThat(swarm.configs(host)).as("read through node-" + host).containsAll(acknowledged);
         }
-        Eventually.within(
-                SOON,
-                () -> assertThat(swarm.info(1, "Cluster.RootRotationInProgress"))
-                        .as("what was refused is done")
-                        .isEqualTo("false"));
+        assertThat(cluster.type(1, "docker network inspect --format '{{json .Options}}' fixed")
+                        .ok())
+                .as("what was refused is done")
+                .contains("\"" + NetworkFeatures.VNI + "\":\"5000\"");
     }
 }
