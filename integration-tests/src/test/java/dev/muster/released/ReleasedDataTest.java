@@ -1,8 +1,11 @@
 package dev.muster.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.muster.api.ClusterSpec;
+import dev.muster.api.Network;
+import dev.muster.api.NetworkAttachment;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.manager.ManagerConfig;
@@ -15,7 +18,6 @@ import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.recovery.ManagerBackup;
 import dev.muster.manager.recovery.ManagerRecovery;
-import dev.muster.manager.state.ClusterState;
 import dev.muster.pki.IdentityDirectory;
 import dev.muster.pki.NodeIdentity;
 import dev.muster.pki.TlsContexts;
@@ -36,17 +38,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -55,52 +52,30 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Opens the data that each released commit wrote for a cluster of one manager and one worker. README.md beside the data says
- * where it is from.
- */
+/** Opens the data that each released commit wrote for a cluster of one manager and one worker. */
 @Timeout(120)
 @ParameterizedClass
-@ValueSource(strings = {ReleasedDataTest.FIRST, "eeb9e9d5"})
+@EnumSource(Release.class)
 @Tag("slow")
 class ReleasedDataTest {
-    static final String FIRST = "834ba21";
-
-    /** While their certificates are valid. */
-    private static final InstantSource THEN = InstantSource.fixed(Instant.parse("2026-12-26T11:00:00Z"));
-
-    private static final SecureRandom SECURE = new SecureRandom();
-    private static final TimeAndRandomness SOURCES = new TimeAndRandomness(
-            THEN,
-            System::nanoTime,
-            (RandomGenerator.SplittableGenerator) RandomGenerator.of("L64X128MixRandom"),
-            SECURE);
     private static final ImageResolver NO_REGISTRY = (image, auth) -> new ImageResolver.Unresolved("no registry here");
 
     @Parameter
-    private String version;
+    private Release release;
 
     @TempDir
     private Path directory;
+
+    private TimeAndRandomness sources;
 
     private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
 
     @BeforeEach
     void copy() throws IOException, URISyntaxException {
-        var released = Path.of(
-                ReleasedDataTest.class.getResource("/released/" + version).toURI());
-        try (var files = Files.walk(released)) {
-            for (var file : files.toList()) {
-                var target = directory.resolve(released.relativize(file).toString());
-                if (!Files.isDirectory(file)) {
-                    Files.copy(file, target);
-                } else if (!Files.exists(target)) {
-                    Files.createDirectory(target);
-                }
-            }
-        }
+        release.copyTo(directory);
+        sources = release.sources();
     }
 
     @AfterEach
@@ -138,11 +113,12 @@ class ReleasedDataTest {
                     throw new AssertionError("the manager cannot go on", cause);
                 },
                 _ -> {},
-                SOURCES,
+                sources,
                 new SimpleMeterRegistry(),
                 List.of());
-        var keys = ManagerKeys.open(config.directory(), Optional.empty(), SECURE);
-        try (var manager = new ManagerFactory(config, new TlsContexts(identity, THEN), context).resume(keys)) {
+        var keys = ManagerKeys.open(config.directory(), Optional.empty(), sources.secureRandom());
+        try (var manager =
+                new ManagerFactory(config, new TlsContexts(identity, sources.clock()), context).resume(keys)) {
             manager.awaitLeading();
             return read.apply(manager);
         }
@@ -154,8 +130,10 @@ class ReleasedDataTest {
         var config = config(directory.resolve("node-1/manager"));
         assertThat(ManagerFactory.hasState(config)).isTrue();
 
-        assertWhole(whenLeading(config, identity, manager -> manager.states().current()));
-        assertWhole(whenLeading(config, identity, manager -> manager.states().current()));
+        release.assertWhole(
+                whenLeading(config, identity, manager -> manager.states().current()));
+        release.assertWhole(
+                whenLeading(config, identity, manager -> manager.states().current()));
     }
 
     @Test
@@ -163,22 +141,24 @@ class ReleasedDataTest {
         var identity = new IdentityDirectory(directory.resolve("node-1")).load().orElseThrow();
         var config = config(directory.resolve("node-1/manager"));
         var self = new ManagerRecovery.Self(identity.nodeId(), identity.clusterId(), "node-1", "127.0.0.1");
-        var keys = ManagerKeys.open(config.directory(), Optional.empty(), SECURE);
+        var keys = ManagerKeys.open(config.directory(), Optional.empty(), sources.secureRandom());
 
-        ManagerRecovery.force(config, self, keys, ClusterSpec.getDefaultInstance(), SOURCES);
-        assertWhole(whenLeading(config, identity, manager -> manager.states().current()));
+        ManagerRecovery.force(config, self, keys, ClusterSpec.getDefaultInstance(), sources);
+        release.assertWhole(
+                whenLeading(config, identity, manager -> manager.states().current()));
     }
 
     @Test
     void aBackupIsRestored() {
-        var backup = ManagerBackup.read(directory.resolve("cluster.backup"), Optional.empty(), SOURCES);
-        assertWhole(backup.state());
-        var identity = backup.newManager(SOURCES);
+        var backup = ManagerBackup.read(directory.resolve("cluster.backup"), Optional.empty(), sources);
+        release.assertWhole(backup.state());
+        var identity = backup.newManager(sources);
         var config = config(directory.resolve("restored"));
         var self = new ManagerRecovery.Self(identity.nodeId(), identity.clusterId(), "host", "127.0.0.1");
 
-        ManagerRecovery.restore(config, self, backup, SOURCES);
-        assertWhole(whenLeading(config, identity, manager -> manager.states().current()));
+        ManagerRecovery.restore(config, self, backup, sources);
+        release.assertWhole(
+                whenLeading(config, identity, manager -> manager.states().current()));
     }
 
     @Test
@@ -190,40 +170,68 @@ class ReleasedDataTest {
             assertThat(journal.networks().orElseThrow().getChangesList()).isNotEmpty();
             assertThat(journal.session().orElseThrow().getManagersList()).isNotEmpty();
         }
-        if (!version.equals(FIRST)) {
-            assertContainersVolumesAndLogs(directory.resolve("node-2"));
+        switch (release) {
+            case FIRST -> {
+                // It had no stand-alone containers.
+            }
+            case SECOND -> assertSecondWorker(directory.resolve("node-2"));
+            case THIRD -> assertThirdWorker(directory.resolve("node-2"));
         }
     }
 
-    private void assertWhole(ClusterState state) {
-        if (version.equals(FIRST)) {
-            ReleasedStates.assertFirst(state);
-        } else {
-            ReleasedStates.assertSecond(state);
-        }
-    }
-
-    /** Only the second version has stand-alone containers. */
-    private void assertContainersVolumesAndLogs(Path node) throws InterruptedException {
-        var containers = new Records<>(
-                        node.resolve("containers"), StandaloneContainer.parser(), StandaloneContainer::getKey)
-                .all();
-        assertThat(containers).singleElement().asString().contains("alone", "always", "own:/d", "10.77.0.9/24");
-
-        var volumes = LocalVolumes.open(node.resolve("volumes"), THEN, new HostEvents());
-        assertThat(volumes.list()).extracting(Volume::name).containsExactly("own", "shop_data");
+    private void assertSecondWorker(Path node) throws InterruptedException {
+        assertThat(containers(node)).singleElement().asString().contains("alone", "always", "own:/d", "10.77.0.9/24");
+        assertThat(volumes(node)).extracting(Volume::name).containsExactly("own", "shop_data");
         assertThat(node.resolve("volumes/shop_data/_data/f")).hasContent("kept");
+        assertThat(logLines(node)).containsExactly("hello");
+    }
 
+    private void assertThirdWorker(Path node) throws InterruptedException {
+        var networks = new Records<>(node.resolve("networks"), Network.parser(), Network::getId).all();
+        assertThat(networks).singleElement().satisfies(network -> {
+            assertThat(network.getSpec().getAnnotations().getName()).isEqualTo("local");
+            assertThat(network.getSpec().getDriver().getName()).isEqualTo("bridge");
+            assertThat(network.getIpam().getConfigsList())
+                    .extracting(config -> config.getSubnet() + " " + config.getGateway())
+                    .containsExactly("172.30.5.0/24 172.30.5.1");
+        });
+        assertThat(containers(node)).singleElement().satisfies(alone -> {
+            assertThat(alone.getSpec().getName()).isEqualTo("alone");
+            assertThat(alone.getPhase()).isEqualTo(StandaloneContainer.Phase.RUNNING);
+            assertThat(alone.getContainer().getArgsList()).containsExactly("sleep", "9000");
+            assertThat(alone.getPlacesList())
+                    .extracting(NetworkAttachment::getNetworkId, NetworkAttachment::getAddress)
+                    .containsExactly(tuple(networks.getFirst().getId(), "172.30.5.9/24"));
+        });
+        assertThat(volumes(node))
+                .extracting(Volume::name, Volume::labels)
+                .containsExactly(tuple("shop_data", ReleasedStates.VOLUME_LABELS));
+        assertThat(node.resolve("volumes/shop_data/_data/f")).hasContent("kept");
+        assertThat(logLines(node)).containsExactly("migrated");
+    }
+
+    private static List<StandaloneContainer> containers(Path node) {
+        return new Records<>(node.resolve("containers"), StandaloneContainer.parser(), StandaloneContainer::getKey)
+                .all();
+    }
+
+    private List<Volume> volumes(Path node) {
+        return LocalVolumes.open(node.resolve("volumes"), sources.clock(), new HostEvents())
+                .list();
+    }
+
+    /** Of the one container whose log is among the resources. */
+    private List<String> logLines(Path node) throws InterruptedException {
         List<String> lines = new ArrayList<>();
         try (var logs = LogSpool.open(
                 node.resolve("logs"),
-                THEN,
-                new Deliveries(System::nanoTime, SOURCES.random().split(), new SimpleMeterRegistry()))) {
+                sources.clock(),
+                new Deliveries(System::nanoTime, sources.random().split(), new SimpleMeterRegistry()))) {
             logs.read(
                     logs.containers().getFirst(),
                     LogQuery.everything(),
                     line -> lines.add(line.text().strip()));
         }
-        assertThat(lines).containsExactly("hello");
+        return lines;
     }
 }

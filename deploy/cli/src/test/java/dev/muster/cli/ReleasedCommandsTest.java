@@ -19,7 +19,7 @@ class ReleasedCommandsTest {
     private static final CommandTree TREE = Muster.commands();
 
     @ParameterizedTest
-    @ValueSource(strings = {"834ba21", "eeb9e9d5"})
+    @ValueSource(strings = {"834ba21", "eeb9e9d5", "72c0b80b"})
     void everyCommandAndFlagIsStillThere(String version) throws IOException {
         try (var released = ReleasedCommandsTest.class.getResourceAsStream("/released/" + version + ".tsv")) {
             var lines = new String(released.readAllBytes(), StandardCharsets.UTF_8)
