@@ -35,7 +35,7 @@ class FaultsIT {
             }
         }
         assertThat(missing)
-                .as("time limit: left out by each of %d rounds; the last", MAX_ROUNDS)
+                .as("left out by each of %d rounds; the last", MAX_ROUNDS)
                 .isEmpty();
     }
 
