@@ -4,12 +4,12 @@
 # Prints the folder with the packages. It stays in $MUSTER_RELEASES, default /var/cache/muster-releases, and is built once.
 # The exit code is 3 if this copy of the source lacks the history, as a shallow clone or an archive does.
 set -euo pipefail
-last_release=72c0b80b
-
 deploy=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 tree=$(dirname "$deploy")
 # shellcheck source=../lib/say.sh
 . "$deploy/lib/say.sh"
+# shellcheck source=../lib/build.sh
+. "$deploy/lib/build.sh"
 
 no_history() {
     say "${0##*/}: cannot build the release $1: $2"
