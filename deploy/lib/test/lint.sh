@@ -1,14 +1,17 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
 # Linters and type checkers. Needs $deploy, $tree and $all; sourced after tally.sh, build.sh and junit.sh.
 
+# The names of the test classes among the paths on standard input.
+test_classes() { sed -n 's#.*/src/test/.*/\(.*\)[.]java$#\1#p' | sort -u; }
+
 # Maven's arguments that keep the formatter, and for test sources Error Prone, to the files that differ from the last
 # release. None with --all, or without the history.
 only_changed_files() {
     local names
     if [ -n "$all" ] || ! git -C "$tree" cat-file -e "$last_release" 2>/dev/null; then return; fi
-    names=$(cd "$tree" && { git diff --name-only "$last_release" && git ls-files --others --exclude-standard; } |
-        sed -n 's#.*/src/test/.*/\(.*\)[.]java$#\1#p' | sort -u | paste -sd '|')
-    printf '%s\n' "-Dspotless.since=$(git -C "$tree" rev-parse "$last_release")" "-Derrorprone.skippedTests=.*/(?!($names)[.]java)[^/]*"
+    names=$(comm -23 <(git -C "$tree" ls-files | test_classes) \
+        <({ git -C "$tree" diff --name-only "$last_release" && git -C "$tree" ls-files --others --exclude-standard; } | test_classes))
+    printf '%s\n' "-Dspotless.since=$(git -C "$tree" rev-parse "$last_release")" "-Derrorprone.skippedTests=.*/(${names//$'\n'/|})[.]java"
 }
 
 # Builds the programs and the tests. The linters for Java run with the compiler.
