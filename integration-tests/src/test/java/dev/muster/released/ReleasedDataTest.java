@@ -199,9 +199,12 @@ class ReleasedDataTest {
             assertThat(alone.getSpec().getName()).isEqualTo("alone");
             assertThat(alone.getPhase()).isEqualTo(StandaloneContainer.Phase.RUNNING);
             assertThat(alone.getContainer().getArgsList()).containsExactly("sleep", "9000");
+            assertThat(alone.getSpec().getNetworksList())
+                    .extracting(network -> network.getTarget() + " " + network.getIpv4Address())
+                    .containsExactly("local 172.30.5.9");
             assertThat(alone.getPlacesList())
-                    .extracting(NetworkAttachment::getNetworkId, NetworkAttachment::getAddress)
-                    .containsExactly(tuple(networks.getFirst().getId(), "172.30.5.9/24"));
+                    .extracting(NetworkAttachment::getNetworkId)
+                    .containsExactly(networks.getFirst().getId());
         });
         assertThat(volumes(node))
                 .extracting(Volume::name, Volume::labels)

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @OnCluster(managers = 2, workers = 1, empty = true)
 @EnabledIf(value = "hasHistory", disabledReason = "the release cannot be built from a shallow clone or an archive")
 class UpgradeFromReleaseIT {
-    private static final Duration SOON = Duration.ofSeconds(120);
+    private static final Duration SOON = Duration.ofMinutes(2);
     private static final Duration UPGRADE = Duration.ofMinutes(8);
     private static final Duration BUILD = Duration.ofMinutes(20);
     private static final int NO_HISTORY = 3;

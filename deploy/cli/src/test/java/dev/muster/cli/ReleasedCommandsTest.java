@@ -18,12 +18,16 @@ class ReleasedCommandsTest {
 
     private static final CommandTree TREE = Muster.commands();
 
+    /** The lists were made from the help texts, which mention these options of {@code musterd}. */
+    private static final String OF_THE_DAEMON = "(container )?(create|run)\t--(userns-remap|allow-privileged)";
+
     @ParameterizedTest
     @ValueSource(strings = {"834ba21", "eeb9e9d5", "72c0b80b"})
     void everyCommandAndFlagIsStillThere(String version) throws IOException {
         try (var released = ReleasedCommandsTest.class.getResourceAsStream("/released/" + version + ".tsv")) {
             var lines = new String(released.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
+                    .filter(line -> !line.matches(OF_THE_DAEMON))
                     .toList();
             assertThat(lines).hasSizeGreaterThan(400).allMatch(ReleasedCommandsTest::isThere);
         }
