@@ -23,6 +23,11 @@ public final class MusterMain {
     private MusterMain() {}
 
     public static void main(String[] arguments) {
+        if (List.of(arguments).contains("upgrade")) {
+            // `node upgrade` replaces the runtime's program that starts processes, which refuses other versions of
+            // Java. The JDK reads this property only once, at the first System.getenv.
+            System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
+        }
         boolean shown = Boolean.getBoolean("muster.tty.out");
         PrintStream out = shown
                 ? new ShownStream(buffered(FileDescriptor.out))

@@ -96,10 +96,9 @@ public final class NodeUpgrade {
 
     /**
      * On a node, the package replaces this program's own files. Java opens a jar only when it first needs it, but then
-     * keeps it open. And it starts processes with a program of its runtime, which refuses other versions of Java.
+     * keeps it open. {@code MusterMain} makes sure that processes can still be started.
      */
     private static void outliveOwnFiles() {
-        System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
         try {
             var _ = Collections.list(ClassLoader.getSystemResources("META-INF/MANIFEST.MF"));
         } catch (IOException failure) {
