@@ -63,8 +63,10 @@ build_with() {
     # Maven's own libraries need these, or the JDK warns. They are not in .mvn/jvm.config, where an older JDK would refuse them
     # before Maven can say which JDK the build needs.
     local -x MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
+    # With -q, a build that fails because of a warning would not show the warning.
+    MAVEN_OPTS+=" -Dorg.slf4j.simpleLogger.defaultLogLevel=error -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.compiler=warn"
     # A script's background jobs ignore SIGINT, and so would the commands that tests interrupt.
-    (cd "$tree" && env --default-signal=INT,QUIT timeout --foreground 60m mvn -B -q "$@" -Dmuster.commit="$commit" \
+    (cd "$tree" && env --default-signal=INT,QUIT timeout --foreground 60m mvn -B "$@" -Dmuster.commit="$commit" \
         -Dproject.build.outputTimestamp="$(date -u -d "@$time" +%FT%TZ)" >&2) || {
         rm -f "$started"
         die "the build failed, see above"
