@@ -6,11 +6,13 @@ import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.Run;
 import dev.muster.cluster.TestCluster;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Docker's clients for Python and Node.js, and Testcontainers for Java, run their scenarios on the first manager. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(60)
+@Tag("group.clients")
 class ClientLibrariesIT {
     private final TestCluster cluster;
 

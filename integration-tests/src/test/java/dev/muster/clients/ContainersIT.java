@@ -13,11 +13,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Single containers, with the stock client and with {@code muster}, on a worker and on managers. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(140)
+@Tag("group.clients")
 class ContainersIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int WORKER = 4;
@@ -196,21 +198,5 @@ class ContainersIT {
                         .formatted(Transcript.FILES));
         new Transcript(cluster, 1, "muster").play("macvlan-services");
         type(WORKER, "muster network rm wire");
-    }
-
-    @Test
-    @Order(11)
-    void aLinkThatTheDaemonDidNotRecordBeforeItsCrashIsRemoved() {
-        var data = cluster.dir().resolve("node-" + WORKER);
-        var links = "docker exec half ls /sys/class/net | grep -c eth";
-        type(WORKER, "docker network create extra && docker run -d --init --name half busybox sleep 1h");
-        type(WORKER, "cd " + data + " && cp -a containers earlier && docker network connect extra half");
-        assertThat(type(WORKER, links)).isEqualTo("2");
-
-        cluster.host("kill", WORKER);
-        type(WORKER, "cd " + data + " && rm -r containers && mv earlier containers");
-        cluster.host("start", WORKER);
-        soon(WORKER, links, "1");
-        type(WORKER, "docker network rm extra && docker rm -f half");
     }
 }

@@ -9,11 +9,13 @@ import dev.muster.cluster.Run;
 import dev.muster.cluster.TestCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The stock {@code docker} command changes a cluster, without knowing that the cluster is not a Docker Swarm. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(40)
+@Tag("group.clients")
 class DockerClientIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 

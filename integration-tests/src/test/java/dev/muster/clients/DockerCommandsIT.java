@@ -7,6 +7,7 @@ import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.TestCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(50)
+@Tag("group.clients")
 class DockerCommandsIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 

@@ -11,11 +11,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The images and volumes of a node, with the stock {@code docker} client and with {@code muster}. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(70)
+@Tag("group.clients")
 class DockerImagesIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String OWN = "myregistry.com/mine/tool:1";

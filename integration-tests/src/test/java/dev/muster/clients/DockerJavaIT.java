@@ -33,11 +33,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** docker-java, Docker's client for Java, on a real cluster: a scenario for each group of calls. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(30)
+@Tag("group.clients")
 class DockerJavaIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String WORD = Base64.getEncoder().encodeToString("swordfish".getBytes(StandardCharsets.UTF_8));

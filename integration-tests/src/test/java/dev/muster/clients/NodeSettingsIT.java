@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Settings that an operator makes on a host: log servers and daemon.json. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(150)
+@Tag("group.clients")
 class NodeSettingsIT {
 
     private static final int WORKER = 4;

@@ -11,11 +11,13 @@ import dev.muster.cluster.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stock clients on one host use another host's daemon, with certificates. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(80)
+@Tag("group.clients")
 class RemoteClientIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int SERVER = 2;

@@ -7,11 +7,13 @@ import dev.muster.cluster.SshServer;
 import dev.muster.cluster.TestCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code -H ssh://…} of both clients, from outside, through a real sshd. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(85)
+@Tag("group.clients")
 class SshIT {
     private final TestCluster cluster;
     private final SshServer ssh;

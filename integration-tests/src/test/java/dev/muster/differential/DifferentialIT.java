@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
  * except for the documented differences.
  */
 @OnCluster(managers = 1, workers = 2)
+@Tag("group.clients")
 class DifferentialIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int AT_ONCE = 6;

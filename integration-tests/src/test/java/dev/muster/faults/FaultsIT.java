@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A minute of faults with five real managers. {@code deploy/faults.sh} runs for any number of minutes. */
 @OnCluster(managers = FaultsIT.MANAGERS, images = false)
+@Tag("group.faults")
 class FaultsIT {
     static final int MANAGERS = 5;
     private static final Duration FAULTS = Duration.ofSeconds(62);

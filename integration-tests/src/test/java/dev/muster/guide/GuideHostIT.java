@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(Guide.Shared.class)
 @Order(Order.DEFAULT + 5)
 @Tag("cluster")
+@Tag("group.guide")
 class GuideHostIT {
     private static final int MANAGER = 1;
     private static final int WORKER = 2;

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Guide.Shared.class)
 @Order(Order.DEFAULT + 1)
 @Tag("cluster")
+@Tag("group.guide")
 class GuideIT {
     private final Guide guide;
 

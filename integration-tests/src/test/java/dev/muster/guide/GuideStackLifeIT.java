@@ -34,6 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Guide.Shared.class)
 @Order(Order.DEFAULT + 3)
 @Tag("cluster")
+@Tag("group.guide")
 class GuideStackLifeIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 

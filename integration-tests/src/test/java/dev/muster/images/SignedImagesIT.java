@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Trust rules, with signatures that cosign has put into the cluster's registry. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(116)
+@Tag("group.clients")
 class SignedImagesIT {
     @Test
     void onlySignedImagesRun(TestCluster cluster) throws IOException {

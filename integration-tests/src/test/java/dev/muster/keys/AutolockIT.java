@@ -21,14 +21,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Three managers are locked, killed, unlocked and given new keys; finally autolock is turned off. A service runs all
- * the time, and its containers are not affected.
- */
+/** Three managers are locked, killed, unlocked and given new keys. The containers of a service are not affected. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(190)
+@Tag("group.managers")
 class AutolockIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int MANAGERS = 3;

@@ -8,6 +8,7 @@ import dev.muster.cluster.SwarmView;
 import dev.muster.cluster.TestCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(170)
+@Tag("group.managers")
 class FrozenLeaderIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 

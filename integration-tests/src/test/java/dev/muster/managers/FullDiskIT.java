@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * leads, and then to the last byte. The cluster accepts writes all the time, and the manager recovers by itself.
  */
 @OnCluster(managers = 3, swarm = false, images = false)
+@Tag("group.faults")
 class FullDiskIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int SMALL = 1;

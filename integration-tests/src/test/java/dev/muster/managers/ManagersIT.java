@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -147,7 +147,7 @@ class ManagersIT {
             // Soon enough that its tasks are not replaced.
             cluster.host("start", leader);
             for (Future<List<String>> one : written) {
-                acknowledged.addAll(result(one));
+                acknowledged.addAll(one.get());
             }
         }
         assertThat(acknowledged)
@@ -171,16 +171,9 @@ class ManagersIT {
                 .lines();
     }
 
-    private static <T> T result(Future<T> future) throws InterruptedException {
-        try {
-            return future.get();
-        } catch (ExecutionException e) {
-            throw new AssertionError(future.exceptionNow().getMessage(), e);
-        }
-    }
-
     @Test
     @Order(4)
+    @Tag("group.managers")
     void aLeaderThatIsStoppedHandsOverFirst() {
         int leader = swarm.leader(1);
         int other = otherThan(leader);
@@ -207,6 +200,7 @@ class ManagersIT {
 
     @Test
     @Order(5)
+    @Tag("group.managers")
     void promotionAndDemotionRestartNoContainer() {
         assertThat(type(2, "muster node promote node-4").ok())
                 .isEqualTo("Node node-4 promoted to a manager in the swarm.");
@@ -242,6 +236,7 @@ class ManagersIT {
 
     @Test
     @Order(6)
+    @Tag("group.managers")
     void aManagerThatLostItsLogComesBackAsANewMember() {
         int leader = swarm.leader(1);
         int lost = otherThan(leader);
@@ -267,6 +262,7 @@ class ManagersIT {
 
     @Test
     @Order(7)
+    @Tag("group.managers")
     void refusesChangesThatWouldLoseTheMajority() {
         int leader = swarm.leader(1);
         int dead = otherThan(leader);
@@ -308,6 +304,7 @@ class ManagersIT {
 
     @Test
     @Order(8)
+    @Tag("group.managers")
     void aManagerThatLeavesByForceIsMissedByNobody() {
         int leader = swarm.leader(otherThanWorker());
         int staying = swarm.managers(leader).stream()
@@ -336,6 +333,7 @@ class ManagersIT {
     /** From one manager to three: the second to join needs the vote of the first before it can vote itself. */
     @Test
     @Order(9)
+    @Tag("group.managers")
     void twoManagersJoinAtOnce() throws Exception {
         int first = swarm.leader(otherThanWorker());
         for (int host : swarm.managers(first)) {
@@ -363,7 +361,7 @@ class ManagersIT {
                     .map(host -> joining.submit(() -> type(host, join)))
                     .toList();
             for (Future<Run> one : joined) {
-                assertThat(result(one).ok()).isEqualTo("This node joined a swarm as a manager.");
+                assertThat(one.get().ok()).isEqualTo("This node joined a swarm as a manager.");
             }
             Eventually.within(
                     SOON,

@@ -9,6 +9,7 @@ import dev.muster.cluster.TestCluster;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(160)
+@Tag("group.managers")
 class ReturningNodesIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int HOSTS = 4;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnCluster(managers = 3, workers = 1, daemons = "--feature-level 5", handsOn = true)
 @Order(10)
+@Tag("group.faults")
 class UpgradeIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final List<Integer> MANAGERS = List.of(1, 2, 3);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnCluster(managers = 3, workers = 1)
 @Order(200)
+@Tag("group.managers")
 class RecoveryIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int SURVIVOR = 3;

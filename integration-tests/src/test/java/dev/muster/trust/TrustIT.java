@@ -11,6 +11,7 @@ import dev.muster.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * learned of the intermediate one.
  */
 @OnCluster(managers = 1, workers = 3, swarm = false)
+@Tag("group.faults")
 class TrustIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code node add}, run on the first of three new hosts. The cluster has autolock. */
 @OnCluster(managers = 1, workers = 2, empty = true)
+@Tag("group.install")
 class HostsIT {
     private static final String NODES = "muster node ls --format '{{.Hostname}} {{.Status}} {{.ManagerStatus}}'";
     private static final String DAEMON = "systemctl show --property MainPID --value musterd";

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows the manual's tutorial on three empty hosts. Only the addresses, the domain and the certificate authority are replaced. */
 @OnCluster(managers = 3, empty = true)
+@Tag("group.install")
 class TutorialIT {
     static final Path PAGE = TestCluster.repository().resolve("deploy/docs/tutorial.md");
     private static final Duration COMMAND = Duration.ofMinutes(6);

@@ -8,11 +8,13 @@ import dev.muster.cluster.TaskView;
 import dev.muster.cluster.TestCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Services with requirements beyond placement: another service that is healthy, or the devices of a host. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(110)
+@Tag("group.clients")
 class NeedsIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int WORKER = 4;

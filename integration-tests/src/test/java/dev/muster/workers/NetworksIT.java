@@ -10,11 +10,13 @@ import dev.muster.cluster.Transcript;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Networks and published ports from the user's point of view. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(115)
+@Tag("group.clients")
 class NetworksIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnCluster(managers = 3, workers = 1)
 @Order(120)
+@Tag("group.faults")
 class WorkersIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final List<Integer> MANAGERS = List.of(1, 2, 3);

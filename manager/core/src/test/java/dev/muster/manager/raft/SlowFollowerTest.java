@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A follower whose host is suspended reads nothing, but its connections stay open. */
 @Timeout(180)
 @Tag("slow")
+@Tag("group.faults")
 class SlowFollowerTest {
     private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
     private static final int OBJECT_BYTES = 900 * 1024;
