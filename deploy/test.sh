@@ -3,8 +3,8 @@
 #   test.sh               prints at the end the time of each job, what was skipped and why, and "N passed, N failed, N skipped"
 #   test.sh --all         also all groups, other versions of containerd, more checks of the package, and the tests with the tag "long"
 #   test.sh --no-cluster  without the tests that start clusters (counted as skipped)
-# Each run draws a seed for the tests that use chance, and takes one of three groups of further tests. It prints both.
-# MUSTER_SEED=N repeats a run. MUSTER_GROUP=1, 2, 3 or all chooses the group.
+# Each run draws a seed for the tests that use chance, and one of the groups of tests that take turns. It prints both.
+# MUSTER_SEED=N repeats a run. MUSTER_GROUP chooses the group: clients, dashboard, faults, guide, install, managers, or all.
 
 set -euo pipefail
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
@@ -26,23 +26,22 @@ for argument in "$@"; do
     esac
 done
 
+groups=(clients dashboard faults guide install managers)
 seed=${MUSTER_SEED:-$RANDOM}
 number MUSTER_SEED "$seed"
-group=${all:+all}
-group=${group:-${MUSTER_GROUP:-$((10#$seed % 3 + 1))}}
+group=${MUSTER_GROUP:-${groups[10#$seed % ${#groups[@]}]}}
+[[ " ${groups[*]} all " == *" $group "* ]] || die "MUSTER_GROUP must be one of: ${groups[*]} all. It is '$group'"
+if [ -n "$all" ]; then group=all; fi
+
+# in_group NAME: whether this run takes that group.
+in_group() { [[ $group == all || $group == "$1" ]]; }
 
 # The tests of this run, as tag expressions.
-case $all,$group in
-yes,*) chosen='(any()|none())' ;;
-,all) chosen='!long' ;;
-,[123]) chosen="!long&(group$group|!(group1|group2|group3))" ;;
-*) die "MUSTER_GROUP must be 1, 2, 3 or all, not '$group'" ;;
-esac
+chosen='!long'
+if [ -n "$all" ]; then chosen='(any()|none())'; fi
+for other in "${groups[@]}"; do in_group "$other" || chosen+="&!group.$other"; done
 without_cluster="!cluster&$chosen"
 on_cluster="cluster&$chosen"
-
-# in_group NUMBER: whether this run takes that group.
-in_group() { [[ $group == all || $group == "$1" ]]; }
 
 build_images() { "$tree/integration-tests/images/build.sh"; }
 
@@ -51,7 +50,7 @@ of_simulation='manager[.]simulation[.].*'
 sealing_much='manager[.](raft[.](SlowFollower|FullDisk)|assembly[.]FullDiskManagers)Test'
 test_manager() {
     junit manager manager/core "$without_cluster" "(?!$of_simulation|$sealing_much).*"
-    junit manager-sealing manager/core "$without_cluster" "$sealing_much"
+    junit_if_any manager-sealing manager/core "$without_cluster" "$sealing_much"
 }
 test_worker() { junit worker worker "$without_cluster" '.*'; }
 test_overlay() { junit overlay-net overlay-net "$without_cluster" '.*'; }
@@ -63,9 +62,7 @@ test_other_modules() {
     done
 }
 
-test_simulation() {
-    junit simulation manager/core "$without_cluster" "$of_simulation"
-}
+test_simulation() { junit simulation manager/core "$without_cluster" "$of_simulation"; }
 
 # Checks that sim.sh works, with other seeds than those of the tests.
 test_sim_script() {
@@ -87,17 +84,12 @@ test_other_runtimes() {
     with_runtimes sid RuncRealTest
 }
 
-# clusters NAME PATTERN. A node that misses its heartbeats on a busy machine rightly loses its tasks, which the test of a
-# cluster's life would take for a fault. So these wait for its end.
-clusters() {
-    await_job build_daemon_cache
-    await_job cluster_life
-    with_cached_daemons junit_if_any "$1" integration-tests "$on_cluster" "$2"
-}
+# clusters NAME PATTERN: there may be none in this run's group.
+clusters() { with_cached_daemons junit_if_any "$1" integration-tests "$on_cluster" "$2"; }
 
 # The classes of one job hand their cluster on to each other. The last job has every class that is in no other job.
-of_clients='managers[.]UpgradeIT|(images|monitoring|workers)[.].*|clients[.](?!Containers|NodeSettings).*'
-of_managers='clients[.](Containers|NodeSettings)IT|managers[.](?!Upgrade|FullDisk).*|(keys|routes|releases|recovery)[.].*'
+of_clients='managers[.]UpgradeIT|(images|monitoring|workers)[.].*|clients[.](?!Containers|NodeSettings|BridgeCrash).*'
+of_managers='clients[.](Containers|NodeSettings|BridgeCrash)IT|managers[.](?!Upgrade|FullDisk).*|(keys|routes|releases|recovery)[.].*'
 of_packages='(guide|dashboard|trust|faults|life|tutorial)[.].*'
 cluster_clients() { clusters clients "$of_clients"; }
 cluster_managers() { clusters managers "$of_managers"; }
@@ -105,12 +97,9 @@ cluster_guide() { clusters guide 'guide[.].*'; }
 cluster_dashboard() { clusters browser 'dashboard[.].*'; }
 cluster_trust() { clusters trust 'trust[.].*'; }
 cluster_faults() { clusters faults 'faults[.].*'; }
-cluster_tutorial() {
-    await_job build_package
-    clusters tutorial 'tutorial[.].*'
-}
-# The optimizing compiler would cost each start of a daemon six seconds of processor time.
-cluster_life() { MUSTERD_JAVA_OPTS="-XX:TieredStopAtLevel=1 ${MUSTERD_JAVA_OPTS:-}" junit life integration-tests "$on_cluster" 'life[.].*'; }
+cluster_tutorial() { clusters tutorial 'tutorial[.](?!Upgrade).*'; }
+cluster_upgrade() { clusters upgrade 'tutorial[.]Upgrade.*'; }
+cluster_life() { with_cached_daemons junit life integration-tests "$on_cluster" 'life[.].*'; }
 cluster_others() {
     local module
     clusters others "(?!($of_clients|$of_managers|$of_packages)$).*"
@@ -119,11 +108,12 @@ cluster_others() {
     done
 }
 
-# In each list the longest job comes first, so that the lanes end together. The package is built first, because two jobs wait for it.
+# In each list the longest job comes first, so that the lanes end together.
 linters="test_scripts test_other_languages test_monitoring test_jdk test_unsteady"
-units="test_manager test_worker test_other_modules test_overlay ${all:+test_other_runtimes}"
-computing="test_simulation test_sim_script"
-on_clusters="cluster_managers cluster_clients cluster_tutorial cluster_guide cluster_dashboard cluster_others cluster_faults cluster_trust test_packages"
+units="test_other_modules test_manager test_worker ${all:+test_other_runtimes}"
+beside_life="test_overlay test_simulation test_sim_script"
+on_clusters="cluster_managers cluster_guide cluster_dashboard cluster_tutorial cluster_clients cluster_faults cluster_upgrade"
+on_clusters+=" cluster_others cluster_trust test_packages"
 
 need_root
 say "seed $seed, group $group"
@@ -134,16 +124,19 @@ side_by_side build_and_lint "$linters ${with_clusters:+build_images test_hosts b
 if grep -q ^build_ "$results/failed"; then
     skip "all tests of the program" "the build failed"
 elif [ -n "$with_clusters" ]; then
-    side_by_side "cluster_life $on_clusters $units" "build_daemon_cache build_package $units $on_clusters" "$units $on_clusters"
-    # The quickstart's test compares the whole machine before and after, so only computing goes on beside it.
-    side_by_side test_quickstart "$computing"
+    # Unit tests have short time limits, so they do not share the processors with many daemons.
+    side_by_side "$units" "$units" "$units" "build_daemon_cache build_package"
+    # A node that misses its heartbeats on a busy machine rightly loses its tasks, which this test would take for a fault.
+    side_by_side cluster_life "$beside_life"
+    side_by_side "$on_clusters" "$on_clusters" "$on_clusters"
     job repeat_unsteady_classes
+    job test_quickstart
 else
-    side_by_side "$units $computing" "$units $computing"
+    side_by_side "$units $beside_life" "$units $beside_life" "$units $beside_life"
     job repeat_unsteady_classes
     skip "real clusters, package, quickstart.sh" "--no-cluster was given"
 fi
-if [ "$group" != all ]; then skip "the tests of the other two groups" "this run took group $group"; fi
+if [ "$group" != all ]; then skip "the tests of the other groups" "this run took the group $group"; fi
 if [ -z "$all" ]; then skip "other versions of containerd, more checks of the package, and tests with the tag long" "--all was not given"; fi
 slowest_classes >"$results/slowest"
 say "to repeat this run: MUSTER_SEED=$seed MUSTER_GROUP=$group deploy/test.sh${*:+ $*}"

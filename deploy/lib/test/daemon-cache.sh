@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
-# The cluster tests start about a hundred daemons. With the JVM's cache of loaded classes, each needs four seconds less of
-# processor time. The cache costs resident memory, so users' daemons have none. Neither have those of the life test, the
+# The cluster tests start dozens of daemons. With the JVM's cache of loaded classes, each needs four seconds less of
+# processor time. The cache costs resident memory, so users' daemons have none. Neither have those of the
 # package and the quickstart. Needs $deploy and $results; sourced after tally.sh.
 
 daemon_cache=$results/musterd.aot

@@ -149,8 +149,6 @@ compare_leftovers() {
 }
 
 test_quickstart_again() {
-    # The build replaces the jars that the simulation uses.
-    await_job test_sim_script
     step "quickstart.sh again, with a newer build"
     touch "$tree/pom.xml"
     # Each build writes the dashboard's generated sources anew. They are the same here, so the manager is not compiled again.
@@ -167,7 +165,7 @@ test_quickstart() {
     before=$(leftovers)
     export MUSTER_QUICKSTART_DIR=/tmp/muster-quickstart-test
     if "$deploy/quickstart.sh" >&2; then pass; else fail "quickstart.sh"; fi
-    if in_group 2; then test_quickstart_again; fi
+    if in_group guide; then test_quickstart_again; fi
     check_daemon_logs "$MUSTER_QUICKSTART_DIR"
     "$deploy/quickstart.sh" --down || fail "quickstart.sh --down"
     compare_leftovers "$before" "quickstart.sh --down"

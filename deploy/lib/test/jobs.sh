@@ -19,12 +19,8 @@ job() {
     ) >"$log" 2>&1 &
     wait $! || fail "$1 ended with status $?"
     printf '%5d %5d  %s\n' "$(sum "$MUSTER_CPU_FILE")" $((SECONDS - began)) "$1" >>"$results/times"
-    touch "$results/$1.done"
     flock "$results/times" cat "$log" >&2
 }
-
-# await_job FUNCTION: waits until another lane has run it.
-await_job() { wait_until 3600 test -e "$results/$1.done"; }
 
 # For a job that only computes: it gets the processor time that the others leave.
 lower_priority() { renice -n 15 -p "$BASHPID" >/dev/null; }

@@ -86,8 +86,7 @@ test_laptop_archive() {
 
 # Uses what build_package has made.
 test_packages() {
-    in_group 1 || return 0
-    await_job build_package
+    in_group install || return 0
     step "lintian"
     if lintian --fail-on error "$dist"/muster*_{"$own",all}.deb >&2; then pass; else fail "lintian"; fi
     check_package "$own"
