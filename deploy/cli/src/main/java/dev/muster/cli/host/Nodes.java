@@ -88,11 +88,15 @@ final class Nodes implements AutoCloseable {
         });
     }
 
+    synchronized Cluster cluster() {
+        var read = GetClusterRequest.newBuilder().setWithoutTokens(true).build();
+        return shared.call(ControlCalls.getCluster(), read).getCluster();
+    }
+
     /** Changes the cluster's settings. Writes nothing if they stay the same. The change may run several times. */
     synchronized void changeCluster(UnaryOperator<ClusterSpec> change) {
         ReadModifyWrite.make(() -> {
-            var read = GetClusterRequest.newBuilder().setWithoutTokens(true).build();
-            Cluster cluster = shared.call(ControlCalls.getCluster(), read).getCluster();
+            Cluster cluster = cluster();
             ClusterSpec changed = change.apply(cluster.getSpec());
             var request = UpdateClusterRequest.newBuilder()
                     .setVersion(cluster.getMeta().getVersion())

@@ -1,5 +1,6 @@
 package dev.muster.cli.host;
 
+import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
@@ -10,7 +11,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Keeps the cluster's heartbeat period raised while daemons restart, as {@link HeartbeatPlan} decides, and says what it
- * does. Closing it sets the period back, also one that an earlier run has left raised; so does Ctrl-C, on another thread.
+ * does. Closing it sets the period back; so does Ctrl-C, on another thread. A period that an earlier run has left raised
+ * stays until this run has begun to upgrade or has succeeded: a host of that run may still be restarting.
  */
 final class RaisedHeartbeat implements AutoCloseable {
 
@@ -29,6 +31,7 @@ final class RaisedHeartbeat implements AutoCloseable {
     /** Whether all nodes have had the time to learn of the raised period. Only the command's thread uses it. */
     private boolean inEffect;
 
+    private boolean begun;
     private boolean closed;
 
     RaisedHeartbeat(Nodes nodes, Console console) {
@@ -50,6 +53,7 @@ final class RaisedHeartbeat implements AutoCloseable {
         if (closed) {
             throw new CommandFailure("interrupted");
         }
+        begun = true;
         nodes.changeCluster(spec -> {
             ClusterSpec raised = HeartbeatPlan.raise(spec);
             usual = HeartbeatPlan.usual(raised);
@@ -111,11 +115,21 @@ final class RaisedHeartbeat implements AutoCloseable {
     }
 
     /** The command is ending for another reason, which must not be hidden. */
-    private void restoreOrWarn() {
+    private synchronized void restoreOrWarn() {
+        if (!begun && !closed) {
+            closed = true;
+            warnIfRaised();
+        }
         try {
             restore();
         } catch (CommandFailure failure) {
             console.warn("WARNING: " + failure.getMessage());
+        }
+    }
+
+    private void warnIfRaised() {
+        if (Attempt.of(nodes::cluster) instanceof Attempt.Done<Cluster>(Cluster cluster)) {
+            HeartbeatPlan.warning(cluster.getSpec()).ifPresent(text -> console.warn("WARNING: " + text));
         }
     }
 

@@ -116,10 +116,21 @@ class RaisedHeartbeatTest {
     void aRunWithoutRestartsSetsBackWhatAKilledRunHasLeft() {
         stored = spec("90s", "20s");
 
+        heartbeat.restore();
         heartbeat.close();
 
         assertThat(written).containsExactly(spec("20s"));
         assertThat(said()).containsExactly(SET_BACK);
+    }
+
+    @Test
+    void aRefusedRunKeepsWhatAKilledRunHasLeftAndWarns() {
+        stored = spec("90s", "20s");
+
+        heartbeat.close();
+
+        assertThat(written).isEmpty();
+        assertThat(said()).singleElement().asString().startsWith("WARNING: ").endsWith("--dispatcher-heartbeat 20s'");
     }
 
     @Test
