@@ -27,6 +27,9 @@ import org.junit.jupiter.api.TestFactory;
 @Order(130)
 @Tag("group.dashboard")
 class DashboardIT {
+    /** Only against a browser that hangs: each of its tests has time limits of its own. */
+    private static final Duration ALL_BROWSER_TESTS = Duration.ofMinutes(20);
+
     private final TestCluster cluster;
 
     /** Of the last step that ran the browser. The step after it reports each of its tests. */
@@ -63,7 +66,7 @@ class DashboardIT {
         try (Background browser = cluster.outsideInBackground(
                 "env DASHBOARD_LINK='" + link + "' SCREENSHOTS=" + screenshots + " node --test --test-reporter=tap "
                         + tests.resolve("src/test/javascript/dashboard.test.js"))) {
-            report = new BrowserReport(browser.awaitExit(Duration.ofMinutes(10)), browser.out());
+            report = new BrowserReport(browser.awaitExit(ALL_BROWSER_TESTS), browser.out());
         }
     }
 
@@ -90,7 +93,7 @@ class DashboardIT {
         try (Background browser = cluster.outsideInBackground("env DASHBOARD_LINK='" + link
                 + "' REGISTRY_PASSWORD_FILE=" + cluster.variable("MUSTER_REGISTRY_PASSWORD_FILE")
                 + " node --test --test-reporter=tap " + tests)) {
-            report = new BrowserReport(browser.awaitExit(Duration.ofMinutes(10)), browser.out());
+            report = new BrowserReport(browser.awaitExit(ALL_BROWSER_TESTS), browser.out());
         }
     }
 

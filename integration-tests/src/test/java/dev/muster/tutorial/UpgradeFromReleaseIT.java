@@ -28,7 +28,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @EnabledIf(value = "hasHistory", disabledReason = "the release cannot be built from a shallow clone or an archive")
 class UpgradeFromReleaseIT {
     private static final Duration SOON = Duration.ofMinutes(2);
-    private static final Duration UPGRADE = Duration.ofMinutes(8);
+    private static final Duration UPGRADE = Duration.ofMinutes(15);
     private static final Duration BUILD = Duration.ofMinutes(20);
     private static final int NO_HISTORY = 3;
     private static final int WORKER = 3;
@@ -38,6 +38,12 @@ class UpgradeFromReleaseIT {
     private static final String USUAL_HEARTBEAT = "4s";
     private static final String RAISED = "Raised the heartbeat period from 4s to 1m30s";
     private static final String SET_BACK = "Set the heartbeat period back to 4s.";
+
+    /** The optimizing compiler would cost each start of a daemon many seconds of processor time. */
+    private static final String QUICK_START = """
+        [Service]
+        Environment=MUSTERD_JAVA_OPTS=-XX:TieredStopAtLevel=1
+        """;
 
     /**
      * The daemon ends without telling the leader, as those before 0.1.0 always do, and as later ones do if no leader
@@ -101,6 +107,7 @@ class UpgradeFromReleaseIT {
         Path old = Path.of(release().ok());
         for (int host = 1; host <= WORKER; host++) {
             oldVersion = copyPackages(old, host, "old");
+            addToUnit(host, "quick.conf", QUICK_START);
         }
         String install = "dpkg --install old/muster_*.deb";
         try (Background second = cluster.typeInBackground(2, install);
@@ -177,9 +184,7 @@ class UpgradeFromReleaseIT {
     @Test
     @Order(5)
     void theUpgradeKeepsEveryTaskRequestAndWrite() throws IOException {
-        Path dropIns = Files.createDirectories(
-                cluster.file(WORKER, "/etc/systemd/system").resolve("musterd.service.d"));
-        Files.writeString(dropIns.resolve("slow.conf"), SILENT_AND_SLOW);
+        addToUnit(WORKER, "slow.conf", SILENT_AND_SLOW);
         cluster.type(WORKER, "systemctl daemon-reload").ok();
         List<String> tasks = tasks();
         List<Set<String>> containers = containers();
@@ -270,6 +275,11 @@ class UpgradeFromReleaseIT {
             }
         }
         return version;
+    }
+
+    private void addToUnit(int host, String name, String settings) throws IOException {
+        Path dropIns = cluster.file(host, "/etc/systemd/system").resolve("musterd.service.d");
+        Files.writeString(Files.createDirectories(dropIns).resolve(name), settings);
     }
 
     private void join(int host, String role) {
