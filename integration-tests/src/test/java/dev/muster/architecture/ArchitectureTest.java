@@ -17,6 +17,7 @@ import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.ReplicatedMode;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,12 @@ class ArchitectureTest {
         classes = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
                 .importPackages("dev.muster");
+    }
+
+    /** Otherwise each full garbage collection would stop the later tests of this JVM for seconds. */
+    @AfterAll
+    static void freeMemory() {
+        classes = null;
     }
 
     @ParameterizedTest

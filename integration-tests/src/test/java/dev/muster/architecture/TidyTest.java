@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,12 @@ class TidyTest {
         files = SourceTree.files();
         units = SourceTree.parse(files);
         assertThat(files).hasSizeGreaterThan(100);
+    }
+
+    /** Otherwise each full garbage collection would stop the later tests of this JVM for seconds. */
+    @AfterAll
+    static void freeMemory() {
+        units = List.of();
     }
 
     private static String name(Path file) {
