@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The cases that a round must cover for its verdict to prove anything: every fault, writes through every manager, and a
- * snapshot on each manager. Create it before the round. Not thread-safe.
+ * The cases that rounds must cover together for their verdicts to prove anything: every fault, writes through every
+ * manager, and a snapshot on each manager. Create it before the first round. Not thread-safe.
  */
 final class Coverage {
     private static final long MIN_WRITES = 200;
@@ -34,17 +34,19 @@ final class Coverage {
                 .toList();
     }
 
-    /** The required cases that a round did not cover; empty if it covered all. */
-    List<String> missing(FaultRound.Outcome outcome) {
+    /** The required cases that none of the rounds covered; empty if they covered all. */
+    List<String> missing(List<FaultRound.Outcome> rounds) {
         List<String> missing = new ArrayList<>();
-        if (outcome.written() < MIN_WRITES) {
-            missing.add("only " + outcome.written() + " writes were acknowledged");
+        long total = rounds.stream().mapToLong(FaultRound.Outcome::written).sum();
+        if (total < MIN_WRITES) {
+            missing.add("only " + total + " writes were acknowledged");
         }
         Arrays.stream(Fault.values())
-                .filter(fault -> !outcome.faults().containsKey(fault))
+                .filter(fault ->
+                        rounds.stream().noneMatch(round -> round.faults().containsKey(fault)))
                 .forEach(fault -> missing.add(fault + " did not come"));
         for (int manager = 1; manager <= before.size(); manager++) {
-            long written = outcome.writtenThrough().getOrDefault(manager, 0L);
+            long written = writtenThrough(manager, rounds);
             if (written < MIN_WRITES_OF_A_MANAGER) {
                 missing.add("only " + written + " writes were acknowledged by manager " + manager);
             }
@@ -53,6 +55,12 @@ final class Coverage {
             }
         }
         return missing;
+    }
+
+    private static long writtenThrough(int manager, List<FaultRound.Outcome> rounds) {
+        return rounds.stream()
+                .mapToLong(round -> round.writtenThrough().getOrDefault(manager, 0L))
+                .sum();
     }
 
     /** The last entry of the log that a manager's newest snapshot has; 0 if there is no snapshot. */

@@ -45,7 +45,20 @@ class CoverageTest {
         snapshot(1, "snapshot.1_200");
         snapshot(2, "snapshot.2_207");
 
-        assertThat(coverage.missing(outcome(Map.of(1, 150L, 2, 150L), ALL))).isEmpty();
+        assertThat(coverage.missing(List.of(outcome(Map.of(1, 150L, 2, 150L), ALL))))
+                .isEmpty();
+    }
+
+    @Test
+    void roundsCoverTheCasesTogether() throws IOException {
+        var coverage = new Coverage(dir, 2);
+        snapshot(1, "snapshot.1_200");
+        snapshot(2, "snapshot.2_207");
+        var first = outcome(Map.of(1, 170L, 2, 5L), ALL);
+        var second = outcome(Map.of(1, 20L, 2, 5L), Map.of(Fault.KILL, 1));
+
+        assertThat(coverage.missing(List.of(first))).hasSize(2);
+        assertThat(coverage.missing(List.of(first, second))).isEmpty();
     }
 
     @Test
@@ -54,7 +67,7 @@ class CoverageTest {
         snapshot(1, "snapshot.1_200");
         snapshot(2, "snapshot.2_207.unfinished");
 
-        assertThat(coverage.missing(outcome(Map.of(1, 150L), Map.of(Fault.KILL, 3))))
+        assertThat(coverage.missing(List.of(outcome(Map.of(1, 150L), Map.of(Fault.KILL, 3)))))
                 .contains(
                         "only 150 writes were acknowledged",
                         "PAUSE did not come",

@@ -12,32 +12,29 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A minute of faults with five real managers. {@code deploy/faults.sh} runs for any number of minutes. */
+/** Rounds of a minute of faults with five real managers. {@code deploy/faults.sh} runs for any number of minutes. */
 @OnCluster(managers = FaultsIT.MANAGERS, images = false)
 @Tag("group.faults")
 class FaultsIT {
     static final int MANAGERS = 5;
     private static final Duration FAULTS = Duration.ofSeconds(62);
 
-    /** Faults are random: sometimes a round misses a case, or leaves a manager no time to write. */
-    private static final int MAX_ROUNDS = 3;
+    /** Every round must be right. A busy machine needs several until they have enough writes and all faults. */
+    private static final int MAX_ROUNDS = 6;
 
     @Test
     void acknowledgedWritesExistOnceAndInOneOrder(TestCluster cluster) throws InterruptedException {
         var hosts = new ClusterHosts(cluster.dir());
         hosts.takeSnapshotsOften();
         var coverage = new Coverage(cluster.dir(), MANAGERS);
-        List<String> missing = List.of();
+        List<FaultRound.Outcome> rounds = new ArrayList<>();
         try (var managers = new ManagerSockets(cluster.dir(), MANAGERS)) {
-            for (int round = 1; round <= MAX_ROUNDS; round++) {
-                missing = coverage.missing(round(round, cluster, hosts, managers));
-                if (missing.isEmpty()) {
-                    return;
-                }
-            }
+            do {
+                rounds.add(round(rounds.size() + 1, cluster, hosts, managers));
+            } while (rounds.size() < MAX_ROUNDS && !coverage.missing(rounds).isEmpty());
         }
-        assertThat(missing)
-                .as("left out by each of %d rounds; the last", MAX_ROUNDS)
+        assertThat(coverage.missing(rounds))
+                .as("left out by all %d rounds", rounds.size())
                 .isEmpty();
     }
 

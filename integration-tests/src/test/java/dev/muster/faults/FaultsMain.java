@@ -3,6 +3,7 @@ package dev.muster.faults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 
@@ -59,7 +60,7 @@ public final class FaultsMain {
             System.out.println("WRONG: seed " + seed);
             return false;
         }
-        var missing = coverage.missing(outcome);
+        var missing = coverage.missing(List.of(outcome));
         if (!missing.isEmpty()) {
             missing.forEach(System.out::println);
             System.out.println("PROVES NOTHING: seed " + seed);
