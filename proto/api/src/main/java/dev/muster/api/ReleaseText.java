@@ -1,5 +1,7 @@
 package dev.muster.api;
 
+import java.util.List;
+
 /** Canaries and extra tasks as people read them: the same in the command and the dashboard. Pure. */
 public final class ReleaseText {
     private ReleaseText() {}
@@ -19,6 +21,25 @@ public final class ReleaseText {
         return errors == 0 || requests == 0
                 ? Long.toString(errors)
                 : errors + " (" + Math.ceilDiv(1000 * errors, requests) / 10.0 + "%)";
+    }
+
+    /** The requests and errors of a service's canaries and of its stable tasks, a line each; none if they are not counted. */
+    public static List<String> traffic(Service service) {
+        var counts = service.getCanary().getCounts();
+        return !service.getCanary().hasCounts()
+                ? List.of()
+                : List.of(
+                        traffic("canary", service.getRevision(), counts.getRequests(), counts.getErrors()),
+                        traffic(
+                                "stable",
+                                service.getPreviousRevision(),
+                                counts.getStableRequests(),
+                                counts.getStableErrors()));
+    }
+
+    private static String traffic(String side, long revision, long requests, long errors) {
+        return "  " + side + ", revision " + revision + ": requests " + requests + ", errors "
+                + errors(errors, requests);
     }
 
     /** The commands that end the trial of a service's canaries, a line each. */

@@ -17,6 +17,16 @@ public final class StorageCalls {
                 ListStorageResponse.parser());
     }
 
+    /** What would be lost with a host, or with all hosts. */
+    public static Call<GetBackupStatusRequest, GetBackupStatusResponse> getBackupStatus() {
+        return ControlCalls.call(
+                "GetBackupStatus",
+                UserRole.VIEWER,
+                ObjectType.VOLUME,
+                GetBackupStatusRequest.parser(),
+                GetBackupStatusResponse.parser());
+    }
+
     /** Opens or creates the target's repositories, and then stores it. */
     public static Call<SetBackupTargetRequest, SetBackupTargetResponse> setBackupTarget() {
         return ControlCalls.call(

@@ -1,5 +1,6 @@
 package dev.muster.api;
 
+import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -24,7 +25,8 @@ public final class StorageOperations {
     }
 
     /** Such as "move of shop_db to node-3". */
-    public static String title(StorageOperation operation, UnaryOperator<String> hostname) {
+    public static String title(StorageOperation operation, UnaryOperator<String> current) {
+        UnaryOperator<String> hostname = id -> operation.getHostnamesOrDefault(id, current.apply(id));
         var volumes = String.join(", ", names(operation));
         var to = hostname.apply(operation.getTo());
         return switch (operation.getType()) {
@@ -41,17 +43,23 @@ public final class StorageOperations {
 
     public static String status(StorageOperation operation) {
         return switch (operation.getStep()) {
-            case WAITING -> "waiting for another operation";
+            case WAITING ->
+                operation.getWaitsFor().isEmpty() ? "waiting" : "waiting for the " + operation.getWaitsFor();
+            case PREPARING -> "checking that the tasks can start there";
             case COPYING -> switches(operation) ? "copying" : "running";
             case STOPPING -> "stopping the tasks";
             case SWITCHING -> "switching to the copy";
+            case STARTING -> "starting the tasks";
             case DONE ->
-                operation.hasDataAt()
-                        ? "done, with the data of "
-                                + Instant.ofEpochSecond(operation.getDataAt().getSeconds())
-                        : "done";
+                "done" + (operation.hasDataAt() ? ", with the data of " + time(operation.getDataAt()) : "")
+                        + (operation.getWarning().isEmpty() ? "" : ", but " + operation.getWarning());
             case FAILED -> "failed: " + operation.getError();
             case UNRECOGNIZED -> "unknown";
         };
+    }
+
+    /** In whole seconds, as {@code volume restore --at} takes it. */
+    public static String time(Timestamp time) {
+        return Instant.ofEpochSecond(time.getSeconds()).toString();
     }
 }

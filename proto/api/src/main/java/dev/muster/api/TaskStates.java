@@ -90,10 +90,16 @@ public final class TaskStates {
                 && !ended(task);
     }
 
+    /** Whether the task is known to run, and was not told to stop. */
+    public static boolean runs(Task task) {
+        return task.getStatus().getState() == TaskState.TASK_RUNNING && active(task) && !task.getAwaitsNode();
+    }
+
     /** Whether the task runs and the wait for its ports is over, so that it can replace another task. */
     public static boolean up(Task task) {
         return task.getStatus().getState() == TaskState.TASK_RUNNING
-                && task.getStatus().getListening() != Listening.LISTENING_AWAITED;
+                && task.getStatus().getListening() != Listening.LISTENING_AWAITED
+                && !task.getAwaitsNode();
     }
 
     /** Whether managers want the task to stop or to be removed. */
