@@ -5,6 +5,7 @@ import dev.muster.api.StackSpec;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Value;
+import dev.muster.stack.label.LabelPlace;
 import dev.muster.stack.load.LoadContext;
 import java.util.Map;
 import java.util.Set;
@@ -50,9 +51,24 @@ public final class StackConverter {
             if (field.value() instanceof Value.Mapping entry
                     && entry.find(ClusterVolumeConverter.KEY).isPresent()) {
                 volumes.convert(name, entry).ifPresent(result::addClusterVolumes);
+            } else if (field.value() instanceof Value.Mapping entry) {
+                warnOfLabels(name, entry, result);
             }
         });
         return result.build();
+    }
+
+    /** Managers get the labels of a volume only with its mounts, and none of an external one. */
+    private void warnOfLabels(String name, Value.Mapping volume, StackSpec.Builder result) {
+        var full = namespace.nameOf(name, volume);
+        var labels = namespace.labels(volume).keySet();
+        if (volume.flag("external")) {
+            context.warnings().addAll(LabelPlace.EXTERNAL_VOLUME.warnings("volume " + name, labels));
+        } else if (result.getServicesList().stream()
+                .flatMap(service -> service.getTask().getContainer().getMountsList().stream())
+                .noneMatch(mount -> mount.getSource().equals(full))) {
+            context.warnings().addAll(LabelPlace.VOLUME.warnings("volume " + name, labels));
+        }
     }
 
     /** Compose has a key for the name of the stack. Here the name is an argument of the command. */
