@@ -18,7 +18,7 @@ final class NodeDescriptions {
     private static final long NANO_CPUS = 1_000_000_000L;
 
     /** Raised when managers may rely on something new in agents. 2: they search logs. 3: they open a port on one address. 4: their networks can have IPv6. 6: they prepare a task while the one that it replaces holds its host ports. 7: they have macvlan networks. */
-    private static final int FEATURE_LEVEL = 11;
+    private static final int FEATURE_LEVEL = 12;
 
     private static final Map<String, List<String>> PLUGINS = Map.of(
             "Volume", List.of("local"),

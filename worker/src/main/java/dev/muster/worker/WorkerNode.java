@@ -120,7 +120,13 @@ public final class WorkerNode implements AutoCloseable {
         storage.transfers().serve(images.cache());
         services.proxy().watch(standalones::hostPorts);
         this.agent = newAgent();
-        BackupWorks.addTo(storage, order -> agent.exec(order), config.dataDir(), host.getHostname(), sources.clock());
+        BackupWorks.addTo(
+                storage,
+                order -> agent.exec(order),
+                config.dataDir(),
+                () -> tls.map(current -> current.identity().nodeId()).orElse(""),
+                host.getHostname(),
+                sources.clock());
         this.housekeeping =
                 ImageHousekeeping.start(images, containers, () -> controllers().tasks());
         this.userImages = images.forUsers(config.dataDir().resolve("uploads"), housekeeping::inUse);

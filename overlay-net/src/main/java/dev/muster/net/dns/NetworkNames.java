@@ -89,6 +89,7 @@ public record NetworkNames(
     private static Map<String, List<Ipv4>> addresses(
             Collection<NetworkEndpoint> endpoints, Collection<NetworkService> services, Serving serving) {
         var started = new HashMap<String, List<Ipv4>>();
+        var unknown = new HashMap<String, List<Ipv4>>();
         var addresses = new HashMap<String, List<Ipv4>>();
         var ofCanaries = new HashMap<String, List<Ipv4>>();
         for (var endpoint : endpoints) {
@@ -97,9 +98,11 @@ public record NetworkNames(
                 continue;
             }
             var own = endpoint.getServing() || endpoint.getStarting() ? List.of(address(endpoint)) : List.<Ipv4>of();
-            add(started, endpoint.getServiceId(), own);
+            add(endpoint.getNodeDown() ? unknown : started, endpoint.getServiceId(), own);
             endpoint.getNamesList().forEach(name -> add(addresses, key(name), own));
         }
+        unknown.forEach(
+                (service, tasks) -> started.merge(service, tasks, (known, _) -> known.isEmpty() ? tasks : known));
         // Several services may share an alias: then it stands for all of them.
         var aliases = new HashMap<String, List<Ipv4>>();
         var names = new HashMap<String, List<Ipv4>>();

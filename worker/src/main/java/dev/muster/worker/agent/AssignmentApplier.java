@@ -112,6 +112,7 @@ final class AssignmentApplier implements AutoCloseable {
     /** Resumes the assignments of an earlier process before new ones arrive, then starts the thread. */
     void start(AssignmentSet remembered) {
         current = remembered;
+        controllers.sharedImages().assign(remembered.sharedImages());
         adoptedRoutes = proxy.resume();
         controllers.logins().awaitManagers();
         try (var _ = lock.hold()) {
@@ -149,8 +150,9 @@ final class AssignmentApplier implements AutoCloseable {
     void offer(Target next) {
         try (var _ = lock.hold()) {
             if (!closed) {
-                // Before the tasks that need them are handed over.
+                // Before the tasks and the work on volumes that need them are handed over.
                 controllers.logins().set(next.set().logins());
+                controllers.sharedImages().assign(next.set().sharedImages());
             }
             boolean whole = next.whole() || (target != null && target.whole());
             target = new Target(next.set(), next.generation(), next.acknowledgement(), whole);
@@ -270,7 +272,6 @@ final class AssignmentApplier implements AutoCloseable {
     }
 
     private void handOver(AssignmentSet set, Driver logDriver) {
-        controllers.sharedImages().assign(set.sharedImages());
         var next = new HashMap<String, AssignedTask>();
         boolean any = false;
         for (var id : set.tasks().keySet()) {

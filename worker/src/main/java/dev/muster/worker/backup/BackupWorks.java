@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Backs up volumes, fetches them from backups, and prunes the repository. Each work is safe to repeat. Thread-safe. */
@@ -73,13 +74,14 @@ public final class BackupWorks {
             NodeStorage storage,
             Function<ExecOrder, Conversation<ExecInput, ExecOutput>> exec,
             Path dataDir,
+            Supplier<String> nodeId,
             String hostname,
             InstantSource clock) {
         var works = new BackupWorks(
                 storage.layout(),
                 storage.clones()::make,
                 new BeforeCommands(exec, BEFORE_LIMIT),
-                repository -> new Restic(repository, dataDir),
+                repository -> new Restic(repository, dataDir, nodeId.get()),
                 hostname,
                 clock);
         storage.executor().handle(StorageWork.KindCase.BACKUP, works::backup);
@@ -107,13 +109,13 @@ public final class BackupWorks {
             var clonedAt = cloned.isEmpty() ? clock.instant() : clones.make(cloned);
             for (var volume : work.getVolumesList()) {
                 var directory = cloned.getOrDefault(volume.getName(), layout.volume(volume.getName()));
-                if (volume.getLive()) {
-                    // A write through mmap changes a file's time only if the page was clean.
-                    sync(directory);
-                }
                 var wanted =
                         new Snapshot("", volume.getLive() ? clock.instant() : clonedAt, volume.getSeries(), hostname);
-                report.putBackups(volume.getSeries(), restic.backup(directory, FILES, wanted));
+                var made = restic.backup(directory, FILES, wanted, false).toBuilder();
+                report.putBackups(
+                        volume.getSeries(),
+                        made.setWarning(ResticLimits.warning(directory.resolve(StorageLayout.CONTENT)))
+                                .build());
             }
         } finally {
             for (var clone : cloned.values()) {

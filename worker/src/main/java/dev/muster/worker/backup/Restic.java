@@ -57,10 +57,10 @@ public final class Restic {
      * @param lockPause between the attempts to get a lock
      */
     record Patience(Limits contact, Limits transfer, Duration lockPause, int lockAttempts) {
-        /** A pause of 20 s comes after about a minute of failures. */
+
         static final Patience STANDARD = new Patience(
-                new Limits(Duration.ofSeconds(3), Duration.ofSeconds(45)),
-                new Limits(Duration.ofSeconds(20), Duration.ofMinutes(10)),
+                new Limits(Duration.ofSeconds(6), Duration.ofSeconds(45)),
+                new Limits(Duration.ofMinutes(1), Duration.ofMinutes(10)),
                 Duration.ofSeconds(15),
                 40);
     }
@@ -82,17 +82,32 @@ public final class Restic {
 
     private final Repository repository;
     private final Path cache;
+    private final String nodeId;
     private final Patience patience;
 
-    /** @param dataDir the daemon's; restic's cache and its temporary files, all encrypted, are below it */
-    public Restic(Repository repository, Path dataDir) {
-        this(repository, dataDir, Patience.STANDARD);
+    /**
+     * @param dataDir the daemon's; restic's cache and its temporary files, all encrypted, are below it
+     * @param nodeId the host name that restic sees: it removes each lock with its own name whose process it cannot find, and
+     *     cloned machines share theirs. Empty for a use that takes no locks
+     */
+    public Restic(Repository repository, Path dataDir, String nodeId) {
+        this(repository, dataDir, nodeId, Patience.STANDARD);
     }
 
-    Restic(Repository repository, Path dataDir, Patience patience) {
+    Restic(Repository repository, Path dataDir, String nodeId, Patience patience) {
         this.repository = repository;
-        this.cache = dataDir.toAbsolutePath().resolve("restic");
+        this.cache = dataDir.toAbsolutePath().normalize().resolve("restic");
+        this.nodeId = nodeId;
         this.patience = patience;
+    }
+
+    /** The same, but a call fails at once if a living run has the lock. */
+    public Restic withoutWaiting() {
+        return new Restic(
+                repository,
+                cache.resolveSibling("."),
+                nodeId,
+                new Patience(patience.contact(), patience.transfer(), Duration.ZERO, 2));
     }
 
     public Found find() throws InterruptedException {
@@ -154,17 +169,18 @@ public final class Restic {
     }
 
     /**
-     * Backs up files of a directory, which are then at the top of the snapshot. Files count as unchanged if size and time
-     * are those of the series' last snapshot from the same directory.
+     * Backs up files of a directory, which are then at the top of the snapshot.
      *
      * @param wanted the new snapshot, without its id
+     * @param immutable whether a name always stands for the same content. If not, all files are read: no time shows each change
      */
-    public VolumeBackup backup(Path directory, List<String> files, Snapshot wanted) throws InterruptedException {
+    public VolumeBackup backup(Path directory, List<String> files, Snapshot wanted, boolean immutable)
+            throws InterruptedException {
         var at = wanted.at().truncatedTo(ChronoUnit.MILLIS);
         var arguments = new ArrayList<>(List.of(
                 "backup",
                 "--json",
-                "--ignore-inode",
+                immutable ? "--ignore-inode" : "--force",
                 "--host=" + wanted.series(),
                 "--tag=" + wanted.node(),
                 "--time=" + TIME.format(at)));
@@ -289,13 +305,18 @@ public final class Restic {
         } catch (IOException e) {
             throw new WorkFailure("cannot create restic's cache", e);
         }
-        return new Program(
-                        "restic",
-                        Stream.concat(arguments.stream(), Stream.of("--cleanup-cache"))
-                                .toList())
-                .environment(environment())
-                .directory(directory)
-                .run(lines, new ResticWatch(limits, errors -> failure(errors, arguments.getFirst())));
+        try {
+            return new Program(
+                            "restic",
+                            Stream.concat(arguments.stream(), Stream.of("--cleanup-cache"))
+                                    .toList())
+                    .environment(environment())
+                    .hostname(nodeId)
+                    .directory(directory)
+                    .run(lines, new ResticWatch(limits, errors -> cause(errors) == Cause.MISSING));
+        } catch (ResticWatch.GivenUp e) {
+            return new Program.Exit("restic", 1, String.valueOf(e.getMessage()));
+        }
     }
 
     private Map<String, String> environment() {

@@ -24,7 +24,7 @@ final class ResticErrors {
         AWAY("dial tcp|connection (refused|reset|lost)|timeout|timed out|no route to host|could not"
                 + " resolve|\\(50[0-4]\\)"),
         /** The target answers, and has no repository. */
-        MISSING("unable to open config file[^;]*(no such file|does not exist|not ?found)"),
+        MISSING("(unable to open config file|Stat\\(<config/>\\))[^;]*(no such file|does not exist|not ?found)"),
         /** Only restic's own words can tell. */
         OTHER("");
 

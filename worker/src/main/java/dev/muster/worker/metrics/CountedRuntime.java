@@ -1,5 +1,6 @@
 package dev.muster.worker.metrics;
 
+import dev.muster.api.ContainerSpec;
 import dev.muster.metrics.Histograms;
 import dev.muster.worker.runtime.ContainerDisk;
 import dev.muster.worker.runtime.ContainerExit;
@@ -10,6 +11,7 @@ import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.ExecPlan;
 import dev.muster.worker.runtime.ExecResult;
+import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.runtime.RunningCommand;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -52,6 +54,11 @@ public final class CountedRuntime implements ContainerRuntime {
     @Override
     public void create(ContainerPlan plan) {
         creations.record(() -> runtime.create(plan));
+    }
+
+    @Override
+    public void check(ImageHandle image, ContainerSpec spec) {
+        runtime.check(image, spec);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.muster.worker.runtime;
 
+import dev.muster.api.ContainerSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,9 @@ public interface ContainerRuntime extends AutoCloseable {
      * id that already runs is refused with {@link RuntimeFailure.Kind#ALREADY_EXISTS}.
      */
     void create(ContainerPlan plan);
+
+    /** Fails as {@link #create} would if the image lacks the spec's user or groups, or the host its devices. Leaves nothing. */
+    void check(ImageHandle image, ContainerSpec spec);
 
     /**
      * Starts a created container and returns the process id of its first process. If it is already running, returns the

@@ -92,7 +92,7 @@ public final class Clones {
             new Program(
                             "cp",
                             List.of(
-                                    "-ax",
+                                    "-a",
                                     "--reflink=auto",
                                     volume.resolve(StorageLayout.CONTENT).toString(),
                                     volume.resolve(StorageLayout.OPTIONS).toString(),

@@ -33,7 +33,7 @@ public record Disk(Path directory, String hostname) {
     /** The space that a tree takes; 0 if it is missing. Files may vanish meanwhile, so errors are ignored. */
     static long bytes(Path tree) throws InterruptedException {
         var total = new AtomicLong();
-        var _ = new Program("du", List.of("-sxB1", tree.toString()))
+        var _ = new Program("du", List.of("-sB1", tree.toString()))
                 .run(line -> total.set(Long.parseLong(line.split("\t", -1)[0])));
         return total.get();
     }

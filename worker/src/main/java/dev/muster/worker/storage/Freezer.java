@@ -86,8 +86,7 @@ final class Freezer {
                 throw new WorkFailure(
                         "cloning volume " + String.join(", ", names) + " would pause its containers for more than "
                                 + limit.toSeconds()
-                                + " s: keep the node's volumes on xfs or btrfs, or back up with the label"
-                                + " muster.backup.mode=live");
+                                + " s: keep the node's volumes on xfs or btrfs. The label muster.backup.mode=live needs no pause, but a database in such a backup may not open");
             } catch (ExecutionException | CompletionException e) {
                 throw new WorkFailure(String.valueOf(
                         Objects.requireNonNullElse(e.getCause(), e).getMessage()));

@@ -2,6 +2,7 @@ package dev.muster.worker.storage;
 
 import dev.muster.api.RetireWork;
 import dev.muster.api.StorageWork;
+import dev.muster.api.WorkVolume;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.task.NodeServices;
 import dev.muster.worker.volume.FileTrees;
@@ -98,7 +99,7 @@ final class Installer {
             }
             var renames = new ArrayList<Rename>();
             for (var copy : copies.entrySet()) {
-                renames.addAll(aside(copy.getKey()));
+                renames.addAll(aside(copy.getKey(), layout.volume(copy.getKey())));
                 renames.add(new Rename(copy.getValue(), layout.volume(copy.getKey())));
             }
             renameAll(renames);
@@ -112,7 +113,7 @@ final class Installer {
         while (true) {
             try {
                 for (var volume : work.getVolumesList()) {
-                    retire(volume.getName(), work.getRetire());
+                    retire(volume, work.getRetire());
                 }
                 return;
             } catch (IOException | RuntimeException e) {
@@ -125,14 +126,18 @@ final class Installer {
         }
     }
 
-    private void retire(String name, RetireWork order) throws IOException, InterruptedException {
+    private void retire(WorkVolume volume, RetireWork order) throws IOException, InterruptedException {
+        var name = volume.getName();
         if (order.getStandby()) {
+            if (order.getSetAside()) {
+                setAside(name, layout.standby(volume));
+            }
             Disk.delete(layout.standby(name));
         } else if (Files.exists(layout.volume(name))
                 && (order.getInstalledBy().isEmpty() || isInstalled(name, order.getInstalledBy()))) {
             // Checking first spares a running container's health checks the holds.
             users.requireNone(List.of(name), false);
-            whileUnused(new TreeSet<>(Set.of(name)), () -> renameAll(aside(name)));
+            whileUnused(new TreeSet<>(Set.of(name)), () -> setAside(name, layout.volume(name)));
             node.events().volume("destroy", name);
         }
     }
@@ -149,15 +154,20 @@ final class Installer {
         }
     }
 
-    /** No rename if there is no such volume. */
-    private List<Rename> aside(String name) throws IOException {
-        if (!Files.exists(layout.volume(name))) {
+    /** Keeps a volume, or a copy of it, for a day. */
+    void setAside(String name, Path directory) throws IOException {
+        renameAll(aside(name, directory));
+    }
+
+    /** No rename if there is no such directory. */
+    private List<Rename> aside(String name, Path directory) throws IOException {
+        if (!Files.exists(directory)) {
             return List.of();
         }
         var place = Files.createTempDirectory(
                 StorageLayout.create(layout.aside()), node.clock().instant().getEpochSecond() + "-");
         LOG.log(Level.INFO, "the old data of volume {0} stays in {1} for a day", name, place);
-        return List.of(new Rename(layout.volume(name), place.resolve(name)));
+        return List.of(new Rename(directory, place.resolve(name)));
     }
 
     private void renameAll(List<Rename> renames) throws IOException {

@@ -1,7 +1,9 @@
 package dev.muster.worker.storage;
 
+import dev.muster.api.PrepareWork;
 import dev.muster.api.StorageWork;
 import dev.muster.worker.container.Containers;
+import dev.muster.worker.task.StartCheck;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -39,6 +41,7 @@ public final class NodeStorage implements AutoCloseable {
         var receiver = new Receiver(layout, disk, copier, installer, transfers, node.nanoClock());
         var sweeper = new Sweeper(layout, executor);
         executor.onFailure(work -> sweeper.discard(work.getOperationId()));
+        executor.handle(StorageWork.KindCase.PREPARE, (work, _) -> prepare(new StartCheck(node), work.getPrepare()));
         executor.handle(StorageWork.KindCase.SEND, (work, _) -> sender.serve(work, transfers));
         executor.handle(StorageWork.KindCase.RECEIVE, (work, _) -> receiver.receive(work));
         executor.handle(
@@ -52,6 +55,16 @@ public final class NodeStorage implements AutoCloseable {
             installer.retire(work);
         });
         this.sweeping = Thread.ofVirtual().name("storage-sweeper").start(() -> sweep(sweeper, freezer, node.clock()));
+    }
+
+    private static void prepare(StartCheck check, PrepareWork work) throws InterruptedException {
+        for (var container : work.getContainersMap().entrySet()) {
+            var obstacle = check.obstacle(container.getValue());
+            if (obstacle.isPresent()) {
+                throw new WorkFailure("service " + container.getKey()
+                        + " could not start here, so nothing was stopped: " + obstacle.get());
+            }
+        }
     }
 
     private static void sweep(Sweeper sweeper, Freezer freezer, InstantSource clock) {

@@ -42,6 +42,7 @@ public final class Program {
     private final List<String> arguments;
     private final ProcessBuilder builder = new ProcessBuilder();
     private boolean urgent;
+    private String hostname = "";
 
     /**
      * How a program has ended.
@@ -75,6 +76,12 @@ public final class Program {
 
     public Program directory(Path directory) {
         builder.directory(directory.toFile());
+        return this;
+    }
+
+    /** Lets it see this name in place of the host's, unless it is empty. */
+    public Program hostname(String name) {
+        hostname = name;
         return this;
     }
 
@@ -136,6 +143,11 @@ public final class Program {
     /** Starts it, and leaves its input and output to the caller. */
     Running start() {
         var command = new ArrayList<>(List.of(find("setpriv", "util-linux"), "--pdeathsig", "KILL"));
+        // Without memory, the kernel should end this before any container. The daemon's own value protects it.
+        command.addAll(List.of("choom", "-n", "800", "--"));
+        if (!hostname.isEmpty()) {
+            command.addAll(List.of("unshare", "--uts", "sh", "-c", "hostname \"$0\" && exec \"$@\"", hostname));
+        }
         if (!urgent) {
             command.addAll(List.of("nice", "-n", "10", "ionice", "-t", "-c", "2", "-n", "7"));
         }

@@ -11,8 +11,10 @@ import dev.muster.rpc.Conversation;
 import dev.muster.wire.GrpcConversation;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -121,9 +123,29 @@ final class Receiver {
                         .orElseThrow(() -> new CopySource.Unavailable("no answer"))
                         .getPass();
             }
+            if (order.getMode() == ReceiveWork.Mode.STANDBY) {
+                release(pass, directories);
+            }
             copier.pass(source, pass, directories, last);
         } finally {
             channel.shutdownNow();
+        }
+    }
+
+    /**
+     * Lets standby copies be overwritten: they count as incomplete until the pass has ended. The options have the time of a
+     * volume's creation. If they differ, the home has lost its volume and made a new one, so the copy is all that is left.
+     */
+    private void release(TransferPass pass, Map<String, Path> directories) throws IOException {
+        for (var copy : directories.entrySet()) {
+            var options = copy.getValue().resolve(StorageLayout.OPTIONS);
+            if (Files.exists(options)
+                    && !Arrays.equals(
+                            Files.readAllBytes(options),
+                            pass.getVolumesOrThrow(copy.getKey()).getOptions().toByteArray())) {
+                installer.setAside(copy.getKey(), copy.getValue());
+            }
+            Files.deleteIfExists(options);
         }
     }
 

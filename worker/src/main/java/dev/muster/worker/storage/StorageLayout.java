@@ -112,7 +112,7 @@ public record StorageLayout(Path volumes) {
                         volume(name),
                         work.getInstall().getStandby() ? standby(name) : incoming(work.getOperationId(), name));
             case RETIRE -> List.of(work.getRetire().getStandby() ? standby(name) : volume(name));
-            case PRUNE, KIND_NOT_SET -> List.of();
+            case PREPARE, PRUNE, KIND_NOT_SET -> List.of();
         };
     }
 }

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Reads this node's volumes for copies. It writes nothing to their disk, which may be full. Containers can change a
@@ -45,6 +47,11 @@ final class VolumeReader {
     private final Disk disk;
     private final Path config;
 
+    /** By the volume's name. Each is for the directory that the volume had at its last pass. */
+    private final Map<String, Watched> watched = new ConcurrentHashMap<>();
+
+    private record Watched(String directory, MovedDirectories moved) {}
+
     VolumeReader(NodeServices node, StorageLayout layout, Disk disk, Path runDirectory) {
         this.node = node;
         this.layout = layout;
@@ -60,7 +67,9 @@ final class VolumeReader {
     /** Describes the volumes as they are now. Before a last pass it saves the time for syncing and measuring. */
     TransferPass begin(Collection<String> names, boolean last) throws IOException, InterruptedException {
         // Before the sync: a mapped page that is written during the sync changes its file's times only then.
-        var pass = TransferPass.newBuilder().setAt(Timestamps.of(node.clock().instant()));
+        var now = node.clock().instant();
+        var pass = TransferPass.newBuilder().setAt(Timestamps.of(now));
+        watched.keySet().removeIf(name -> !Files.exists(layout.volume(name)));
         for (var name : names) {
             var volume = node.volumes()
                     .inspect(name)
@@ -69,10 +78,16 @@ final class VolumeReader {
                 throw new WorkFailure("volume " + name + " is mounted from elsewhere: copy its data there");
             }
             var content = Files.readAttributes(volume.mountpoint(), BasicFileAttributes.class);
+            var directory = Disk.bootId() + " " + content.fileKey() + " " + content.creationTime();
+            var known = watched.get(name);
+            if (known == null || !known.directory().equals(directory)) {
+                known = new Watched(directory, new MovedDirectories(volume.mountpoint(), now));
+                watched.put(name, known);
+            }
             pass.putVolumes(
                     name,
                     TransferPass.Source.newBuilder()
-                            .setOrigin(Disk.bootId() + " " + content.fileKey() + " " + content.creationTime())
+                            .setOrigin(directory + " " + known.moved().first())
                             .setOptions(ByteString.copyFrom(
                                     Files.readAllBytes(layout.volume(name).resolve(StorageLayout.OPTIONS))))
                             .setBytes(last ? 0 : Disk.bytes(volume.mountpoint()))
@@ -104,22 +119,37 @@ final class VolumeReader {
             // The client gets the daemon's errors.
             return new ProgramConversation(daemon.urgent(request.getLast()).start(), false);
         }
-        var since = "@"
-                + BigDecimal.valueOf(
-                        Timestamps.instant(request.getSince()).minus(SLACK).toEpochMilli(), 3);
-        var arguments = new ArrayList<>(cloned ? List.of(live, content) : List.of(live));
-        arguments.addAll(List.of("-xdev", "-ignore_readdir_race", "-type", "f"));
-        // All files of a clone have new ctimes. Its mtimes show the files that were renamed in the volume meanwhile.
-        arguments.addAll(
-                cloned
-                        ? List.of("(", "-newermt", since, "-o", "-newerct", since, "-path", glob(live) + "/*", ")")
-                        : List.of("-newerct", since));
-        arguments.addAll(List.of("-printf", "./%P\\0"));
-        return new ProgramConversation(
-                new Program("find", arguments).urgent(request.getLast()).start(), request.getLast());
+        try {
+            return new ProgramConversation(
+                    changes(request, live, cloned ? Optional.of(content) : Optional.empty())
+                            .urgent(request.getLast())
+                            .start(),
+                    request.getLast());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new WorkFailure("the work was interrupted");
+        }
     }
 
-    private static String glob(String path) {
-        return path.replaceAll("[\\\\*?\\[]", "\\\\$0");
+    /** Prints the files that may differ from what an earlier pass has read, although size and time do not. */
+    private Program changes(TransferRequest request, String live, Optional<String> clone) throws InterruptedException {
+        var earlier = Timestamps.instant(request.getSince());
+        var known = watched.get(request.getVolume());
+        var moved = known == null
+                ? Optional.<List<String>>empty()
+                : known.moved().since(earlier, node.clock().instant());
+        var since = "@"
+                + BigDecimal.valueOf(moved.isPresent() ? earlier.minus(SLACK).toEpochMilli() : 0, 3);
+        var arguments = new ArrayList<>(List.of("."));
+        clone.ifPresent(arguments::add);
+        arguments.addAll(List.of("-ignore_readdir_race", "-type", "d", "-path", "./*", "(", "-false"));
+        moved.orElse(List.of()).forEach(inode -> arguments.addAll(List.of("-o", "-inum", inode)));
+        arguments.addAll(List.of(")", "-prune", "-exec", "sh", "-c", "find \"$@\" -type f -print0", "sh", "{}", "+"));
+        // All files of a clone have new ctimes. Its mtimes show the files that were renamed in the volume meanwhile.
+        arguments.addAll(List.of("-o", "-type", "f", "(", "-path", "./*", "-newerct", since));
+        clone.ifPresent(_ -> arguments.addAll(List.of("-o", "-path", "/*", "-newermt", since)));
+
+        arguments.addAll(List.of(")", "-printf", "./%P\\0"));
+        return new Program("find", arguments).directory(Path.of(live));
     }
 }

@@ -5,6 +5,7 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.ImageReference;
 import dev.muster.api.PortConfig;
 import dev.muster.api.ResourceRequirements;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.container.ProcessRules;
 import dev.muster.api.container.Signals;
@@ -203,7 +204,12 @@ final class Preparation {
                                 assigned.task(),
                                 expanded,
                                 handle));
-        var effective = effective(node.defaults().limited(expanded), handle);
+        var effective = effective(
+                node.defaults().limited(expanded),
+                handle,
+                assigned.revision()
+                        .filter(ServiceRevision::getImageVolumesInside)
+                        .isPresent());
         var all = new ArrayList<>(new TaskMounts(node).resolve(taskId, ClusterMounts.others(effective), handle));
         all.addAll(ClusterMounts.resolve(node.csi(), assigned, effective));
         mounts = all;
@@ -231,7 +237,7 @@ final class Preparation {
     }
 
     /** Fills in the image's values where the service sets none, for the fields that matter after the start. */
-    static ContainerSpec effective(ContainerSpec expanded, ImageHandle image) {
+    static ContainerSpec effective(ContainerSpec expanded, ImageHandle image, boolean imageVolumesInside) {
         var health = HealthCheck.merge(expanded.getHealthcheck(), image.config().healthcheck());
         var filled = expanded.toBuilder().setHealthcheck(health);
         if (expanded.getStopSignal().isEmpty()) {
@@ -243,7 +249,7 @@ final class Preparation {
         } catch (IllegalArgumentException e) {
             throw TaskFailure.fatal(String.valueOf(e.getMessage()));
         }
-        return TaskMounts.withImageVolumes(filled.build(), image);
+        return TaskMounts.withImageVolumes(filled.build(), image, imageVolumesInside);
     }
 
     private void network(SandboxPlan plan) throws InterruptedException {

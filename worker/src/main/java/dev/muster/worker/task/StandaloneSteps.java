@@ -26,7 +26,7 @@ public record StandaloneSteps(NodeServices node, AssignedTask assigned) {
     public ContainerSpec completed(ImageHandle image, KernelSettings kernel) {
         new Isolation(node, assigned, kernel).check(assigned.container());
         OciProcess.arguments(assigned.container(), image.config());
-        return Preparation.effective(assigned.container(), image);
+        return Preparation.effective(assigned.container(), image, false);
     }
 
     public LogOrigin logOrigin(Driver driver, ImageHandle image) {

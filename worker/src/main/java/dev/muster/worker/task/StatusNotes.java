@@ -6,15 +6,24 @@ import dev.muster.api.TaskStatus;
 import java.util.List;
 
 /** The remarks that a running task's status has besides its state. Texts are empty while all is well. Pure. */
-record StatusNotes(String logProblem, Listening listening, String portProblem, List<Integer> openRoutePorts) {
-    static final StatusNotes NONE = new StatusNotes("", Listening.LISTENING_OPEN, "", List.of());
+record StatusNotes(
+        String logProblem,
+        Listening listening,
+        String portProblem,
+        List<Integer> openRoutePorts,
+        List<String> imageVolumes) {
+    static final StatusNotes NONE = new StatusNotes("", Listening.LISTENING_OPEN, "", List.of(), List.of());
 
     StatusNotes withLog(String problem) {
-        return new StatusNotes(problem, listening, portProblem, openRoutePorts);
+        return new StatusNotes(problem, listening, portProblem, openRoutePorts, imageVolumes);
     }
 
     StatusNotes withPorts(Listening now, String problem, List<Integer> routed) {
-        return new StatusNotes(logProblem, now, problem, routed);
+        return new StatusNotes(logProblem, now, problem, routed, imageVolumes);
+    }
+
+    StatusNotes withImageVolumes(List<String> paths) {
+        return new StatusNotes(logProblem, listening, portProblem, openRoutePorts, paths);
     }
 
     TaskStatus addTo(TaskStatus status) {
@@ -22,8 +31,11 @@ record StatusNotes(String logProblem, Listening listening, String portProblem, L
             return status;
         }
         var between = logProblem.isEmpty() || portProblem.isEmpty() ? "" : "; ";
-        return status.toBuilder()
-                .setListening(listening)
+        var next = status.toBuilder();
+        if (!imageVolumes.isEmpty()) {
+            next.getContainerBuilder().clearImageVolumes().addAllImageVolumes(imageVolumes);
+        }
+        return next.setListening(listening)
                 .clearOpenRoutePorts()
                 .addAllOpenRoutePorts(openRoutePorts)
                 .setErr(portProblem + between + logProblem)

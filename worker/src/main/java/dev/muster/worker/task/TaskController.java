@@ -13,6 +13,7 @@ import dev.muster.worker.health.HealthCheck;
 import dev.muster.worker.health.HealthState;
 import dev.muster.worker.health.HealthWatch;
 import dev.muster.worker.health.ProbeRecord;
+import dev.muster.worker.journal.JournalFailure;
 import dev.muster.worker.runtime.ContainerExit;
 import dev.muster.worker.runtime.ContainerSummary.Phase;
 import dev.muster.worker.task.TaskSituation.Container;
@@ -256,6 +257,8 @@ final class TaskController {
         }
         exitWatch.start();
         watchHealth();
+        progress.remark(remarks ->
+                remarks.withImageVolumes(TaskMounts.hiddenByImage(assigned().container(), spec)));
         node.logs().watch(containerId, problem -> progress.remark(remarks -> remarks.withLog(problem)));
         portWatch.start(spec);
     }
@@ -353,13 +356,19 @@ final class TaskController {
         }
         lastFailure.logStart(reason, progress.assigned().task().getRestarts());
         var before = progress.status();
-        if (!(failure.temporary() && mayRetry)) {
-            failingSinceNanos = Optional.empty();
-            report(TaskEnding.failed(before, message, node.clock().instant()));
-            return;
-        }
-        if (!before.getErr().equals(message)) {
-            report(TaskEnding.withError(before, message, node.clock().instant()));
+        try {
+            if (!(failure.temporary() && mayRetry)) {
+                report(TaskEnding.failed(before, message, node.clock().instant()));
+                failingSinceNanos = Optional.empty();
+                return;
+            }
+            if (!before.getErr().equals(message)) {
+                report(TaskEnding.withError(before, message, node.clock().instant()));
+            }
+        } catch (JournalFailure e) {
+            // As on a full disk. The step is tried again, until its outcome can be recorded.
+            lastFailure.report(reason + "; " + e.getMessage());
+            remaining = TIMEOUT;
         }
         progress.pause(pause(failure.notBefore(), remaining));
         if (step instanceof TaskStep.Start) {

@@ -3,6 +3,7 @@ package dev.muster.worker.task;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.Mount;
+import dev.muster.api.NestedMounts;
 import dev.muster.api.VolumeOptions;
 import dev.muster.api.container.DockerDirectory;
 import dev.muster.api.container.MountRules;
@@ -30,6 +31,9 @@ final class TaskMounts {
     /** The timeout for a volume on a file server. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+    /** They are part of the task's status. */
+    private static final int MAX_HIDDEN = 8;
+
     private final LocalVolumes volumes;
     private final ImageService images;
     private final TaskTmpfs memory;
@@ -40,17 +44,31 @@ final class TaskMounts {
         this.memory = node.directories().memory();
     }
 
-    /** Adds an anonymous volume for each of the image's volume paths where nothing else is mounted. Pure. */
-    static ContainerSpec withImageVolumes(ContainerSpec spec, ImageHandle image) {
+    /**
+     * Adds an anonymous volume for each of the image's volume paths where nothing else is mounted. Pure.
+     *
+     * @param inside whether a path inside a named volume stays part of that volume
+     */
+    static ContainerSpec withImageVolumes(ContainerSpec spec, ImageHandle image, boolean inside) {
         var targets = new TreeSet<String>();
         spec.getMountsList().forEach(mount -> targets.add(clean(mount.getTarget())));
         var all = spec.toBuilder();
         for (var target : new TreeSet<>(image.config().volumes())) {
-            if (targets.add(clean(target))) {
+            if (targets.add(clean(target)) && !(inside && NestedMounts.inNamedVolume(spec.getMountsList(), target))) {
                 all.addMounts(Mount.newBuilder().setType(Mount.Type.VOLUME).setTarget(target));
             }
         }
         return all.build();
+    }
+
+    /** The paths at which {@link #withImageVolumes} has hidden a part of a named volume. Pure. */
+    static List<String> hiddenByImage(ContainerSpec written, ContainerSpec effective) {
+        return effective.getMountsList().stream()
+                .skip(written.getMountsCount())
+                .map(Mount::getTarget)
+                .filter(target -> NestedMounts.inNamedVolume(effective.getMountsList(), target))
+                .limit(MAX_HIDDEN)
+                .toList();
     }
 
     /** The mounts in the spec's order. Volumes are created, mounted and filled as a side effect. */
@@ -83,6 +101,20 @@ final class TaskMounts {
             case IMAGE -> throw TaskFailure.fatal("mounts of type image are not supported yet: " + mount.getSource());
             case UNRECOGNIZED -> throw TaskFailure.fatal("unknown type of mount for " + mount.getTarget());
         };
+    }
+
+    /** Fails if this node lacks what the mount needs. Creates nothing. */
+    void check(Mount mount) {
+        var driver = mount.getVolume().getDriver().getName();
+        if (mount.getType() == Mount.Type.BIND
+                && !mount.getBind().getCreateMountpoint()
+                && !mount.getSource().contains("{{")) {
+            bind(mount);
+        } else if (mount.getType() == Mount.Type.VOLUME
+                && !MountRules.isLocal(driver)
+                && !volumes.plugins().names().contains(driver.replaceFirst(":latest$", ""))) {
+            throw TaskFailure.fatal("there is no volume plugin " + driver);
+        }
     }
 
     private ContainerMount bind(Mount mount) {

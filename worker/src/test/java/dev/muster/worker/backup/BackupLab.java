@@ -43,6 +43,7 @@ final class BackupLab {
     final List<String> steps = new CopyOnWriteArrayList<>();
 
     Instant now = START;
+    String nodeId = "";
     Repository repository;
     Restic.Patience patience = new Restic.Patience(LIMITS, LIMITS, Duration.ofMillis(50), 3);
     List<ExecOutput> commandOutput =
@@ -88,7 +89,7 @@ final class BackupLab {
     }
 
     Restic restic() {
-        return new Restic(repository, root, patience);
+        return new Restic(repository, root, nodeId, patience);
     }
 
     private BackupWorks works() {

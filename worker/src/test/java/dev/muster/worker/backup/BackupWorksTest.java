@@ -1,5 +1,7 @@
 package dev.muster.worker.backup;
 
+import java.nio.file.attribute.FileTime;
+import dev.muster.worker.storage.Program;
 import static dev.muster.worker.backup.BackupLab.START;
 import static dev.muster.worker.backup.BackupLab.volume;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -81,6 +83,46 @@ class BackupWorksTest {
                 .hasMessageEndingWith("the oldest is from 2026-01-01T00:00:00Z");
         assertThatThrownBy(() -> lab.fetch(volume("other"), Optional.empty()))
                 .hasMessage("the backup target has no backup of volume other");
+    }
+
+    @Test
+    void aChangeThatKeepsSizeAndTimeIsBackedUp() throws Exception {
+        for (var text : List.of("one", "two")) {
+            Files.setLastModifiedTime(lab.write("db", text), FileTime.fromMillis(5000));
+            lab.now = lab.now.plusSeconds(60);
+            lab.backup(volume("db").setLive(true));
+        }
+
+        lab.fetch(volume("db"), Optional.empty());
+
+        assertThat(fetched("db")).hasContent("two");
+    }
+
+    @Test
+    void namesWhatARestoreWouldDamage() throws Exception {
+        new Program("sh", List.of("-c", "ln -s \"$(printf 'caf\\303\\251')\" good; touch -d 2300-01-01 late"))
+                .directory(lab.layout.volume("db").resolve("_data"))
+                .run()
+                .check();
+
+        assertThat(lab.backup(volume("db")).getBackupsOrThrow("db").getWarning())
+                .isEqualTo("a restore changes times after the year 2262, such as that of late");
+    }
+
+    @Test
+    @Tag("kernel")
+    void keepsTheLockOfAnotherHostOfTheSameName() throws Exception {
+        lab.nodeId = "node1";
+        var other = new ProcessBuilder("restic", "backup", "--stdin", "--no-cache", "--repo", lab.directory.toString());
+        other.environment().put("RESTIC_PASSWORD", "right");
+        var process = other.start();
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> Stream.of(lab.directory.resolve("locks").toFile().list())
+                        .anyMatch(name -> name.length() == 64));
+        // For this host, the process of another one is as absent as a dead one.
+        process.destroyForcibly().waitFor();
+
+        assertThatThrownBy(() -> lab.restic().prune()).hasMessageContaining("stays locked");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.muster.worker.runtime;
 
+import dev.muster.api.ContainerSpec;
 import dev.muster.worker.runtime.ContainerSummary.Phase;
 import dev.muster.worker.runtime.RuntimeFailure.Kind;
 import java.time.Duration;
@@ -159,6 +160,14 @@ public final class FakeRuntime implements ContainerRuntime {
                 throw new RuntimeFailure(Kind.INVALID, "executable file not found in $PATH");
             }
             return containers.put(plan.id(), new Container(plan, clock.instant()));
+        });
+    }
+
+    @Override
+    public void check(ImageHandle image, ContainerSpec spec) {
+        locked(() -> {
+            record("check", "check " + spec.getImage());
+            return spec;
         });
     }
 

@@ -94,6 +94,33 @@ class TransferTest {
     }
 
     @Test
+    void aMoveSeesDirectoriesThatHaveChangedPlaces() throws Exception {
+        var source = from.volume("db", "mkdir -p a/sub b/sub; echo 1 >a/sub/f; echo 2 >b/sub/f; touch -d @5 ?/sub/f");
+        var written = InstantSource.system().instant();
+        await().atMost(DEADLINE).until(() -> InstantSource.system().instant().isAfter(written.plusMillis(1100)));
+        send(false);
+        assertThat(to.run(receive(ReceiveWork.Mode.AHEAD))).isEmpty();
+
+        shell(source, "mv a c; mv b a; mv c b; touch a/later");
+
+        assertThat(to.run(receive(ReceiveWork.Mode.LAST))).isEmpty();
+        assertThat(describe(to.content("db"))).isEqualTo(describe(source));
+    }
+
+    @Test
+    void theStandbyCopyOfAVolumeThatItsHomeHasLostIsSetAside() throws Exception {
+        from.volume("db", "echo all >file");
+        send(true);
+        assertThat(to.run(receive(ReceiveWork.Mode.STANDBY))).isEmpty();
+
+        from.tasks.volumes.remove("db", false);
+        from.volume("db", "true");
+
+        assertThat(to.run(receive(ReceiveWork.Mode.STANDBY))).isEmpty();
+        assertThat(shell(to.storage.layout().aside(), "cat */db/_data/file")).isEqualTo("all\n");
+    }
+
+    @Test
     void aMoveSeesWritesToAMappedFileAndSurvivesARestartOfTheSender() throws Exception {
         var file = from.volume("db", "head -c 4096 /dev/zero >mapped").resolve("mapped");
         try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {

@@ -1,6 +1,7 @@
 package dev.muster.worker.runtime.containerd;
 
 import com.google.protobuf.Timestamp;
+import dev.muster.api.ContainerSpec;
 import dev.muster.api.container.Signals;
 import dev.muster.containerd.containers.Container;
 import dev.muster.containerd.tasks.Process;
@@ -16,6 +17,7 @@ import dev.muster.worker.runtime.ContainerSummary.Phase;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.ExecPlan;
 import dev.muster.worker.runtime.ExecResult;
+import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.runtime.RunningCommand;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.RuntimeFailure.Kind;
@@ -43,6 +45,7 @@ import java.util.function.LongSupplier;
 public final class ContainerdRuntime implements ContainerRuntime {
 
     private static final Path DEVICES = Path.of("/dev");
+    private static final String CHECK_ID = "start-check";
 
     private static final Duration KILL_LIMIT = Duration.ofSeconds(30);
 
@@ -122,11 +125,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
         try (RootFiles files = RootFiles.ofImage(roots, mounts);
                 MappedMounts mapped = new MappedMounts(plan)) {
             ContainerDisks.mark(mounts);
-            ContainerUser user = users.resolve(
-                    plan.image().chainId(),
-                    files,
-                    effectiveUser(plan),
-                    plan.spec().getGroupsList());
+            ContainerUser user = user(plan.image(), files, plan.spec());
             host.appArmorProfile().ifPresent(each -> AppArmor.keepLoaded());
             var devices = new OciSpec.Devices(HostDevices.of(plan.spec(), DEVICES), HostDevices.limited(plan.kernel()));
             ContainerPlan complete = plan.withMounts(mapped.binds(files.completed(plan.mounts())));
@@ -155,9 +154,21 @@ public final class ContainerdRuntime implements ContainerRuntime {
         }
     }
 
-    private static String effectiveUser(ContainerPlan plan) {
-        String wanted = plan.spec().getUser();
-        return wanted.isEmpty() ? plan.image().config().user() : wanted;
+    private ContainerUser user(ImageHandle image, RootFiles files, ContainerSpec spec) {
+        String wanted = spec.getUser().isEmpty() ? image.config().user() : spec.getUser();
+        return users.resolve(image.chainId(), files, wanted, spec.getGroupsList());
+    }
+
+    /** One at a time, so that the next call removes what a crash has left. */
+    @Override
+    public synchronized void check(ImageHandle image, ContainerSpec spec) {
+        HostDevices.of(spec, DEVICES);
+        disks.remove(CHECK_ID);
+        try (RootFiles files = RootFiles.ofImage(roots, disks.make(CHECK_ID, image))) {
+            user(image, files, spec);
+        } finally {
+            disks.remove(CHECK_ID);
+        }
     }
 
     @Override
