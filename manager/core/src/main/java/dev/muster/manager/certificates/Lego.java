@@ -122,7 +122,8 @@ final class Lego implements AutoCloseable {
     }
 
     private Exit run(List<String> arguments, Map<String, String> variables) throws IOException {
-        var command = new ArrayList<>(List.of("setpriv", "--pdeathsig=KILL", "--no-new-privs"));
+        var command =
+                new ArrayList<>(List.of("choom", "-n", "800", "--", "setpriv", "--pdeathsig=KILL", "--no-new-privs"));
         if (root) {
             command.addAll(List.of("--reuid=" + USER, "--regid=" + USER, "--clear-groups"));
         }

@@ -152,10 +152,7 @@ public final class Dependencies {
             case STARTED ->
                 tasks.anyMatch(Dependencies::hasStarted) ? Optional.empty() : Optional.of(name + " to start");
             // A task counts as running once its health check has passed, or if it has none.
-            case HEALTHY ->
-                tasks.anyMatch(task -> TaskStates.active(task) && isIn(task, TaskState.TASK_RUNNING))
-                        ? Optional.empty()
-                        : Optional.of(name + " to be healthy");
+            case HEALTHY -> tasks.anyMatch(TaskStates::runs) ? Optional.empty() : Optional.of(name + " to be healthy");
             case COMPLETED -> incomplete(other, tasks.toList());
             case UNRECOGNIZED -> Optional.of(name + " in a way that this manager does not know yet: update it");
         };

@@ -229,6 +229,11 @@ final class NetworkItems {
         if (TaskStates.stopRequested(task) || (task.getPurpose() != Task.Purpose.REPLICA && trial.isEmpty())) {
             return endpoint.setStopping(running);
         }
+        if (node.getStatus().getState() == NodeState.NODE_DOWN && task.getPurpose() == Task.Purpose.REPLICA) {
+            // Unless it can run nowhere else, it is told to stop in a moment.
+            boolean ran = task.getStatus().getState() == TaskState.TASK_RUNNING;
+            return endpoint.setServing(ran).setLastResort(ran).setNodeDown(ran);
+        }
         endpoint.setLastResort(running && task.getStatus().getListening() != Listening.LISTENING_OPEN);
         if (trial.isPresent() && (running || starting)) {
             var canary =

@@ -44,12 +44,7 @@ final class NodeItems {
             addFiles(state, revision, items);
             addLogin(state, revision, items);
             addMacvlans(state, task, items);
-            sharedImages(state, task)
-                    .forEach(image -> items.put(
-                            ItemKey.sharedImage(image.getId()),
-                            Assignment.newBuilder()
-                                    .setSharedImage(image.getBlobs(0))
-                                    .build()));
+            sharedImages(state, task).forEach(image -> addSharedImage(image, items));
             nextRevision(state, task).ifPresent(next -> {
                 addRevision(next, items);
                 addLogin(state, next, items);
@@ -102,6 +97,7 @@ final class NodeItems {
                 .clearMeta()
                 .clearStatus()
                 .clearSuccessor()
+                .clearAwaitsNode()
                 .clearStopsFirstSince()
                 .clearUpdate()
                 .build();
@@ -144,6 +140,12 @@ final class NodeItems {
                                         .build()));
             }
         }
+    }
+
+    private static void addSharedImage(SharedImage image, SortedMap<ItemKey, Assignment> items) {
+        items.put(
+                ItemKey.sharedImage(image.getId()),
+                Assignment.newBuilder().setSharedImage(image.getBlobs(0)).build());
     }
 
     private static void addRevision(ServiceRevision revision, SortedMap<ItemKey, Assignment> items) {
@@ -206,6 +208,11 @@ final class NodeItems {
             items.put(
                     ItemKey.work(work.getId()),
                     Assignment.newBuilder().setStorageWork(work).build());
+        }
+        for (var revision : Works.prepared(state, nodeId)) {
+            addLogin(state, revision, items);
+            SharedImages.usedBy(state, revision.getTask().getContainer())
+                    .forEach(image -> addSharedImage(image, items));
         }
         for (var attachment : state.node(nodeId).map(Node::getAttachmentsList).orElse(List.of())) {
             if (!attachment.getAddress().isEmpty()) {

@@ -10,11 +10,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -30,7 +27,7 @@ final class SentItems {
     private final Map<String, List<ItemKey>> tasks = new HashMap<>();
 
     private final Map<ItemKey, Needed> needed = new HashMap<>();
-    private SortedMap<ItemKey, Assignment> own = new TreeMap<>();
+    private List<ItemKey> own = List.of();
 
     /** The tasks that are to stop, and whose agent has not been told so. */
     private final Set<String> held = new HashSet<>();
@@ -38,7 +35,7 @@ final class SentItems {
     private Set<String> markedTasks = new TreeSet<>();
     private boolean ownMarked;
 
-    /** An item, and the number of tasks that need it. */
+    /** An item, and the number of tasks that need it. The node itself counts as one. */
     private record Needed(Assignment item, int tasks) {}
 
     /** @param holds whether the agent must not be told yet that the task with this id is to stop */
@@ -93,11 +90,12 @@ final class SentItems {
                 changes.add(AssignmentMessages.remove(ItemKey.task(taskId)));
             }
         }
+        if (ownMarked) {
+            released.addAll(own);
+            own = need(NodeItems.ofNode(target, nodeId), changes);
+        }
         // Last, so that an item that passes from one task to another is not sent again.
         released.forEach(key -> release(key, changes));
-        if (ownMarked) {
-            updateOwn(NodeItems.ofNode(target, nodeId), changes);
-        }
         markedTasks = new TreeSet<>();
         ownMarked = false;
         return changes;
@@ -136,19 +134,5 @@ final class SentItems {
         if (left == null) {
             changes.add(AssignmentMessages.remove(key));
         }
-    }
-
-    private void updateOwn(SortedMap<ItemKey, Assignment> next, List<AssignmentChange> changes) {
-        next.forEach((key, item) -> {
-            if (!Objects.equals(item, own.get(key))) {
-                changes.add(AssignmentMessages.set(item));
-            }
-        });
-        for (var key : own.keySet()) {
-            if (!next.containsKey(key)) {
-                changes.add(AssignmentMessages.remove(key));
-            }
-        }
-        own = next;
     }
 }

@@ -158,6 +158,7 @@ final class TaskReports {
             return Optional.empty();
         }
         return Optional.of(task.get().toBuilder()
+                .clearAwaitsNode()
                 .setStatus(bounded.toBuilder().setAppliedAt(Timestamps.of(now)))
                 .build());
     }

@@ -111,6 +111,7 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.removeVolume(), (control, q) -> control.volumes().remove(q));
         on(RouteCalls.listRoutes(), (control, q) -> control.routes().list(q));
         on(StorageCalls.listStorage(), (control, q) -> control.storage().list(q));
+        on(StorageCalls.getBackupStatus(), (control, q) -> control.storage().status(q));
         on(StorageCalls.backupVolume(), (control, q) -> control.storage().backup(q));
         on(StorageCalls.moveVolume(), (control, q) -> control.storage().move(q));
         on(StorageCalls.moveNodeVolumes(), (control, q) -> control.storage().moveAll(q));

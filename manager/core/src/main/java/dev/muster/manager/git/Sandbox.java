@@ -98,7 +98,7 @@ final class Sandbox implements AutoCloseable {
                 Math.clamp(Duration.between(git.clock().instant(), deadline).toMillis(), 1, timeout.toMillis());
         var command = new ArrayList<>(List.of("timeout", "--signal=KILL", millis / 1000.0 + "s"));
         command.addAll(List.of("prlimit", "--core=0", "--fsize=" + git.maxBytes(), "--data=" + MAX_MEMORY_BYTES));
-        command.addAll(List.of("setpriv", "--no-new-privs"));
+        command.addAll(List.of("choom", "-n", "800", "--", "setpriv", "--no-new-privs"));
         if (root) {
             command.addAll(List.of("--reuid=" + USER, "--regid=" + USER, "--clear-groups"));
         }

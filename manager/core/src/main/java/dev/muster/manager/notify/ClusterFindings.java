@@ -87,7 +87,7 @@ record ClusterFindings(ClusterState state, Instant now) {
             return new Failed(
                     subject, "lacks the backup that was due at " + Timestamps.instant(volume.getBackupDueAt()));
         }
-        // A change of the schedule ends the failure too, so the text gives the time.
+
         return volume.getBackupsCount() == 0
                 ? Finding.UNDECIDED
                 : new Ended("was last backed up at "
@@ -123,6 +123,11 @@ record ClusterFindings(ClusterState state, Instant now) {
 
     Finding sharedImages() {
         var problems = ImageHealth.problems(state);
+        if (problems.stream()
+                .anyMatch(one -> one.isLost()
+                        && one.image().getAwaitedList().stream().anyMatch(state.managers()::containsKey))) {
+            return Finding.UNDECIDED;
+        }
         var attempt = problems.stream().anyMatch(ImageHealth::isUnavailable) ? "unavailable" : "";
         return ImageHealth.warning(problems)
                 .<Finding>map(text -> new Failed("Shared images", text, attempt))

@@ -1,6 +1,7 @@
 package dev.muster.manager.orchestrator;
 
 import dev.muster.manager.loop.ControlLoop;
+import dev.muster.manager.orchestrator.enforcer.BoundTaskReconciler;
 import dev.muster.manager.orchestrator.enforcer.LostNodeReconciler;
 import dev.muster.manager.orchestrator.enforcer.MoveReconciler;
 import dev.muster.manager.orchestrator.global.GlobalReconciler;
@@ -34,6 +35,7 @@ public final class Orchestrators {
                 new RestartReconciler(),
                 new StartReconciler(),
                 new MoveReconciler(),
+                new BoundTaskReconciler(),
                 new LostNodeReconciler(),
                 new HistoryReconciler(),
                 new RemovalReconciler(),

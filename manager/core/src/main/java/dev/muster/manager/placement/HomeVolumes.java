@@ -5,6 +5,7 @@ import dev.muster.api.Replicas;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
+import dev.muster.api.VolumeLabels;
 import dev.muster.api.container.MountRules;
 import dev.muster.api.gotemplate.TemplateFailure;
 import dev.muster.api.template.Expansion;
@@ -18,9 +19,6 @@ import java.util.stream.Stream;
  * Pure.
  */
 public final class HomeVolumes {
-    /** A volume with this label, and the value {@code true}, may be empty wherever its service starts. */
-    public static final String MAY_START_EMPTY = "muster.start-empty";
-
     private HomeVolumes() {}
 
     /** The names of these volumes for the tasks of one slot. */
@@ -40,12 +38,18 @@ public final class HomeVolumes {
             return List.of();
         }
         var volumes = of(revision, slot);
-        long atOnce = spec.hasReplicatedJob() ? Replicas.maxConcurrent(spec.getReplicatedJob()) : Replicas.of(spec);
-        if (volumes.isEmpty() || atOnce <= 1) {
+        if (volumes.isEmpty() || hasOneTaskOnNode(spec)) {
             return volumes;
         }
         var ofNext = of(revision, slot + 1);
         return volumes.stream().filter(volume -> !ofNext.contains(volume)).toList();
+    }
+
+    /** Whether the service has one task at a time, or one on each node. */
+    public static boolean hasOneTaskOnNode(ServiceSpec spec) {
+        return spec.hasGlobal()
+                || spec.hasGlobalJob()
+                || (spec.hasReplicatedJob() ? Replicas.maxConcurrent(spec.getReplicatedJob()) : Replicas.of(spec)) <= 1;
     }
 
     /** The names of these volumes as the spec has them, with their placeholders. */
@@ -81,8 +85,10 @@ public final class HomeVolumes {
                                 unknown, unknown, slot == 0 ? unknown : Long.toUnsignedString(slot))));
     }
 
-    private static boolean staysWhereItIs(Mount mount) {
-        return isLocal(mount) && !Boolean.parseBoolean(mount.getVolume().getLabelsOrDefault(MAY_START_EMPTY, ""));
+    /** Whether the mount is a local volume that may not start empty. */
+    public static boolean staysWhereItIs(Mount mount) {
+        return isLocal(mount)
+                && !Boolean.parseBoolean(mount.getVolume().getLabelsOrDefault(VolumeLabels.MAY_START_EMPTY, ""));
     }
 
     /** Whether the mount is a named volume whose content is on the disk of its node. */

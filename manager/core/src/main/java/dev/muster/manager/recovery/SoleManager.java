@@ -11,6 +11,7 @@ import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.state.Verdict;
 import java.time.Instant;
 
@@ -66,6 +67,11 @@ public final class SoleManager {
             node.getDescriptionBuilder().setHostname(survivor.hostname());
             changes.create(asManager(node, survivor, now));
         }
+        // It may have their layers from a backup, and says so in a moment.
+        SharedImages.all(state).stream()
+                .filter(image -> known.isEmpty())
+                .forEach(image -> changes.update(
+                        image.toBuilder().addAwaited(survivor.nodeId()).build()));
         return apply(state, changes);
     }
 

@@ -1,6 +1,6 @@
 package dev.muster.manager.recovery;
 
-import dev.muster.api.Cluster;
+import dev.muster.api.BackupTarget;
 import dev.muster.api.Repository;
 import dev.muster.api.SavedState;
 import dev.muster.api.StorageFailure;
@@ -8,6 +8,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.control.backup.StateRecords;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.UnsentChanges;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -18,7 +19,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Saves the cluster's state on one manager when that is due, and on the leader also sends it to the backup target. A failure
+ * Saves the cluster's state on one manager when that is due, and on the leader also sends it to the backup target, then and
+ * after each change by a user. A failure
  * is recorded in the cluster, and the step is tried again. One thread.
  */
 public final class StateSaves {
@@ -29,10 +31,20 @@ public final class StateSaves {
     /** A manager that has just started has more urgent work, and may still be reading its log. */
     private static final Duration START_DELAY = Duration.ofMinutes(1);
 
+    /** The wait after a change, so that the commands of one script make one snapshot. */
+    private static final Duration CHANGE_DELAY = Duration.ofSeconds(10);
+
+    /** The least time between two snapshots, which leaves half a minute for sending. */
+    private static final Duration CHANGE_PAUSE = Duration.ofSeconds(30);
+
+    /** Pruning takes longer than sending, and a leader that dies meanwhile leaves the repository locked. */
+    private static final int SENDS_PER_PRUNING = 10;
+
     /** Adds a state's file and its shared images to a repository; throws {@link ControlFailure}. */
     public interface Sender {
         /** Returns what is wrong with the images, if only the file has arrived whole. */
-        Optional<String> send(Repository repository, Path file, ClusterState state, String manager, Instant at);
+        Optional<String> send(
+                Repository repository, Path file, ClusterState state, String manager, Instant at, boolean prune);
     }
 
     private final SavedStates files;
@@ -46,6 +58,9 @@ public final class StateSaves {
     private Instant saveFailed = Instant.MIN;
     private boolean unsent;
     private int sentWithoutImages;
+    private Instant lastSend = Instant.MIN;
+    private Instant pruned = Instant.MIN;
+    private int sendsSincePruning;
     private String logged = "";
 
     public StateSaves(
@@ -67,27 +82,45 @@ public final class StateSaves {
     /**
      * Does what is due. Asks other managers only then, and throws {@link ControlFailure} if they do not answer.
      *
-     * @param cluster as this manager knows it
+     * @param state as this manager knows it
      */
-    public void pass(Cluster cluster, boolean leads) {
+    public void pass(ClusterState state, boolean leads) {
+        if (state.cluster().isEmpty()) {
+            return;
+        }
+        var cluster = state.cluster().get();
         var target = cluster.getBackupTarget();
-        boolean justSet = Timestamps.instant(target.getSetAt()).isAfter(started);
-        if (isWithin(START_DELAY, started) && !justSet) {
+        boolean sends = leads && cluster.hasBackupTarget();
+        boolean changed = sends && isChangeDue(state, target);
+        if (isWithin(START_DELAY, started)
+                && !changed
+                && !Timestamps.instant(target.getSetAt()).isAfter(started)) {
             return;
         }
         if (!isWithin(RETRY, saveFailed)) {
             unsent |= saveIfDue();
         }
-        unsent &= leads && cluster.hasBackupTarget();
-        if (leads
-                && cluster.hasBackupTarget()
-                && (unsent
-                        || target.hasStateFailure()
-                        || !isWithin(INTERVAL, Timestamps.instant(target.getStateSentAt())))
-                && !isWithin(
-                        sendRetry(), Timestamps.instant(target.getStateFailure().getAt()))) {
+        unsent &= sends;
+        boolean due =
+                unsent || target.hasStateFailure() || !isWithin(INTERVAL, Timestamps.instant(target.getStateSentAt()));
+        if (changed
+                || (sends
+                        && due
+                        && !isWithin(
+                                sendRetry(),
+                                Timestamps.instant(target.getStateFailure().getAt())))) {
             send().ifPresent(this::log);
         }
+    }
+
+    private boolean isChangeDue(ClusterState state, BackupTarget target) {
+        return !isWithin(CHANGE_PAUSE, lastSend)
+                && !isWithin(
+                        CHANGE_PAUSE,
+                        Timestamps.instant(target.getStateFailure().getAt()))
+                && UnsentChanges.since(state)
+                        .filter(since -> !isWithin(CHANGE_DELAY, since))
+                        .isPresent();
     }
 
     /** Each state that arrives without its images displaces an older one at the target, so those attempts become rare. */
@@ -131,11 +164,13 @@ public final class StateSaves {
         var target = cluster.getBackupTarget();
         var at = clock.instant();
         unsent = false;
+        lastSend = at;
+        boolean prune = sendsSincePruning >= SENDS_PER_PRUNING || !isWithin(INTERVAL, pruned);
         Optional<String> lacking;
         try {
             var file = files.outgoing(state, at);
             try {
-                lacking = sender.send(target.getState(), file, state, hostname, at);
+                lacking = sender.send(target.getState(), file, state, hostname, at, prune);
             } finally {
                 Files.deleteIfExists(file);
             }
@@ -144,14 +179,20 @@ public final class StateSaves {
             records.sent(target, stored -> stored.setStateFailure(failure));
             return Optional.of("the cluster's state was not sent to the backup target: " + failure.getMessage());
         }
+        pruned = prune ? at : pruned;
+        sendsSincePruning = prune ? 1 : sendsSincePruning + 1;
         if (lacking.isPresent()) {
             sentWithoutImages++;
             var failure = failure("the backup is incomplete: " + lacking.get());
-            records.sent(target, stored -> stored.setStateFailure(failure));
+            records.sent(target, stored -> stored.setStateFailure(failure).setStateVersion(state.version()));
             return Optional.of(failure.getMessage());
         }
         sentWithoutImages = 0;
-        records.sent(target, stored -> stored.setStateSentAt(Timestamps.of(at)).clearStateFailure());
+        records.sent(
+                target,
+                stored -> stored.setStateSentAt(Timestamps.of(at))
+                        .setStateVersion(state.version())
+                        .clearStateFailure());
         logged = "";
         return Optional.empty();
     }

@@ -14,6 +14,8 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.schedule.ScheduledJobs;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
 import dev.muster.stack.label.AutoscaleSpec;
 import dev.muster.stack.label.RouteLabels;
 import java.time.Instant;
@@ -36,8 +38,19 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
 
     /** A new service. */
     public static SpecChange created(String id, ServiceSpec spec, Instant now) {
-        var service =
-                Service.newBuilder().setId(id).setSpec(spec).setRevision(1).setLatestRevision(1);
+        return created(Service.newBuilder().setId(id), spec, now);
+    }
+
+    /** A new service with what the cluster's feature level gives it for its whole life. */
+    public static SpecChange created(ClusterState state, String id, ServiceSpec spec, Instant now) {
+        return created(
+                Service.newBuilder().setId(id).setImageVolumesInside(state.featureLevel() >= FeatureLevels.SAFE_DATA),
+                spec,
+                now);
+    }
+
+    private static SpecChange created(Service.Builder service, ServiceSpec spec, Instant now) {
+        service.setSpec(spec).setRevision(1).setLatestRevision(1);
         runAgain(service, spec, now);
         return new SpecChange(
                 PreStarts.updated(Service.getDefaultInstance(), service.build()),
@@ -225,6 +238,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
                 .setTask(spec.getTask())
                 .setEndpoint(spec.getEndpoint())
                 .addAllRoutePorts(RouteLabels.ports(spec))
+                .setImageVolumesInside(service.getImageVolumesInside())
                 .build();
     }
 

@@ -15,12 +15,13 @@ import dev.muster.api.ResourceRequirements;
 import dev.muster.api.Resources;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.TmpfsOptions;
+import dev.muster.api.VolumeLabels;
 import dev.muster.api.VolumeOptions;
 import java.time.Duration;
 
 /**
  * A task's spec as far as it makes a difference to a task that runs: an explicit default equals an omitted one, and the
- * restart policy, which is for what comes after the task, is left out. Pure.
+ * restart policy and the policies of volumes, which only managers follow, are left out. Pure.
  */
 final class TaskShape {
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(10);
@@ -115,7 +116,8 @@ final class TaskShape {
         if (shape.getBind().equals(BindOptions.getDefaultInstance())) {
             shape.clearBind();
         }
-        if (mount.getVolume().equals(VolumeOptions.getDefaultInstance())) {
+        VolumeLabels.POLICY.forEach(shape.getVolumeBuilder()::removeLabels);
+        if (shape.getVolume().equals(VolumeOptions.getDefaultInstance())) {
             shape.clearVolume();
         }
         if (mount.getTmpfs().equals(TmpfsOptions.getDefaultInstance())) {

@@ -11,6 +11,7 @@ import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.placement.Constraint;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.FailureHistory;
+import dev.muster.manager.placement.VolumeHolder;
 import dev.muster.manager.scheduler.VolumeSharers.Sharer;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -304,6 +305,14 @@ final class PlacementPass {
     }
 
     private void assign(TaskGroup group, Task task, Candidate candidate, Optional<Task> former, String message) {
+        // A task that only gets ready is held back later, by the loop that starts it.
+        var holder = task.getDesiredState() == TaskState.TASK_READY
+                ? Optional.<VolumeHolder>empty()
+                : VolumeHolder.against(state, task, candidate.node().getId());
+        if (holder.isPresent()) {
+            explain(List.of(task), holder.get().reason());
+            return;
+        }
         remaining--;
         candidates.chosen(group.serviceId(), candidate);
         addresses.placed(candidate.node(), group.networks());

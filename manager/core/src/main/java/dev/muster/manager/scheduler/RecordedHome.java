@@ -1,17 +1,11 @@
 package dev.muster.manager.scheduler;
 
-import com.google.protobuf.Timestamp;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
-import dev.muster.api.RoughDuration;
 import dev.muster.api.StorageOperations;
-import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
-import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.placement.NewestCopy;
 import dev.muster.manager.placement.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,7 +45,7 @@ record RecordedHome(ClusterState state, List<Volume> records) {
                 .flatMap(volume -> held(volume).stream())
                 .findFirst()
                 .or(() -> records.stream()
-                        .flatMap(volume -> lost(volume).stream())
+                        .flatMap(volume -> NewestCopy.of(state, volume).advice().stream())
                         .findFirst())
                 .or(this::apart);
     }
@@ -62,37 +56,6 @@ record RecordedHome(ClusterState state, List<Volume> records) {
                         + StorageOperations.title(
                                 operation,
                                 id -> state.node(id).map(FilterDetails::name).orElse(id)));
-    }
-
-    private Optional<String> lost(Volume volume) {
-        var home = state.node(volume.getHome());
-        if (!NodeEligibility.unreachable(home)) {
-            return Optional.empty();
-        }
-        var name = volume.getName();
-        var where = "volume " + name + " is on " + volume.getHomeName() + ", which is "
-                + (home.isPresent() ? "down" : "removed") + "; ";
-        var lostAt = home.map(node -> Timestamps.instant(node.getStatus().getSince()));
-        var standby = state.node(volume.getStandby().getNodeId());
-        if (!NodeEligibility.unreachable(standby)) {
-            return Optional.of(where + FilterDetails.name(standby.orElseThrow()) + " has a copy from "
-                    + before(volume.getStandby().getAt(), lostAt) + ": muster volume promote " + name);
-        }
-        if (volume.getBackupsCount() > 0) {
-            return Optional.of(where + "there is a backup from "
-                    + before(volume.getBackupsList().getLast().getAt(), lostAt) + ": muster volume restore " + name);
-        }
-        // Without a copy, the usual explanation of a node that is down says all.
-        return home.isPresent()
-                ? Optional.empty()
-                : Optional.of(where + "to start without its data: muster volume forget " + name);
-    }
-
-    private static String before(Timestamp time, Optional<Instant> lostAt) {
-        return lostAt.map(
-                        lost -> LetterCase.lower(RoughDuration.words(Duration.between(Timestamps.instant(time), lost)))
-                                + " earlier")
-                .orElse(Instant.ofEpochSecond(time.getSeconds()).toString());
     }
 
     private Optional<String> apart() {

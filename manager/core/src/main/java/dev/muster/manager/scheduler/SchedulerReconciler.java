@@ -110,7 +110,7 @@ public final class SchedulerReconciler implements ControlLoop {
                     .subMap(serviceId + ".", serviceId + "/")
                     .forEach((revisionId, tasks) -> groups.computeIfAbsent(revisionId, _ -> group(state, tasks)));
         }
-        if (touched.touches(Kind.KIND_VOLUME)) {
+        if (touched.touches(Kind.KIND_VOLUME) || touched.touches(Kind.KIND_SERVICE)) {
             state.taskQueries().waitingTasks().forEach((revisionId, tasks) -> {
                 if (HomeVolumes.hasLocal(
                         state.revision(tasks.firstEntry().getValue()).getTask())) {

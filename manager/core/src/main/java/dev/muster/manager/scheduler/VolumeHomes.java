@@ -5,6 +5,7 @@ import dev.muster.api.Node;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
+import dev.muster.api.VolumeLabels;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.HomeVolumes;
 import dev.muster.manager.scheduler.VolumeSharers.Sharer;
@@ -206,7 +207,7 @@ final class VolumeHomes {
         return reasons + (here.size() == 1 ? "volume " : "volumes ") + String.join(", ", here)
                 + (here.size() == 1 ? " is on " : " are on ") + FilterDetails.name(home)
                 + obstacle.map(text -> ", " + text).orElse("")
-                + "; the volume label " + HomeVolumes.MAY_START_EMPTY
+                + "; the volume label " + VolumeLabels.MAY_START_EMPTY
                 + "=true lets the service start elsewhere without the data";
     }
 

@@ -68,13 +68,16 @@ final class VolumeSharers {
                         .limit(MAX_SERVICES))
                 .toList();
         for (var service : services) {
-            if (!service.getPendingDelete() && !seen.contains(service.getId())) {
+            if (!seen.contains(service.getId())) {
                 var revision =
                         state.revision(service.getId(), service.getRevision()).orElseThrow();
                 var volumes = HomeVolumes.exclusive(service.getSpec(), revision, slot);
-                if (volumes.stream().anyMatch(from.volumes()::contains)) {
+                var node = node(service, slot, volumes);
+                // A service that is being removed may have written what its node has not reported yet.
+                if (volumes.stream().anyMatch(from.volumes()::contains)
+                        && (node.isPresent() || !service.getPendingDelete())) {
                     seen.add(service.getId());
-                    found.add(new Sharer(revision, volumes, node(service, slot, volumes)));
+                    found.add(new Sharer(revision, volumes, node));
                 }
             }
         }

@@ -1,6 +1,6 @@
 package dev.muster.manager.scheduler;
 
-import dev.muster.manager.placement.HomeVolumes;
+import dev.muster.api.VolumeLabels;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
@@ -14,7 +14,7 @@ public enum WaitingReason {
     PORT("host-mode port already in use"),
     PLATFORM("unsupported platform"),
     /** The task waits for the node that has its data. */
-    VOLUME(HomeVolumes.MAY_START_EMPTY),
+    VOLUME(VolumeLabels.MAY_START_EMPTY),
     OTHER("");
 
     private final String words;

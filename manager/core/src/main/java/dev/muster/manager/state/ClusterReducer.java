@@ -19,7 +19,7 @@ public final class ClusterReducer {
      * The greatest feature level whose rules are known here. The cluster's level is raised, by a change to the cluster
      * object, only when all managers have reached it; a rule that is new in a level asks for the state's level.
      */
-    public static final int FEATURE_LEVEL = 11;
+    public static final int FEATURE_LEVEL = 12;
 
     private ClusterReducer() {}
 

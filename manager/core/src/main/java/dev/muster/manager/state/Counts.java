@@ -32,7 +32,7 @@ public final class Counts {
                     continue;
                 }
                 var active = TaskStates.active(task);
-                if (active && task.getStatus().getState() == TaskState.TASK_RUNNING) {
+                if (TaskStates.runs(task)) {
                     running++;
                 }
                 slotIsWanted |= active || (isJob && task.getStatus().getState() == TaskState.TASK_COMPLETE);

@@ -77,6 +77,9 @@ public final class FeatureLevels {
     /** Shared images and signatures: an older manager cannot read them, and an older agent would ask a registry. */
     public static final int IMAGES = 11;
 
+    /** Tasks that await their node, and more steps of operations: an older leader or agent knows neither. */
+    public static final int SAFE_DATA = 12;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */

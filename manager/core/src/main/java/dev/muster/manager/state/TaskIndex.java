@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param running how many tasks of a service run and are not told to stop
  * @param waiting tasks that wait for the scheduler and are still wanted, by revision
  * @param placeless wanted tasks that were considered, and got no node or no address
+ * @param awaitingNode tasks that are kept although their node is down
  * @param failing wanted tasks in whose slot others failed lately, by revision
  * @param loads the total load of the tasks assigned to each node
  */
@@ -41,6 +42,7 @@ record TaskIndex(
         PersistentMap<String, Integer> running,
         Index<String, Task> waiting,
         PersistentMap<String, Task> placeless,
+        PersistentMap<String, Task> awaitingNode,
         Index<String, Task> failing,
         PersistentMap<String, NodeLoad> loads) {
     static final TaskIndex EMPTY = new TaskIndex(
@@ -52,6 +54,7 @@ record TaskIndex(
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             Index.ofTexts(),
+            PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             Index.ofTexts(),
             PersistentMap.ofTexts());
@@ -99,6 +102,7 @@ record TaskIndex(
                 countRunning(replica(before), replica(after)),
                 waiting.with(id, awaitedRevision(before), awaitedRevision(after), after),
                 after != null && isPlaceless(after) ? placeless.plus(id, after) : placeless.minus(id),
+                after != null && after.getAwaitsNode() ? awaitingNode.plus(id, after) : awaitingNode.minus(id),
                 failing.with(id, failingRevision(before), failingRevision(after), after),
                 weigh(before, after, revisions));
     }
@@ -183,7 +187,7 @@ record TaskIndex(
     }
 
     private static boolean runs(@Nullable Task task) {
-        return task != null && task.getStatus().getState() == TaskState.TASK_RUNNING && TaskStates.active(task);
+        return task != null && TaskStates.runs(task);
     }
 
     private PersistentMap<String, NodeLoad> weigh(

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -72,6 +73,11 @@ public final class TaskQueries {
     /** Wanted tasks that were considered, and got no node or no address, by id. */
     public Collection<Task> placelessTasks() {
         return index.placeless().values();
+    }
+
+    /** Tasks that are kept although their node is down, by id. */
+    public Map<String, Task> tasksAwaitingNodes() {
+        return index.awaitingNode();
     }
 
     /** Wanted tasks of the revision that remember failures in their slot, by id. */

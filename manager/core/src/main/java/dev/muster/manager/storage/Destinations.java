@@ -1,15 +1,21 @@
 package dev.muster.manager.storage;
 
 import dev.muster.api.Node;
+import dev.muster.api.PortAddresses;
+import dev.muster.api.PortConfig;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.FreeResources;
 import dev.muster.manager.placement.HostAccess;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.placement.Platforms;
+import dev.muster.manager.settings.HostListeners;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +26,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Judges nodes as the home of volumes, and remembers what earlier choices will need there. One thread. */
 public final class Destinations {
@@ -62,6 +70,14 @@ public final class Destinations {
         planned.computeIfAbsent(nodeId, _ -> new ArrayList<>()).addAll(group.uses());
     }
 
+    /** Why the tasks that an operation is about to stop could no longer start on its node. */
+    Optional<String> obstacle(StorageOperation operation) {
+        var uses = VolumeGroup.stoppedBy(state, operation, operation.getFrom());
+        return state.node(operation.getTo())
+                .filter(node -> !uses.isEmpty() && !node.getId().equals(operation.getFrom()))
+                .flatMap(node -> obstacle(new VolumeGroup(Set.of(), uses), List.of(), node));
+    }
+
     /** Why the services of the group could not run on the node with these volumes. */
     public Optional<String> obstacle(VolumeGroup group, Collection<String> arriving, Node node) {
         var host = Operations.hostname(state, node.getId());
@@ -70,7 +86,7 @@ public final class Destinations {
                         ? Optional.empty()
                         : Optional.of(host + " is not available for new tasks"))
                 .or(() -> group.uses().stream()
-                        .flatMap(use -> unfit(use.service(), node).stream())
+                        .flatMap(use -> unfit(use.service(), node).or(() -> takenPort(use, node)).stream())
                         .findFirst()
                         .map(reason -> host + reason))
                 .or(() -> hasRoom(group, node)
@@ -85,15 +101,36 @@ public final class Destinations {
 
     /** A node lists a volume for a few seconds after it has set it aside. */
     private boolean hasOwn(String name, String nodeId) {
-        return state.nodesWithVolume(name).contains(nodeId)
-                && state.operations().values().stream()
-                        .noneMatch(one -> one.getFrom().equals(nodeId)
-                                && one.getStep() == StorageOperation.Step.DONE
-                                && one.getType() == StorageOperation.Type.MOVE
-                                && Timestamps.instant(one.getStepAt())
-                                        .plus(LISTED_AFTER_MOVE)
-                                        .isAfter(now)
-                                && StorageOperations.names(one).contains(name));
+        var volume = state.volumes().getOrDefault(name, Volume.getDefaultInstance());
+        boolean justLeft =
+                Timestamps.instant(volume.getHomedAt()).plus(LISTED_AFTER_MOVE).isAfter(now)
+                        && state.operations().values().stream()
+                                .anyMatch(one -> one.getType() == StorageOperation.Type.MOVE
+                                        && one.getFrom().equals(nodeId)
+                                        && StorageOperations.names(one).contains(name));
+        return state.nodesWithVolume(name).contains(nodeId) && !justLeft;
+    }
+
+    /** A port in host mode that a task or a process of the node has, or that an earlier choice needs there. */
+    private Optional<String> takenPort(VolumeGroup.Use use, Node node) {
+        return hostPorts(use.revision())
+                .filter(port -> HostListeners.ports(node, port.getProtocol()).contains(port.getPublishedPort())
+                        || Stream.concat(
+                                        state.tasksByNode(node.getId()).values().stream()
+                                                .filter(TaskStates::holds)
+                                                .map(state::revision),
+                                        planned.getOrDefault(node.getId(), List.of()).stream()
+                                                .map(VolumeGroup.Use::revision))
+                                .flatMap(Destinations::hostPorts)
+                                .anyMatch(other -> other.getProtocol() == port.getProtocol()
+                                        && other.getPublishedPort() == port.getPublishedPort()))
+                .findFirst()
+                .map(port -> " has port " + port.getPublishedPort() + " in use, which service " + use.serviceName()
+                        + " needs");
+    }
+
+    private static Stream<PortConfig> hostPorts(ServiceRevision revision) {
+        return revision.getEndpoint().getPortsList().stream().filter(PortAddresses::isOnHost);
     }
 
     private static Optional<String> unfit(Service service, Node node) {
@@ -114,14 +151,24 @@ public final class Destinations {
     private boolean hasRoom(VolumeGroup group, Node node) {
         var free = FreeResources.of(node);
         free.take(state.load(node.getId()).nanoCpus(), state.load(node.getId()).memoryBytes());
+        if (group.uses().stream()
+                .anyMatch(use -> use.revision()
+                                .getTask()
+                                .getResources()
+                                .getReservations()
+                                .getGenericCount()
+                        > 0)) {
+            state.tasksByNode(node.getId()).values().stream()
+                    .filter(TaskStates::holds)
+                    .forEach(task -> free.takeGeneric(task.getAssignedResourcesList()));
+        }
         var uses = new ArrayList<>(planned.getOrDefault(node.getId(), List.of()));
         uses.addAll(group.uses());
         for (var use : uses) {
             var reserved = use.service().getSpec().getTask().getResources().getReservations();
-            if (!free.covers(reserved)) {
+            if (free.claim(reserved).isEmpty()) {
                 return false;
             }
-            free.take(reserved.getNanoCpus(), reserved.getMemoryBytes());
         }
         return true;
     }

@@ -6,7 +6,6 @@ import dev.muster.api.Cluster;
 import dev.muster.api.Durations;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
-import dev.muster.api.RetireWork;
 import dev.muster.api.StorageFailure;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
@@ -72,20 +71,20 @@ final class DuePass {
                     prune(target);
                 });
         due(StorageOperation.Type.STANDBY, DuePass::standbyAt).forEach(this::standby);
-        idle(StorageOperation.Type.STANDBY)
-                .filter(volume -> volume.hasStandby()
-                        && (!volume.getPolicy().hasStandby() || volume.getHome().isEmpty()))
-                .toList()
-                .forEach(this::dropStandby);
+        idle(StorageOperation.Type.STANDBY).filter(Volume::hasStandby).toList().forEach(this::dropStandby);
         return new Decision(changeSets, wakeup);
     }
 
+    /** Standby copies go on beside a move or a restore, until that holds the volume. */
     private Stream<Volume> idle(StorageOperation.Type type) {
         var busy = active.stream()
-                .filter(one -> one.getType() == type || StorageOperations.switches(one))
+                .filter(one -> one.getType() == type
+                        || (type == StorageOperation.Type.BACKUP && StorageOperations.switches(one)))
                 .flatMap(Operations::volumeIds)
                 .collect(Collectors.toSet());
-        return state.volumes().values().stream().filter(volume -> !busy.contains(volume.getId()));
+        return state.volumes().values().stream()
+                .filter(volume ->
+                        !busy.contains(volume.getId()) && volume.getHeldBy().isEmpty());
     }
 
     /** The volumes whose time has come, those of one task together, and those that have waited longest first. */
@@ -113,17 +112,17 @@ final class DuePass {
     }
 
     private static Optional<Instant> backupAt(Volume volume) {
-        if (!volume.hasBackupDueAt()) {
-            return Optional.empty();
+        if (!volume.hasBackupFailure()) {
+            return Optional.of(Timestamps.instant(volume.getBackupDueAt())).filter(_ -> volume.hasBackupDueAt());
         }
-        var due = Timestamps.instant(volume.getBackupDueAt());
         var failed = Timestamps.instant(volume.getBackupFailure().getAt());
+        var schedule = volume.getPolicy().getSchedule();
+        var retry = failed.plus(BACKUP_RETRY);
         return Optional.of(
-                failed.isBefore(due)
-                        ? due
-                        : Collections.min(List.of(
-                                failed.plus(BACKUP_RETRY),
-                                Schedule.parse(volume.getPolicy().getSchedule()).next(failed))));
+                schedule.isEmpty()
+                        ? retry
+                        : Collections.min(
+                                List.of(retry, Schedule.parse(schedule).next(failed))));
     }
 
     private static Optional<Instant> standbyAt(Volume volume) {
@@ -199,18 +198,28 @@ final class DuePass {
                         .isAfter(now);
     }
 
-    /** The copy of a volume whose home is lost may be all that is left of it, so it stays. */
+    /**
+     * Ends a copy that nothing asks for. It may be all that is left of a volume: then it is set aside, or stays while the
+     * home is lost. A home that has died takes a while to count as down.
+     */
     private void dropStandby(Volume volume) {
-        if (volume.getHome().isEmpty() || !NodeEligibility.unreachable(state.node(volume.getHome()))) {
-            changeSets.add(new ChangeSetBuilder(now, origin)
-                    .update(volume.toBuilder().clearStandby().build())
-                    .create(Operations.retire(
-                            OperationStep.only(volume),
-                            volume.getStandby().getNodeId(),
-                            RetireWork.newBuilder().setStandby(true),
-                            random,
-                            now))
-                    .build());
+        boolean deleted = volume.getHome().isEmpty();
+        boolean unwanted = !volume.getPolicy().hasStandby()
+                && state.node(volume.getHome())
+                        .filter(home -> home.getStatus().getState() == NodeState.NODE_READY)
+                        .isPresent()
+                && volume.getStandby().hasUnwantedSince()
+                && reached(Timestamps.instant(volume.getStandby().getUnwantedSince())
+                        .plus(STANDBY_AWAITED));
+        if ((deleted || unwanted)
+                && active.stream()
+                        .filter(StorageOperations::switches)
+                        .flatMap(Operations::volumeIds)
+                        .noneMatch(volume.getId()::equals)) {
+            var changes = new ChangeSetBuilder(now, origin);
+            var next = volume.toBuilder();
+            Operations.retireStandby(state, next, deleted, changes, random);
+            changeSets.add(changes.update(next.build()).build());
         }
     }
 
@@ -233,11 +242,22 @@ final class DuePass {
                 .max(Comparator.comparing(volume ->
                         Timestamps.instant(volume.getBackupsList().getLast().getAt())))
                 .ifPresent(newest -> begin(
-                        Operations.of(StorageOperation.Type.PRUNE, saved, random, now)
+                        Operations.of(
+                                        StorageOperation.Type.PRUNE,
+                                        saved.stream().map(this::forPruning).toList(),
+                                        random,
+                                        now)
                                 .setTo(newest.getHome())
                                 .setCheck(!Timestamps.instant(target.getCheckedAt())
                                         .plus(CHECK_PAUSE)
                                         .isAfter(now)),
                         List.of()));
+    }
+
+    /** For a day after a restore or a promotion all backups stay: they may have newer data than those that follow. */
+    private Volume forPruning(Volume volume) {
+        boolean recent = volume.getGeneration() > 1
+                && Timestamps.instant(volume.getHomedAt()).plus(PRUNE_PAUSE).isAfter(now);
+        return recent ? volume.toBuilder().clearPolicy().build() : volume;
     }
 }

@@ -10,12 +10,14 @@ import dev.muster.manager.loop.Decision;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -23,6 +25,9 @@ import java.util.stream.IntStream;
 final class OperationReconciler implements ControlLoop {
     /** How many ended operations stay for the users who asked for them. */
     private static final int KEPT = 100;
+
+    /** Tasks that have no node yet touch none, and time alone ends this step. */
+    private static final Duration STARTING_REVIEW = Duration.ofSeconds(1);
 
     @Override
     public String name() {
@@ -47,7 +52,7 @@ final class OperationReconciler implements ControlLoop {
         var active = Operations.active(state);
         for (int i = 0; i < active.size(); i++) {
             var changes = new ChangeSetBuilder(now, name());
-            new OperationStep(state, active.get(i), changes, random).advance(mayBegin(active, i));
+            new OperationStep(state, active.get(i), changes, random).advance(awaited(active, i));
             changeSets.add(changes.build());
         }
         state.operations().values().stream()
@@ -57,15 +62,20 @@ final class OperationReconciler implements ControlLoop {
                 .skip(KEPT)
                 .forEach(old -> changeSets.add(
                         new ChangeSetBuilder(now, name()).delete(old).build()));
-        return Decision.propose(changeSets);
+        var decision = Decision.propose(changeSets);
+        return active.stream().anyMatch(one -> one.getStep() == StorageOperation.Step.STARTING)
+                ? decision.orWakeAt(now.plus(STARTING_REVIEW))
+                : decision;
     }
 
-    private static boolean mayBegin(List<StorageOperation> active, int index) {
+    /** The operation for which a waiting one has to wait. */
+    private static Optional<StorageOperation> awaited(List<StorageOperation> active, int index) {
         var operation = active.get(index);
-        return operation.getStep() == StorageOperation.Step.WAITING
-                && IntStream.range(0, active.size())
-                        .filter(other -> other < index || active.get(other).getStep() != StorageOperation.Step.WAITING)
-                        .noneMatch(other -> waitsFor(operation, active.get(other)));
+        return IntStream.range(0, operation.getStep() == StorageOperation.Step.WAITING ? active.size() : 0)
+                .filter(other -> other < index || active.get(other).getStep() != StorageOperation.Step.WAITING)
+                .mapToObj(active::get)
+                .filter(other -> other.getStep() != StorageOperation.Step.STARTING && waitsFor(operation, other))
+                .findFirst();
     }
 
     private static boolean waitsFor(StorageOperation one, StorageOperation other) {
@@ -79,7 +89,8 @@ final class OperationReconciler implements ControlLoop {
             return one.getTo().equals(other.getTo())
                     && !Collections.disjoint(StorageOperations.names(one), StorageOperations.names(other));
         }
-        return !types.equals(EnumSet.of(StorageOperation.Type.BACKUP, StorageOperation.Type.STANDBY))
+        // A standby copy goes on beside all others, and gives way when its volume is held.
+        return !types.contains(StorageOperation.Type.STANDBY)
                 && !Collections.disjoint(
                         Operations.volumeIds(one).toList(),
                         Operations.volumeIds(other).toList());

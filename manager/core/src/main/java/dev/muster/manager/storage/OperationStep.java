@@ -3,49 +3,40 @@ package dev.muster.manager.storage;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
-import dev.muster.api.BackupTarget;
-import dev.muster.api.Cluster;
+import dev.muster.api.Ids;
 import dev.muster.api.Kind;
-import dev.muster.api.RetireWork;
-import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageFailure;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperation.Step;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageReport;
-import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
-import dev.muster.api.VolumeOrBuilder;
-import dev.muster.api.WorkVolume;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.placement.VolumeRecords;
-import dev.muster.manager.schedule.Schedule;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Takes one operation to its next step, in one change set. A volume's home changes only together with the end of a
- * successful operation, so it has exactly one, whatever fails. Copies that are not the home are retired. One thread.
+ * Takes one operation to its next step, in one change set. A volume's home changes only when a copy is
+ * complete and in place, so it has exactly one, whatever fails. Copies that are not the home are retired. No task stops before the
+ * new node has shown that it can run the next one, and the operation is done when that runs. One thread.
  */
 public final class OperationStep {
-    /** Enough for the default retention. Older backups can be restored without being listed. */
-    static final int MAX_BACKUPS = 200;
-
     private final ClusterState state;
     private final StorageOperation operation;
     private final ChangeSetBuilder changes;
-    private final RandomGenerator random;
+    private final OperationResult result;
     private final Timestamp now;
 
     public OperationStep(
@@ -53,7 +44,7 @@ public final class OperationStep {
         this.state = state;
         this.operation = operation;
         this.changes = changes;
-        this.random = random;
+        this.result = new OperationResult(state, operation, changes, random);
         this.now = Timestamps.of(changes.at());
     }
 
@@ -68,32 +59,52 @@ public final class OperationStep {
                                 || operation.getTo().equals(operation.getFrom())));
     }
 
-    void advance(boolean mayBegin) {
+    /** @param awaited the operation for which this one has to wait before it begins */
+    void advance(Optional<StorageOperation> awaited) {
         var report = operation.getReport();
-        if (!report.getError().isEmpty()) {
+        var obstacle = obstacle();
+        if (operation.getType() == StorageOperation.Type.STANDBY && isOvertaken()) {
+            result.abandonStandby();
+            changes.delete(operation);
+        } else if (!report.getError().isEmpty()) {
             fail(report.getError(), Works.reporter(operation));
         } else if (operation.hasReport()) {
             workDone(report);
-        } else if (obstacle().isPresent()) {
-            fail(obstacle().get(), "");
-        } else if (mayBegin) {
-            begin();
+        } else if (obstacle.isPresent()) {
+            fail(obstacle.get(), "");
+        } else if (operation.getStep() == Step.WAITING) {
+            awaited.ifPresentOrElse(this::await, () -> prepare(operation.toBuilder()));
         } else if (operation.getStep() == Step.STOPPING) {
             stopTasks();
+        } else if (operation.getStep() == Step.STARTING) {
+            awaitTasks();
         }
+    }
+
+    /** Whether another operation is about to give the volumes another home or other content, or has done so. */
+    private boolean isOvertaken() {
+        return Operations.records(state, operation).stream()
+                .anyMatch(volume ->
+                        !volume.getHeldBy().isEmpty() || !volume.getHome().equals(operation.getFrom()));
     }
 
     private Optional<String> obstacle() {
         var type = operation.getType();
-        if (irreversible(operation)) {
-            return state.node(operation.getTo()).isEmpty()
-                    ? Operations.obstacle(state, operation.getTo())
-                    : Optional.empty();
+        if (operation.getStep() == Step.STARTING || irreversible(operation)) {
+            return Operations.obstacle(state, operation.getTo())
+                    .filter(_ -> operation.getStep() == Step.STARTING
+                            || state.node(operation.getTo()).isEmpty());
         }
         if (Set.of(StorageOperation.Type.BACKUP, StorageOperation.Type.RESTORE, StorageOperation.Type.PRUNE)
                         .contains(type)
                 && !state.cluster().orElseThrow().hasBackupTarget()) {
             return Optional.of("the backup target was removed");
+        }
+        if (operation.getHomeLost()
+                && operation.getStep() != Step.SWITCHING
+                && !NodeEligibility.unreachable(state.node(operation.getFrom()))) {
+            return Optional.of(Operations.hostname(state, operation.getFrom())
+                    + " is back with newer data, so nothing was replaced");
         }
         boolean readsHome = Set.of(
                         StorageOperation.Type.BACKUP, StorageOperation.Type.MOVE, StorageOperation.Type.STANDBY)
@@ -104,24 +115,72 @@ public final class OperationStep {
                 .findFirst();
     }
 
-    private void begin() {
-        if (operation.getType() == StorageOperation.Type.PROMOTE) {
-            hold(operation.toBuilder());
-        } else {
-            step(operation.toBuilder(), Step.COPYING);
+    private void await(StorageOperation other) {
+        var title = Operations.title(state, other);
+        if (!title.equals(operation.getWaitsFor())) {
+            changes.update(operation.toBuilder().setWaitsFor(title).build());
         }
     }
 
+    /** Goes on with the first thing that is not done. A service that was updated meanwhile is prepared again. */
+    private void prepare(StorageOperation.Builder next) {
+        var revisions = revisionsToPrepare();
+        if (!operation.getPreparedList().containsAll(revisions)) {
+            step(next.clearPrepared().addAllPrepared(revisions), Step.PREPARING);
+        } else if (next.hasDataAt() || operation.getStep() == Step.COPYING) {
+            hold(next);
+        } else {
+            step(next, Step.COPYING);
+        }
+    }
+
+    /** Those of the tasks that would be stopped. While an update cannot go on, their replacements keep their revision. */
+    private List<String> revisionsToPrepare() {
+        int nodeLevel = state.node(operation.getTo())
+                .map(node -> node.getDescription().getFeatureLevel())
+                .orElse(0);
+        if (!StorageOperations.switches(operation)
+                || Math.min(nodeLevel, state.featureLevel()) < FeatureLevels.SAFE_DATA) {
+            return List.of();
+        }
+        return VolumeRecords.users(state, StorageOperations.names(operation), operation.getFrom()).stream()
+                .filter(task -> TaskStates.active(task)
+                        && !TaskStates.extra(task)
+                        && !TaskStates.before(task.getStatus().getState(), TaskState.TASK_STARTING))
+                .map(Ids::revision)
+                .distinct()
+                .toList();
+    }
+
     private void hold(StorageOperation.Builder next) {
-        records(volume -> volume.setHeldBy(operation.getId()));
+        var obstacle = new Destinations(state, changes.at()).obstacle(operation);
+        if (obstacle.isPresent()) {
+            fail(obstacle.get(), "");
+            return;
+        }
+        if (operation.getType() == StorageOperation.Type.PROMOTE) {
+            // A copy that was under way may have been completed since the request.
+            for (var volume : next.getVolumesBuilderList()) {
+                var copy = state.volumes()
+                        .getOrDefault(volume.getId(), Volume.getDefaultInstance())
+                        .getStandby();
+                if (!copy.getNodeId().equals(operation.getTo())) {
+                    fail("the standby copy of " + volume.getName() + " is no longer on that node", "");
+                    return;
+                }
+                volume.setDirectory(copy.getDirectory());
+            }
+        }
+        result.records(volume -> volume.setHeldBy(operation.getId()));
         step(next, Step.STOPPING);
     }
 
-    /** The tasks of a node that is down are not waited for: only a restore or a promotion goes on without it. */
+    /** The tasks of a node that is down are given up, and not waited for: only a restore or a promotion goes on without it. */
     private void stopTasks() {
-        var tasks = NodeEligibility.unreachable(state.node(operation.getFrom()))
-                ? List.<Task>of()
-                : VolumeRecords.users(state, StorageOperations.names(operation), operation.getFrom());
+        boolean lost = NodeEligibility.unreachable(state.node(operation.getFrom()));
+        var tasks = VolumeRecords.users(state, StorageOperations.names(operation), operation.getFrom()).stream()
+                .filter(task -> !lost || !TaskStates.stopRequested(task))
+                .toList();
         if (tasks.isEmpty()) {
             step(operation.toBuilder(), Step.SWITCHING);
         }
@@ -133,131 +192,56 @@ public final class OperationStep {
 
     private void workDone(StorageReport report) {
         var next = operation.toBuilder();
-        if (StorageOperations.switches(operation) && operation.getStep() == Step.COPYING) {
+        boolean switches = StorageOperations.switches(operation);
+        if (switches && operation.getStep() != Step.SWITCHING) {
+            if (operation.getStep() == Step.COPYING && operation.getType() == StorageOperation.Type.RESTORE) {
+                report.getBackupsMap().values().stream()
+                        .map(VolumeBackup::getAt)
+                        .min(Comparator.comparing(Timestamps::instant))
+                        .ifPresent(next::setDataAt);
+            }
+            obstacle().ifPresentOrElse(obstacle -> fail(obstacle, ""), () -> prepare(next));
+            return;
+        }
+        result.succeeded();
+        if (switches && state.featureLevel() >= FeatureLevels.SAFE_DATA) {
+            step(next, Step.STARTING);
+        } else {
             report.getBackupsMap().values().stream()
-                    .map(VolumeBackup::getAt)
-                    .min(Comparator.comparing(Timestamps::instant))
-                    .ifPresent(next::setDataAt);
-            hold(next);
-            return;
-        }
-        switch (operation.getType()) {
-            case MOVE, RESTORE, PROMOTE -> switched();
-            case BACKUP -> records(volume -> backedUp(volume, report));
-            case STANDBY -> copied();
-            case PRUNE -> pruned();
-            case RETIRE, UNRECOGNIZED -> {}
-        }
-        end(next, Step.DONE);
-    }
-
-    private void switched() {
-        var to = operation.getTo();
-        records(volume -> {
-            Operations.homed(state, volume, to, changes.at()).clearHeldBy().clearStandbyFailure();
-            if (volume.getStandby().getNodeId().equals(to)) {
-                retireStandby(volume);
-            }
-        });
-        if (!operation.getFrom().equals(to)) {
-            retire(operation.getVolumesList(), operation.getFrom(), RetireWork.newBuilder());
+                    .map(VolumeBackup::getWarning)
+                    .filter(text -> !text.isEmpty())
+                    .findFirst()
+                    .ifPresent(next::setWarning);
+            end(next, Step.DONE);
         }
     }
 
-    private void backedUp(Volume.Builder volume, StorageReport report) {
-        if (!report.containsBackups(volume.getId())) {
-            volume.setBackupFailure(failure("the node reported no snapshot", operation.getFrom()));
-            return;
+    private void awaitTasks() {
+        switch (Startup.of(state, operation, changes.at())) {
+            case Startup.Running(var warning) -> end(operation.toBuilder().setWarning(warning), Step.DONE);
+            case Startup.Failed(var reason) -> fail(reason, "");
+            case Startup.Pending _ -> {}
         }
-        volume.clearBackupFailure()
-                .addBackups(report.getBackupsOrThrow(volume.getId()).toBuilder()
-                        .setNode(volume.getHomeName())
-                        .setRepository(state.cluster()
-                                .orElseThrow()
-                                .getBackupTarget()
-                                .getVolumes()
-                                .getAddress()));
-        if (volume.getBackupsCount() > MAX_BACKUPS) {
-            volume.removeBackups(0);
-        }
-        if (volume.hasBackupDueAt()) {
-            volume.setBackupDueAt(Timestamps.of(
-                    Schedule.parse(volume.getPolicy().getSchedule()).next(Timestamps.instant(operation.getStepAt()))));
-        }
-    }
-
-    private void copied() {
-        var directories = operation.getVolumesList().stream()
-                .collect(Collectors.toMap(WorkVolume::getId, WorkVolume::getDirectory));
-        records(volume -> {
-            if (!volume.getStandby().getNodeId().equals(operation.getTo())) {
-                retireStandby(volume);
-            }
-            // The clone was made after the step began.
-            volume.clearStandbyFailure()
-                    .setStandby(StandbyCopy.newBuilder()
-                            .setNodeId(operation.getTo())
-                            .setDirectory(directories.getOrDefault(volume.getId(), 0))
-                            .setAt(operation.getStepAt()));
-        });
-    }
-
-    /** A pruning may fail after it has deleted snapshots. */
-    private void forget() {
-        var forgotten = Set.copyOf(operation.getReport().getForgottenList());
-        records(volume -> {
-            var kept = volume.getBackupsList().stream()
-                    .filter(backup -> !forgotten.contains(backup.getSnapshot()))
-                    .toList();
-            volume.clearBackups().addAllBackups(kept);
-        });
-    }
-
-    private void pruned() {
-        forget();
-        target(target -> {
-            target.setPrunedAt(now).clearPruneFailure();
-            if (operation.getCheck()) {
-                target.setCheckedAt(now);
-            }
-        });
     }
 
     /**
-     * Ends the operation, and leaves the volumes where they were.
+     * Ends the operation.
      *
      * @param nodeId the node that has said so; empty if there is none
      */
     private void fail(String error, String nodeId) {
-        var failure = failure(error, nodeId);
-        switch (operation.getType()) {
-            case MOVE, RESTORE, PROMOTE -> {
-                records(Volume.Builder::clearHeldBy);
-                if (operation.getStep() != Step.WAITING && !irreversible(operation)) {
-                    retire(
-                            operation.getVolumesList(),
-                            operation.getTo(),
-                            RetireWork.newBuilder().setInstalledBy(operation.getId()));
-                }
-            }
-            case BACKUP -> records(volume -> volume.setBackupFailure(failure));
-            case STANDBY ->
-                records(volume -> {
-                    volume.setStandbyFailure(failure);
-                    if (!volume.getStandby().getNodeId().equals(operation.getTo())) {
-                        retire(
-                                only(volume),
-                                operation.getTo(),
-                                RetireWork.newBuilder().setStandby(true));
-                    }
-                });
-            case PRUNE -> {
-                forget();
-                target(target -> target.setPruneFailure(failure));
-            }
-            case RETIRE, UNRECOGNIZED -> {}
+        var node = Operations.hostname(state, nodeId.isEmpty() ? operation.getFrom() : nodeId);
+        var text = nodeId.isEmpty() ? error : node + ": " + error;
+        if (operation.getStep() == Step.STARTING) {
+            text = "the data is in place on " + Operations.hostname(state, operation.getTo()) + ", but " + error;
+        } else {
+            result.failed(StorageFailure.newBuilder()
+                    .setAt(now)
+                    .setMessage(error)
+                    .setNode(node)
+                    .build());
         }
-        end(operation.toBuilder().setError(nodeId.isEmpty() ? error : failure.getNode() + ": " + error), Step.FAILED);
+        end(operation.toBuilder().setError(text), Step.FAILED);
     }
 
     /** A scheduled backup counts as failed, so that it does not begin again at once. */
@@ -265,57 +249,8 @@ public final class OperationStep {
         if (operation.getType() == StorageOperation.Type.BACKUP && operation.getRequested()) {
             end(operation.toBuilder().setError("cancelled"), Step.FAILED);
         } else {
-            fail("cancelled", "");
+            fail(operation.getStep() == Step.STARTING ? "the wait for the tasks was cancelled" : "cancelled", "");
         }
-    }
-
-    private StorageFailure failure(String message, String nodeId) {
-        return StorageFailure.newBuilder()
-                .setAt(now)
-                .setMessage(message)
-                .setNode(Operations.hostname(state, nodeId.isEmpty() ? operation.getFrom() : nodeId))
-                .build();
-    }
-
-    private void retireStandby(Volume.Builder volume) {
-        retire(
-                only(volume),
-                volume.getStandby().getNodeId(),
-                RetireWork.newBuilder().setStandby(true));
-        volume.clearStandby();
-    }
-
-    static List<WorkVolume> only(VolumeOrBuilder volume) {
-        return List.of(WorkVolume.newBuilder()
-                .setId(volume.getId())
-                .setName(volume.getName())
-                .build());
-    }
-
-    private void retire(List<WorkVolume> volumes, String nodeId, RetireWork.Builder work) {
-        if (state.node(nodeId).isPresent()) {
-            changes.create(Operations.retire(volumes, nodeId, work, random, changes.at()));
-        }
-    }
-
-    private void records(Consumer<Volume.Builder> change) {
-        Operations.volumeIds(operation)
-                .flatMap(id -> Stream.ofNullable(state.volumes().get(id)))
-                .toList()
-                .forEach(volume -> {
-                    var next = volume.toBuilder();
-                    change.accept(next);
-                    if (!next.build().equals(volume)) {
-                        changes.update(next.build());
-                    }
-                });
-    }
-
-    private void target(Consumer<BackupTarget.Builder> change) {
-        state.cluster().filter(Cluster::hasBackupTarget).map(Cluster::toBuilder).ifPresent(cluster -> {
-            change.accept(cluster.getBackupTargetBuilder());
-            changes.update(cluster.build());
-        });
     }
 
     private void end(StorageOperation.Builder next, Step step) {
@@ -329,7 +264,7 @@ public final class OperationStep {
             entry.addSubjectsBuilder()
                     .setKind(Kind.KIND_OPERATION)
                     .setId(operation.getId())
-                    .setName(StorageOperations.title(operation, id -> Operations.hostname(state, id)));
+                    .setName(Operations.title(state, operation));
             changes.audit(entry.build());
         } else {
             changes.delete(operation);
@@ -337,6 +272,7 @@ public final class OperationStep {
     }
 
     private void step(StorageOperation.Builder next, Step step) {
-        changes.update(next.setStep(step).setStepAt(now).clearReport().build());
+        changes.update(
+                next.setStep(step).setStepAt(now).clearReport().clearWaitsFor().build());
     }
 }

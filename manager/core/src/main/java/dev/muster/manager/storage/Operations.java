@@ -9,11 +9,14 @@ import dev.muster.api.TaskCommand;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.VolumeLabels;
 import dev.muster.api.WorkVolume;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.placement.VolumeRecords;
+import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;
+import dev.muster.manager.state.NodeName;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +44,12 @@ public final class Operations {
 
     public static Stream<String> volumeIds(StorageOperation operation) {
         return operation.getVolumesList().stream().map(WorkVolume::getId);
+    }
+
+    static List<Volume> records(ClusterState state, StorageOperation operation) {
+        return volumeIds(operation)
+                .flatMap(id -> Stream.ofNullable(state.volumes().get(id)))
+                .toList();
     }
 
     public static StorageOperation.Builder of(
@@ -78,20 +87,58 @@ public final class Operations {
                                 .orElseThrow()
                                 .getSpec()
                                 .getAnnotations()
-                                .getLabelsOrDefault(VolumePolicies.BEFORE, ""))
+                                .getLabelsOrDefault(VolumeLabels.BEFORE, ""))
                         .build())
                 .filter(command -> !command.getCommand().isBlank())
                 .toList();
     }
 
-    static StorageOperation retire(
-            List<WorkVolume> volumes, String nodeId, RetireWork.Builder work, RandomGenerator random, Instant now) {
-        return of(StorageOperation.Type.RETIRE, List.of(), random, now)
-                .addAllVolumes(volumes)
-                .setTo(nodeId)
-                .setRetire(work)
-                .setStep(StorageOperation.Step.COPYING)
-                .build();
+    /** Has a node take copies out of use, unless it is removed. */
+    static void retire(
+            ClusterState state,
+            List<WorkVolume> volumes,
+            String nodeId,
+            RetireWork.Builder work,
+            ChangeSetBuilder changes,
+            RandomGenerator random) {
+        if (state.node(nodeId).isPresent()) {
+            changes.create(of(StorageOperation.Type.RETIRE, List.of(), random, changes.at())
+                    .addAllVolumes(volumes)
+                    .setTo(nodeId)
+                    .setRetire(work)
+                    .setStep(StorageOperation.Step.COPYING)
+                    .build());
+        }
+    }
+
+    /**
+     * Takes the standby copy out of the record, and out of use.
+     *
+     * @param setAside whether it may have data that the volume lacks
+     */
+    public static void retireStandby(
+            ClusterState state,
+            Volume.Builder volume,
+            boolean setAside,
+            ChangeSetBuilder changes,
+            RandomGenerator random) {
+        var copy = WorkVolume.newBuilder()
+                .setId(volume.getId())
+                .setName(volume.getName())
+                .setDirectory(volume.getStandby().getDirectory());
+        retire(
+                state,
+                List.of(copy.build()),
+                volume.getStandby().getNodeId(),
+                RetireWork.newBuilder().setStandby(true).setSetAside(setAside),
+                changes,
+                random);
+        volume.clearStandby();
+    }
+
+    /** Such as "move of shop_db to node-3". */
+    public static String title(ClusterState state, StorageOperation operation) {
+        return StorageOperations.title(operation, id -> hostname(state, id));
     }
 
     /** Why a node cannot work on volumes now, such as "node-2 is down". */
@@ -109,10 +156,7 @@ public final class Operations {
     }
 
     public static String hostname(ClusterState state, String nodeId) {
-        return state.node(nodeId)
-                .map(node -> node.getDescription().getHostname())
-                .filter(name -> !name.isEmpty())
-                .orElse(nodeId);
+        return NodeName.of(state, nodeId);
     }
 
     /** The record with the node as its home. */
@@ -123,11 +167,21 @@ public final class Operations {
                 .setGeneration(volume.getGeneration() + 1);
     }
 
-    /** The records that change when the cluster gets this repository: they list the backups that are there. */
-    public static List<Volume> withRepository(ClusterState state, Repository repository) {
+    /**
+     * The records that change when the cluster gets this repository: they list the backups that are there.
+     *
+     * @param copy whether it is a copy of the present one
+     */
+    public static List<Volume> withRepository(ClusterState state, Repository repository, boolean copy) {
         return state.volumes().values().stream()
                 .flatMap(volume -> {
-                    var there = Stream.concat(volume.getBackupsList().stream(), volume.getElsewhereList().stream())
+                    var listed = volume.getBackupsList().stream()
+                            .map(backup -> copy
+                                    ? backup.toBuilder()
+                                            .setRepository(repository.getAddress())
+                                            .build()
+                                    : backup);
+                    var there = Stream.concat(listed, volume.getElsewhereList().stream())
                             .collect(Collectors.partitioningBy(
                                     backup -> backup.getRepository().equals(repository.getAddress())));
                     return Stream.of(volume.toBuilder()
@@ -135,7 +189,7 @@ public final class Operations {
                                     .addAllBackups(there.getOrDefault(true, List.of()))
                                     .clearElsewhere()
                                     .addAllElsewhere(there.getOrDefault(false, List.of()).stream()
-                                            .limit(OperationStep.MAX_BACKUPS)
+                                            .limit(OperationResult.MAX_BACKUPS)
                                             .toList())
                                     .build())
                             .filter(next -> !next.equals(volume));

@@ -1,6 +1,7 @@
 package dev.muster.manager.storage;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Cluster;
 import dev.muster.api.Kind;
 import dev.muster.api.NodeState;
 import dev.muster.api.Service;
@@ -18,6 +19,7 @@ import dev.muster.manager.schedule.Schedule;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;
+import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.Touched;
 import dev.muster.manager.state.TouchedPart;
 import java.time.Duration;
@@ -64,7 +66,7 @@ final class RecordReconciler implements ControlLoop {
                 boolean follows = all
                         || touched.ids(Kind.KIND_SERVICE)
                                 .contains(volume.getPolicy().getServiceId());
-                var reviewed = follows ? withPolicy(volume, wanted(state, volume), now) : volume;
+                var reviewed = follows ? withPolicy(state, volume, wanted(state, volume), now) : volume;
                 if (busy.contains(volume.getId()) || !isEmpty(state, volume)) {
                     next.put(volume.getId(), reviewed);
                 } else if (reportedBy(volume).isAfter(now)) {
@@ -117,24 +119,40 @@ final class RecordReconciler implements ControlLoop {
                                 .isEmpty());
     }
 
+    /** A service that takes a volume over, as after a rename, also takes over its policy. */
     private static Optional<VolumePolicy> wanted(ClusterState state, Volume volume) {
-        return state.service(volume.getPolicy().getServiceId())
+        return Stream.concat(
+                        state.service(volume.getPolicy().getServiceId()).stream(),
+                        state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, volume.getName())).values().stream()
+                                .filter(_ ->
+                                        volume.hasPolicy() && volume.getId().equals(volume.getName())))
                 .filter(service -> !service.getPendingDelete())
-                .flatMap(service -> state.revision(service.getId(), service.getRevision()))
-                .map(revision -> VolumePolicies.of(revision, volume.getPolicy().getSlot())
-                        .get(volume.getName()));
+                .flatMap(service -> state.revision(service.getId(), service.getRevision()).stream())
+                .flatMap(revision -> Stream.ofNullable(
+                        VolumePolicies.of(revision, volume.getPolicy().getSlot())
+                                .get(volume.getName())))
+                .findFirst();
     }
 
-    private static Volume withPolicy(Volume volume, Optional<VolumePolicy> wanted, Instant now) {
+    private static Volume withPolicy(ClusterState state, Volume volume, Optional<VolumePolicy> wanted, Instant now) {
         var next = volume.toBuilder();
         var schedule = wanted.map(VolumePolicy::getSchedule).orElse("");
-        if (schedule.isEmpty()) {
+        // Only a backup pays what is owed. Without a target there has never been a promise.
+        boolean owed = volume.hasBackupDueAt()
+                && !Timestamps.instant(volume.getBackupDueAt()).isAfter(now)
+                && state.cluster().filter(Cluster::hasBackupTarget).isPresent();
+        if (!owed && schedule.isEmpty()) {
             next.clearBackupDueAt();
-        } else if (!schedule.equals(volume.getPolicy().getSchedule())) {
+        } else if (!owed && !schedule.equals(volume.getPolicy().getSchedule())) {
             next.setBackupDueAt(Timestamps.of(Schedule.parse(schedule).next(now)));
         }
         if (wanted.filter(VolumePolicy::hasStandby).isEmpty()) {
             next.clearStandbyFailure();
+            if (volume.hasStandby() && !volume.getStandby().hasUnwantedSince()) {
+                next.getStandbyBuilder().setUnwantedSince(Timestamps.of(now));
+            }
+        } else if (volume.hasStandby()) {
+            next.getStandbyBuilder().clearUnwantedSince();
         }
         var since = volume.hasPolicy() ? volume.getPolicy().getSince() : Timestamps.of(now);
         wanted.ifPresentOrElse(policy -> next.setPolicy(policy.toBuilder().setSince(since)), next::clearPolicy);
@@ -167,7 +185,7 @@ final class RecordReconciler implements ControlLoop {
                     if (runs || volume.getId().equals(name) || !single.contains(name)) {
                         next.put(
                                 volume.getId(),
-                                volume.hasPolicy() ? volume : withPolicy(volume, Optional.of(policy), now));
+                                volume.hasPolicy() ? volume : withPolicy(state, volume, Optional.of(policy), now));
                     }
                 }
             });

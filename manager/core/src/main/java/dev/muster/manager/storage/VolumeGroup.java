@@ -1,6 +1,9 @@
 package dev.muster.manager.storage;
 
 import dev.muster.api.Service;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
@@ -31,7 +34,18 @@ public record VolumeGroup(Set<String> names, List<Use> uses) {
      * @param single those that no other task of the service uses
      * @param nodeId where its newest task is or was; empty if none had a node
      */
-    public record Use(Service service, List<String> names, List<String> single, String nodeId) {}
+    public record Use(
+            Service service,
+            ServiceRevision revision,
+            long slot,
+            List<Task> tasks,
+            List<String> names,
+            List<String> single,
+            String nodeId) {
+        public String serviceName() {
+            return revision.getServiceName();
+        }
+    }
 
     /** The uses by the name of each of their volumes. */
     public static Map<String, List<Use>> uses(ClusterState state) {
@@ -51,6 +65,9 @@ public record VolumeGroup(Set<String> names, List<Use> uses) {
                 long slot = tasks.stream().findFirst().map(Task::getSlot).orElse(1L);
                 var use = new Use(
                         service,
+                        revision,
+                        slot,
+                        List.copyOf(tasks),
                         VolumeRecords.names(revision, slot).distinct().toList(),
                         HomeVolumes.exclusive(service.getSpec(), revision, slot),
                         tasks.stream()
@@ -85,6 +102,17 @@ public record VolumeGroup(Set<String> names, List<Use> uses) {
             }
         }
         return new VolumeGroup(names, List.copyOf(uses));
+    }
+
+    /** The uses whose tasks an operation stops, if its volumes are on this node. */
+    static List<Use> stoppedBy(ClusterState state, StorageOperation operation, String nodeId) {
+        var all = uses(state);
+        return StorageOperations.names(operation).stream()
+                .flatMap(name -> of(state, all, name, nodeId).uses().stream()
+                        .filter(use -> use.single().contains(name)
+                                || (use.names().contains(name) && use.nodeId().equals(nodeId))))
+                .distinct()
+                .toList();
     }
 
     /** The records of those volumes that have one home. */

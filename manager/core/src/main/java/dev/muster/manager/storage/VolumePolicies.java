@@ -4,11 +4,13 @@ import dev.muster.api.AuditText;
 import dev.muster.api.Cluster;
 import dev.muster.api.Durations;
 import dev.muster.api.Mount;
+import dev.muster.api.NestedMounts;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.VolumeLabels;
 import dev.muster.api.VolumePolicy;
 import dev.muster.manager.placement.HomeVolumes;
 import dev.muster.manager.schedule.Schedule;
@@ -27,13 +29,6 @@ import java.util.stream.Stream;
 
 /** Reads the labels that ask for backups and standby copies. Pure. */
 public final class VolumePolicies {
-    public static final String BEFORE = "muster.backup.before";
-
-    private static final String BACKUP = "muster.backup";
-    private static final String KEEP = "muster.backup.keep";
-    private static final String MODE = "muster.backup.mode";
-    private static final String STANDBY = "muster.standby";
-    private static final List<String> LABELS = List.of(BACKUP, KEEP, MODE, STANDBY);
     private static final String DEFAULT_KEEP = "hourly=24,daily=7,weekly=4,monthly=6";
     private static final Pattern KEPT =
             Pattern.compile("(last|hourly|daily|weekly|monthly|yearly) *= *([1-9][0-9]{0,4})");
@@ -48,7 +43,7 @@ public final class VolumePolicies {
 
     private VolumePolicies() {}
 
-    /** Whether a scheduled backup is late, whatever the cause. */
+    /** Whether a backup that is owed is late, whatever the cause. */
     public static boolean overdue(Volume volume, Instant now) {
         return volume.hasBackupDueAt()
                 && !volume.getHome().isEmpty()
@@ -82,14 +77,37 @@ public final class VolumePolicies {
     }
 
     private static Stream<Mount> labelled(TaskSpec task) {
-        return task.getContainer().getMountsList().stream()
-                .filter(mount -> LABELS.stream().anyMatch(mount.getVolume()::containsLabels));
+        return task.getContainer().getMountsList().stream().filter(VolumePolicies::isLabelled);
+    }
+
+    private static boolean isLabelled(Mount mount) {
+        return VolumeLabels.POLICY.stream().anyMatch(mount.getVolume()::containsLabels);
+    }
+
+    /** A volume that is mounted inside another gets the labels that it lacks from that one. */
+    private static Mount withInherited(List<Mount> mounts, Mount mount) {
+        var inner = mount.toBuilder();
+        NestedMounts.around(mounts, mount.getTarget())
+                .filter(_ -> HomeVolumes.staysWhereItIs(mount))
+                .ifPresent(outer -> withInherited(mounts, outer)
+                        .getVolume()
+                        .getLabelsMap()
+                        .forEach((label, value) -> {
+                            if (VolumeLabels.POLICY.contains(label)
+                                    && !mount.getVolume().containsLabels(label)) {
+                                inner.getVolumeBuilder().putLabels(label, value);
+                            }
+                        }));
+        return inner.build();
     }
 
     /** The policies of a slot's volumes, by name. Earlier versions took any label: one that is wrong asks for nothing. */
     static Map<String, VolumePolicy> of(ServiceRevision revision, long slot) {
         var policies = new TreeMap<String, VolumePolicy>();
-        labelled(revision.getTask())
+        var mounts = revision.getTask().getContainer().getMountsList();
+        mounts.stream()
+                .map(mount -> withInherited(mounts, mount))
+                .filter(VolumePolicies::isLabelled)
                 .filter(mount -> problem(mount).isEmpty())
                 .forEach(mount -> HomeVolumes.name(revision, mount.getSource(), slot)
                         .ifPresent(name -> policies.putIfAbsent(
@@ -114,8 +132,9 @@ public final class VolumePolicies {
                                         "backups and standby copies need a name that depends on neither the node nor"
                                                 + " the task's id");
                             }
-                            return mount.getVolume().containsLabels(STANDBY) && !single.contains(name.get())
-                                    ? Optional.of(STANDBY
+                            return mount.getVolume().containsLabels(VolumeLabels.STANDBY)
+                                            && !single.contains(name.get())
+                                    ? Optional.of(VolumeLabels.STANDBY
                                             + " needs a volume with one home: run one replica or put"
                                             + " {{.Task.Slot}} into its name, and do not let it start empty")
                                     : Optional.empty();
@@ -131,26 +150,33 @@ public final class VolumePolicies {
     public static List<String> warnings(ClusterState state, ServiceSpec spec) {
         var warnings = new ArrayList<String>();
         for (var mount : spec.getTask().getContainer().getMountsList()) {
-            var labels = mount.getVolume().getLabelsMap();
-            labels.keySet().stream()
-                    .filter(label -> (label.startsWith(BACKUP) || label.startsWith(STANDBY)) && !LABELS.contains(label))
-                    .sorted()
-                    .forEach(label -> warnings.add("the label " + label + " of volume " + mount.getSource()
-                            + " has no effect: volumes have " + String.join(", ", LABELS)));
-            if (labels.containsKey(BACKUP)
+            if (mount.getVolume().containsLabels(VolumeLabels.BACKUP)
                     && state.cluster().filter(Cluster::hasBackupTarget).isEmpty()) {
                 warnings.add("volume " + mount.getSource()
                         + " is not backed up until the cluster has a target: muster backup target ADDRESS");
             }
         }
-        LABELS.stream()
-                .filter(spec.getAnnotations()::containsLabels)
-                .forEach(label -> warnings.add("the label " + label + " has no effect on service "
-                        + spec.getAnnotations().getName() + ": give it to a volume"));
+        gaps(state, spec).map(CopyGap::warning).forEach(warnings::add);
         if (anyIn(spec) && state.featureLevel() < FeatureLevels.STORAGE) {
             warnings.add("backups and standby copies begin when all managers are upgraded");
         }
         return warnings;
+    }
+
+    /** Those in volumes that are copied, and those that lose data with each new task although the spec does not show it. */
+    private static Stream<CopyGap> gaps(ClusterState state, ServiceSpec spec) {
+        var revision = ServiceRevision.newBuilder()
+                .setServiceName(spec.getAnnotations().getName())
+                .putAllServiceLabels(spec.getAnnotations().getLabelsMap())
+                .setTask(spec.getTask())
+                .build();
+        var tasks = state.serviceNamed(revision.getServiceName())
+                .filter(_ -> HomeVolumes.hasLocal(spec.getTask()))
+                .map(service -> state.tasksByService(service.getId()))
+                .orElse(List.of());
+        return CopyGap.of(spec, revision, 1, tasks).stream()
+                .filter(gap -> gap.kind() == CopyGap.Kind.IMAGE_VOLUME
+                        || of(revision, 1).containsKey(gap.volume()));
     }
 
     private static Optional<String> problem(Mount mount) {
@@ -168,17 +194,17 @@ public final class VolumePolicies {
     private static VolumePolicy.Builder read(Mount mount) {
         var policy = VolumePolicy.newBuilder();
         var labels = new TreeMap<>(mount.getVolume().getLabelsMap());
-        labels.putIfAbsent(KEEP, DEFAULT_KEEP);
+        labels.putIfAbsent(VolumeLabels.KEEP, DEFAULT_KEEP);
         labels.forEach((label, value) -> {
             try {
                 switch (label) {
-                    case BACKUP -> {
+                    case VolumeLabels.BACKUP -> {
                         Schedule.parse(value);
                         policy.setSchedule(value);
                     }
-                    case KEEP -> policy.putAllKeep(keep(value));
-                    case MODE -> policy.setLive(live(value));
-                    case STANDBY -> policy.setStandby(Durations.of(standby(value)));
+                    case VolumeLabels.KEEP -> policy.putAllKeep(keep(value));
+                    case VolumeLabels.MODE -> policy.setLive(live(value));
+                    case VolumeLabels.STANDBY -> policy.setStandby(Durations.of(standby(value)));
                     default -> {}
                 }
             } catch (IllegalArgumentException e) {

@@ -5,6 +5,7 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.ReceiveWork;
 import dev.muster.api.SendWork;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageReport;
@@ -29,17 +30,40 @@ public final class Works {
                 .toList();
     }
 
+    /** The revisions whose images the node gets ahead of their tasks. */
+    public static List<ServiceRevision> prepared(ClusterState state, String nodeId) {
+        return state.operations().values().stream()
+                .filter(one -> one.getStep() == StorageOperation.Step.PREPARING
+                        && one.getTo().equals(nodeId))
+                .flatMap(one -> prepared(state, one))
+                .toList();
+    }
+
+    private static Stream<ServiceRevision> prepared(ClusterState state, StorageOperation operation) {
+        return operation.getPreparedList().stream()
+                .flatMap(id -> Stream.ofNullable(state.revisions().get(id)));
+    }
+
     /** The operation with a node's report in it; empty if the report is of no interest, or not that node's to make. */
     public static Optional<StorageOperation> reported(ClusterState state, String nodeId, StorageReport report) {
         var error = report.getError();
-        var bounded =
-                report.toBuilder().setError(error.length() > MAX_ERROR ? error.substring(0, MAX_ERROR) + "…" : error);
+        var bounded = report.toBuilder().setError(bounded(error));
+        report.getBackupsMap()
+                .forEach((series, backup) -> bounded.putBackups(
+                        series,
+                        backup.toBuilder()
+                                .setWarning(bounded(backup.getWarning()))
+                                .build()));
         return of(state, nodeId).stream()
                 .filter(work -> work.getId().equals(report.getWorkId()) && !(work.hasSend() && error.isEmpty()))
                 .flatMap(work -> Stream.ofNullable(state.operations().get(work.getOperationId())))
                 .filter(operation -> !operation.hasReport())
                 .map(operation -> operation.toBuilder().setReport(bounded).build())
                 .findFirst();
+    }
+
+    private static String bounded(String text) {
+        return text.length() > MAX_ERROR ? text.substring(0, MAX_ERROR) + "…" : text;
     }
 
     /** The node whose work a report is about. */
@@ -52,7 +76,9 @@ public final class Works {
 
     private static Optional<StorageWork> of(ClusterState state, StorageOperation operation, String nodeId) {
         var step = operation.getStep();
-        if (step == StorageOperation.Step.WAITING || StorageOperations.ended(operation)) {
+        if (step == StorageOperation.Step.WAITING
+                || step == StorageOperation.Step.STARTING
+                || StorageOperations.ended(operation)) {
             return Optional.empty();
         }
         var work = StorageWork.newBuilder()
@@ -71,6 +97,17 @@ public final class Works {
         var worker = type == StorageOperation.Type.BACKUP ? operation.getFrom() : operation.getTo();
         if (!nodeId.equals(worker) || step == StorageOperation.Step.STOPPING) {
             return Optional.empty();
+        }
+        if (step == StorageOperation.Step.PREPARING) {
+            // Other revisions are other work.
+            work.setId(work.getId() + "-"
+                    + Integer.toHexString(
+                            String.join(" ", operation.getPreparedList()).hashCode()));
+            var containers = work.getPrepareBuilder();
+            prepared(state, operation)
+                    .forEach(revision -> containers.putContainers(
+                            revision.getServiceName(), revision.getTask().getContainer()));
+            return Optional.of(work.build());
         }
         boolean copying = step == StorageOperation.Step.COPYING;
         var repository = state.cluster().orElseThrow().getBackupTarget().getVolumes();

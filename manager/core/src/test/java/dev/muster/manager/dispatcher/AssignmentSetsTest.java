@@ -1,5 +1,6 @@
 package dev.muster.manager.dispatcher;
 
+import java.util.List;
 import static dev.muster.manager.dispatcher.Cluster3.BACK;
 import static dev.muster.manager.dispatcher.Cluster3.FRONT;
 import static dev.muster.manager.dispatcher.Cluster3.INGRESS;
@@ -212,10 +213,12 @@ class AssignmentSetsTest {
 
     @ParameterizedTest
     @CsvSource({"NODE_READY, true", "NODE_UNKNOWN, true", "NODE_DISCONNECTED, true", "NODE_DOWN, false"})
-    void aBlipDoesNotTakeANodesTasksOutOfService(NodeState nodeState, boolean serving) {
+    void onlyTheTasksOfANodeThatIsDownAreLastResorts(NodeState nodeState, boolean preferred) {
         cluster.node("node2", node -> node.getStatusBuilder().setState(nodeState));
 
-        assertThat(endpoint("node1", FRONT, "web2").getServing()).isEqualTo(serving);
+        var endpoint = endpoint("node1", FRONT, "web2");
+        assertThat(endpoint.getServing()).isTrue();
+        assertThat(List.of(endpoint.getLastResort(), endpoint.getNodeDown())).containsOnly(!preferred);
     }
 
     @Test

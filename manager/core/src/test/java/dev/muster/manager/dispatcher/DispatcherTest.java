@@ -140,8 +140,8 @@ class DispatcherTest {
                         e -> assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.ABORTED));
         alive.take();
         assertThat(alive.serving(FRONT, "web1"))
-                .as("no clients for what is lost")
-                .isFalse();
+                .as("until a loop gives the task up")
+                .isTrue();
 
         fixture.agent("node1");
         assertThat(status("node1").getState()).isEqualTo(NodeState.NODE_READY);

@@ -1,5 +1,7 @@
 package dev.muster.manager.recovery;
 
+import dev.muster.api.Actor;
+import dev.muster.manager.write.CurrentActor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -31,6 +33,7 @@ class StateSavesTest {
     private final List<String> sent = new ArrayList<>();
     private long freeBytes = Long.MAX_VALUE;
     private boolean away;
+    private int prunings;
     private Optional<String> lacking = Optional.empty();
     private boolean leads = true;
     private Runnable whileWriting = () -> {};
@@ -56,7 +59,8 @@ class StateSavesTest {
         saves = new StateSaves(
                 files,
                 cluster.control.stateRecords(),
-                (repository, file, state, _, _) -> {
+                (repository, file, state, _, _, prune) -> {
+                    prunings += prune ? 1 : 0;
                     assertThat(file).isNotEmptyFile();
                     sent.add(repository.getAddress() + " "
                             + state.cluster().orElseThrow().getId());
@@ -91,7 +95,7 @@ class StateSavesTest {
 
     private void after(int minutes) {
         cluster.now = cluster.now.plus(Duration.ofMinutes(minutes));
-        saves.pass(stored(), leads);
+        saves.pass(cluster.state(), leads);
     }
 
     private List<String> times() {
@@ -153,6 +157,27 @@ class StateSavesTest {
         after(1);
         assertThat(sent).hasSize(2);
         assertThat(times()).containsExactly("01T0000", "01T0600");
+    }
+
+    @Test
+    void eachChangeByAUserIsSentWithinAMinuteAndPruningKeepsUp() {
+        setTarget();
+        after(1);
+        after(5);
+        assertThat(sent).hasSize(1);
+
+        for (int number = 1; number <= 20; number++) {
+            var name = "secret" + number;
+            CurrentActor.as(Actor.newBuilder().setName("ann").build(), () -> cluster.secret(name));
+            after(0);
+            assertThat(sent).hasSize(number);
+            after(1);
+            assertThat(sent).hasSize(number + 1);
+        }
+        after(5);
+
+        assertThat(sent).hasSize(21);
+        assertThat(prunings).isEqualTo(3);
     }
 
     @Test

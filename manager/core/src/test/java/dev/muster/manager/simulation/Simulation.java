@@ -62,6 +62,7 @@ public final class Simulation {
     private final LocalLog log = new LocalLog(new ClusterStates());
     private final ToyAgents agents = new ToyAgents();
     private final Trace trace;
+    private final UnaryOperator<ControlLoop> plant;
     private final List<Runnable> checks = new ArrayList<>();
     private List<LoopDriver> drivers = List.of();
     private Instant now = START;
@@ -70,6 +71,12 @@ public final class Simulation {
     CanaryCounts canaryCounts = CanaryCounts.getDefaultInstance();
 
     public Simulation(long seed) {
+        this(seed, UnaryOperator.identity());
+    }
+
+    /** @param plant gives each loop as it is, or with a bug */
+    public Simulation(long seed, UnaryOperator<ControlLoop> plant) {
+        this.plant = plant;
         random = new SplittableRandom(seed);
         trace = new Trace(log.states());
         put(Cluster.newBuilder()
@@ -131,7 +138,8 @@ public final class Simulation {
         drivers.forEach(LoopDriver::close);
         var leadership = log.elect();
         drivers = loops(_ -> canaryCounts).stream()
-                .map(loop -> new LoopDriver(loop, log.states(), leadership.proposer(), () -> now, random.split()))
+                .map(loop -> new LoopDriver(
+                        plant.apply(loop), log.states(), leadership.proposer(), () -> now, random.split()))
                 .toList();
     }
 

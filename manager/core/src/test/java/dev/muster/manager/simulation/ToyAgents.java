@@ -1,5 +1,6 @@
 package dev.muster.manager.simulation;
 
+import java.util.function.BiPredicate;
 import dev.muster.api.Hooks;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
@@ -41,11 +42,18 @@ public final class ToyAgents {
 
     private final TreeMap<String, Behaviour> behaviours = new TreeMap<>();
     private final TreeMap<String, Instant> since = new TreeMap<>();
+    private BiPredicate<String, String> lacking = (_, _) -> false;
     private Duration startTime = Duration.ofSeconds(1);
     private Duration stopTime = Duration.ofSeconds(1);
 
     public ToyAgents image(String image, Behaviour behaviour) {
         behaviours.put(image, behaviour);
+        return this;
+    }
+
+    /** @param lacking whether a node, by id, cannot get an image */
+    public ToyAgents lacking(BiPredicate<String, String> lacking) {
+        this.lacking = lacking;
         return this;
     }
 
@@ -140,8 +148,11 @@ public final class ToyAgents {
     }
 
     private Behaviour behaviour(ClusterState state, Task task) {
-        return behaviours.getOrDefault(
-                Hooks.runBy(task, state.revision(task)).getTask().getContainer().getImage(), RUNS);
+        var image =
+                Hooks.runBy(task, state.revision(task)).getTask().getContainer().getImage();
+        return task.getStatus().getState() == TaskState.TASK_ASSIGNED && lacking.test(task.getNodeId(), image)
+                ? new Behaviour.IsRejected()
+                : behaviours.getOrDefault(image, RUNS);
     }
 
     private static Task observed(Task task, TaskState state, Instant now) {

@@ -86,9 +86,10 @@ class VolumeScenarioTest {
 
         cluster.nodeState(home, NodeState.NODE_DOWN);
         cluster.run(LONG);
-        assertThat(reasons())
-                .containsExactly("no suitable node (1 node not available for new tasks): volume dbdata is on " + home
-                        + ", which is down" + REMEDY);
+        assertThat(cluster.tasks("db"))
+                .singleElement()
+                .satisfies(task -> assertThat(task.getStatus().getErr())
+                        .startsWith("volume dbdata is on " + home + ", which is down" + REMEDY));
 
         cluster.nodeState(home, NodeState.NODE_READY);
         cluster.run(LONG);
@@ -134,8 +135,7 @@ class VolumeScenarioTest {
         tells(other);
         cluster.nodeState(home, NodeState.NODE_DOWN);
         cluster.run(LONG);
-        assertThat(running()).isEmpty();
-
+        assertThat(cluster.tasks("db")).noneMatch(TaskStates::runs);
         cluster.removeNode(home);
         cluster.run(LONG);
         assertThat(running()).containsExactly(other);

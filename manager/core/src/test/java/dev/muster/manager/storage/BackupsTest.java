@@ -1,5 +1,6 @@
 package dev.muster.manager.storage;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static dev.muster.manager.simulation.Specs.replicated;
 import static dev.muster.manager.storage.StorageCluster.mounting;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -94,7 +95,8 @@ class BackupsTest {
 
         Operations.withRepository(
                         cluster.state(),
-                        Repository.newBuilder().setAddress("/other").build())
+                        Repository.newBuilder().setAddress("/other").build(),
+                        false)
                 .forEach(cluster.simulation::replace);
         assertThat(cluster.volume("data").getBackupsList()).isEmpty();
         Operations.withRepository(
@@ -103,7 +105,8 @@ class BackupsTest {
                                 .cluster()
                                 .orElseThrow()
                                 .getBackupTarget()
-                                .getVolumes())
+                                .getVolumes(),
+                        false)
                 .forEach(cluster.simulation::replace);
         assertThat(cluster.volume("data").getBackupsList()).hasSize(1).isEqualTo(backups);
     }
@@ -123,6 +126,26 @@ class BackupsTest {
         cluster.succeed();
         assertThat(cluster.calls.list(ListStorageRequest.getDefaultInstance()).getOverdueList())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@yearly", ""})
+    void aFailedRequestStaysOwedWhateverBecomesOfTheSchedule(String schedule) {
+        var home = database();
+        var task = cluster.task("db").getId();
+        cluster.calls.backup(BackupVolumeRequest.newBuilder().setName("data").build());
+        cluster.run(Duration.ofSeconds(1));
+        cluster.finish(home, cluster.work(home).getFirst(), "the target is away");
+        cluster.run(Duration.ofSeconds(1));
+
+        var labels = schedule.isEmpty() ? Map.<String, String>of() : Map.of("muster.backup", schedule);
+        cluster.simulation.update("db", _ -> mounting(mounting(replicated("db", 1), "data", labels), "wal", labels));
+        cluster.run(Duration.ofMinutes(5));
+        cluster.succeed();
+
+        assertThat(cluster.volume("data").getBackupsCount()).isOne();
+        assertThat(cluster.volume("data").hasBackupDueAt()).isEqualTo(!schedule.isEmpty());
+        assertThat(cluster.task("db").getId()).isEqualTo(task);
     }
 
     @Test

@@ -1,5 +1,8 @@
 package dev.muster.manager.storage;
 
+import dev.muster.api.BackupVolumeRequest;
+import dev.muster.api.PublishMode;
+import dev.muster.manager.simulation.ToyAgents;
 import static dev.muster.manager.simulation.Specs.replicated;
 import static dev.muster.manager.storage.StorageCluster.mounting;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -91,6 +94,79 @@ class MovesTest {
     }
 
     @Test
+    void aMoveToANodeThatCannotStartTheTaskStopsNothing() {
+        var to = cluster.other(database(Map.of()));
+        var task = cluster.task("db");
+        cluster.cannotStart = "there is no device /dev/ttyUSB0";
+
+        var id = cluster.move("data", to).getOperations(0).getId();
+        cluster.succeed();
+
+        assertThat(cluster.state().operations().get(id).getError()).isEqualTo(to + ": there is no device /dev/ttyUSB0");
+        assertThat(cluster.task("db")).isEqualTo(task);
+    }
+
+    @Test
+    void aMoveIsRefusedIfAPortIsTakenThere() {
+        var spec = mounting(replicated("db", 1), "data", Map.of());
+        spec.getEndpointBuilder()
+                .addPortsBuilder()
+                .setPublishMode(PublishMode.PUBLISH_HOST)
+                .setTargetPort(1)
+                .setPublishedPort(5432);
+        cluster.deploy(spec);
+        var to = cluster.other(cluster.task("db").getNodeId());
+        var id = cluster.move("data", to).getOperations(0).getId();
+        cluster.simulation.node(
+                to,
+                node -> node.setDescription(node.getDescription().toBuilder().addTcpPorts(5432)));
+
+        cluster.succeed();
+
+        assertThat(cluster.state().operations().get(id).getError())
+                .isEqualTo(to + " has port 5432 in use, which service db needs");
+        assertThatThrownBy(() -> cluster.move("data", to)).hasMessageContaining("port 5432");
+    }
+
+    @Test
+    void aMoveFailsIfTheServiceDoesNotRunAfterwards() {
+        var to = cluster.other(database(Map.of()));
+        var image = cluster.state()
+                .revision(cluster.task("db"))
+                .getTask()
+                .getContainer()
+                .getImage();
+        cluster.simulation.agents().image(image, new ToyAgents.Behaviour.FailsToStart());
+
+        var id = cluster.move("data", to).getOperations(0).getId();
+        cluster.succeed();
+        cluster.run(Duration.ofMinutes(1));
+
+        assertThat(cluster.state().operations().get(id).getError())
+                .startsWith("the data is in place on " + to + ", but service db does not run");
+    }
+
+    @Test
+    void aWaitingMoveNamesTheBackupAndStarvesNoStandbyCopy() {
+        var home = database(Map.of("muster.standby", "10s"));
+        cluster.succeed();
+        var standby = cluster.volume("data").getStandby().getNodeId();
+        cluster.calls.backup(BackupVolumeRequest.newBuilder().setName("data").build());
+        cluster.run(Duration.ofSeconds(1));
+
+        var id = cluster.move("data", cluster.other(home, standby))
+                .getOperations(0)
+                .getId();
+        cluster.run(Duration.ofSeconds(10));
+
+        assertThat(StorageOperations.status(cluster.state().operations().get(id)))
+                .isEqualTo("waiting for the backup of data on " + home);
+        assertThat(cluster.work(standby))
+                .singleElement()
+                .matches(work -> work.getReceive().getMode() == ReceiveWork.Mode.STANDBY);
+    }
+
+    @Test
     void aMoveIsRefusedWithItsReason() {
         var from = database(Map.of());
         var to = cluster.other(from);
@@ -115,12 +191,13 @@ class MovesTest {
         var promote = PromoteVolumeRequest.newBuilder().setName("data").build();
         assertThatThrownBy(() -> cluster.calls.promote(promote)).hasMessageContaining("which is not down");
 
-        cluster.run(Duration.ofSeconds(31));
+        cluster.run(Duration.ofSeconds(24));
         cluster.simulation.nodeState(from, NodeState.NODE_DOWN);
         cluster.run(Duration.ofHours(1));
         assertThat(cluster.task("db").getStatus().getErr())
-                .isEqualTo("volume data is on " + from + ", which is down; " + to
-                        + " has a copy from 40 seconds earlier: muster volume promote data");
+                .isEqualTo(
+                        "volume data is on " + from + ", which is down; " + to
+                                + " has a copy from 40 seconds earlier: muster volume promote data if the host is lost; the task may still run there, and is kept until the node returns");
 
         cluster.calls.promote(promote);
         cluster.succeed();

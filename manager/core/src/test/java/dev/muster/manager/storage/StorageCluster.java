@@ -29,8 +29,15 @@ final class StorageCluster {
     final Simulation simulation;
     final VolumeOperations calls;
 
+    /** What nodes find that keeps tasks from starting. */
+    String cannotStart = "";
+
     StorageCluster(long seed) {
-        simulation = new Simulation(seed);
+        this(new Simulation(seed), seed);
+    }
+
+    StorageCluster(Simulation simulation, long seed) {
+        this.simulation = simulation;
         simulation.nodes(3);
         calls = new VolumeOperations(simulation.transactions(), simulation::now, new SplittableRandom(~seed));
         var cluster = state().cluster().orElseThrow().toBuilder();
@@ -103,8 +110,12 @@ final class StorageCluster {
                 .orElseThrow();
     }
 
-    /** The work that a node can finish. */
+    /** The work that a node can finish, after it has checked that tasks can start. */
     List<StorageWork> work(String nodeId) {
+        Works.of(state(), nodeId).stream().filter(StorageWork::hasPrepare).forEach(work -> {
+            finish(nodeId, work, cannotStart);
+            simulation.settle();
+        });
         return Works.of(state(), nodeId).stream()
                 .filter(work -> !work.hasSend())
                 .toList();
@@ -127,9 +138,9 @@ final class StorageCluster {
         Works.reported(state(), nodeId, report.build()).ifPresent(simulation::replace);
     }
 
-    /** Lets the work of all nodes that are up succeed, for five seconds. */
+    /** Lets the work of all nodes that are up succeed, for twelve seconds. */
     void succeed() {
-        for (int second = 0; second < 5; second++) {
+        for (int second = 0; second < 12; second++) {
             simulation.settle();
             state().nodes().values().stream()
                     .filter(node -> node.getStatus().getState() == NodeState.NODE_READY)

@@ -68,12 +68,20 @@ public final class BackupTargets {
                 ? known.getState().getVariablesMap()
                 : TargetCredentials.parse(
                         Lookup.secret(read, request.getCredentials()).getSpec().getData());
-        boolean generated = !request.hasPasswords() && !known.hasState();
+        var present = Lookup.cluster(read).getBackupTarget();
+        // Repositories that open with the present passwords are a copy of the present target.
+        boolean copy = !request.hasPasswords()
+                && !known.hasState()
+                && present.hasState()
+                && repositories.open(address.state(present.getState().getPassword(), variables))
+                        == Repositories.Found.OPENED;
+        var kept = copy ? present : known;
+        boolean generated = !request.hasPasswords() && !kept.hasState();
         var passwords = request.hasPasswords()
                 ? request.getPasswords()
                 : TargetPasswords.newBuilder()
-                        .setVolumes(generated ? password() : known.getVolumes().getPassword())
-                        .setState(generated ? password() : known.getState().getPassword())
+                        .setVolumes(generated ? password() : kept.getVolumes().getPassword())
+                        .setState(generated ? password() : kept.getState().getPassword())
                         .build();
         var volumes = address.volumes(passwords.getVolumes(), variables);
         var state = address.state(passwords.getState(), variables);
@@ -96,7 +104,8 @@ public final class BackupTargets {
                     // The leader then sends the state, with these credentials and passwords.
                     .clearStateSentAt()
                     .clearStateFailure();
-            Operations.withRepository(now, volumes).forEach(changes::update);
+            Operations.withRepository(now, volumes, copy && !missing.contains(volumes))
+                    .forEach(changes::update);
             return changes.update(
                     Lookup.cluster(now).toBuilder().setBackupTarget(target).build());
         });

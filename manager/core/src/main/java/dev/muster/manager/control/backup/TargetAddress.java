@@ -40,7 +40,7 @@ public record TargetAddress(String text) {
     }
 
     /** Whether the target has this address, with or without a slash at its end. */
-    boolean isOf(BackupTarget target) {
+    public boolean isOf(BackupTarget target) {
         return below("state").equals(target.getState().getAddress());
     }
 

@@ -2,15 +2,20 @@ package dev.muster.manager.control.follow;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Message;
+import dev.muster.api.ConfigReference;
 import dev.muster.api.DeployedCommit;
 import dev.muster.api.FollowedStack;
+import dev.muster.api.Kind;
+import dev.muster.api.SecretReference;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
+import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ObjectKey;
 import dev.muster.stack.label.AutoscaleSpec;
 import dev.muster.stack.label.FollowSpec;
 import java.io.IOException;
@@ -20,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Finds how the services of a followed stack, or a later commit, differ from what was deployed. Pure. */
 public final class StackDrift {
@@ -34,7 +40,11 @@ public final class StackDrift {
             var annotations = service.getSpec().getAnnotations();
             if (!service.getPendingDelete() && StackCheck.in(stack.getId(), annotations)) {
                 var name = annotations.getName();
-                drift.put(name, hashes.containsKey(name) ? of(service, hashes.get(name)) : "not in the commit");
+                drift.put(
+                        name,
+                        hashes.containsKey(name)
+                                ? of(state, stack.getId(), service, hashes.get(name))
+                                : "not in the commit");
             }
         }
         return drift.entrySet().stream()
@@ -43,11 +53,13 @@ public final class StackDrift {
                 .toList();
     }
 
-    private static String of(Service service, String deployed) {
+    private static String of(ClusterState state, String stack, Service service, String deployed) {
         if (service.hasStopped()) {
             return "stopped";
         }
-        boolean same = hash(service.getSpec()).equals(deployed);
+        // Earlier versions have stored the hash of the whole spec.
+        boolean same = hash(withoutExternalIds(state, stack, service.getSpec())).equals(deployed)
+                || hash(service.getSpec()).equals(deployed);
         return switch (service.getUpdateStatus().getState()) {
             case PAUSED -> "update paused";
             case ROLLBACK_PAUSED -> "rollback paused";
@@ -69,8 +81,9 @@ public final class StackDrift {
             Optional.ofNullable(written.get(name))
                     .or(() -> state.serviceNamed(name))
                     .map(Service::getSpec)
-                    .ifPresent(
-                            stored -> deployed.putSpecHashes(name, hash(stored)).putDigests(name, digest(stored)));
+                    .ifPresent(stored -> deployed.putSpecHashes(
+                                    name, hash(withoutExternalIds(state, stack.getNamespace(), stored)))
+                            .putDigests(name, digest(stored)));
         }
         return deployed;
     }
@@ -93,6 +106,22 @@ public final class StackDrift {
 
     private static String digest(ServiceSpec spec) {
         return FollowSpec.digest(spec).or(() -> ImagePins.id(spec)).orElse("");
+    }
+
+    /** The files name an external secret or config, but not its version. */
+    private static ServiceSpec withoutExternalIds(ClusterState state, String stack, ServiceSpec spec) {
+        Predicate<ObjectKey> external = key -> state.object(key)
+                .filter(found -> !StackCheck.in(stack, new Payload(found).annotations()))
+                .isPresent();
+        var own = spec.toBuilder();
+        var container = own.getTaskBuilder().getContainerBuilder();
+        container.getSecretsBuilderList().stream()
+                .filter(used -> external.test(new ObjectKey(Kind.KIND_SECRET, used.getSecretId())))
+                .forEach(SecretReference.Builder::clearSecretId);
+        container.getConfigsBuilderList().stream()
+                .filter(used -> external.test(new ObjectKey(Kind.KIND_CONFIG, used.getConfigId())))
+                .forEach(ConfigReference.Builder::clearConfigId);
+        return own.build();
     }
 
     /** Leaves out what a deploy keeps, and what the service's labels let the managers change. */

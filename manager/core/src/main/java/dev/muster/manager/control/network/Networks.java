@@ -34,6 +34,7 @@ import dev.muster.manager.state.AttachedContainers;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.rpc.RpcCode;
+import dev.muster.stack.label.LabelPlace;
 import dev.muster.stack.label.RouteLabels;
 import java.util.Collection;
 import java.util.List;
@@ -69,6 +70,7 @@ public final class Networks {
         return CreateNetworkResponse.newBuilder()
                 .setNetwork(transactions.afterwards().network(id).orElse(written))
                 .addAllWarnings(warnings(transactions.read(), request.getSpec()))
+                .addAllWarnings(LabelPlace.NETWORK.warnings(request.getSpec().getAnnotations()))
                 .build();
     }
 

@@ -10,6 +10,7 @@ import dev.muster.manager.control.service.ImageResolver.Refused;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.control.service.ImageResolver.Unresolved;
 import dev.muster.manager.state.TrustedImages;
+import dev.muster.stack.label.LabelPlace;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public final class ImagePins {
      * The container label with the id that a local image had at the last deploy: a new id replaces the tasks. Such an
      * image is not pinned, because each node that imports the same files gives them another id.
      */
-    static final String ID_LABEL = "muster.image-id";
+    static final String ID_LABEL = LabelPlace.IMAGE_ID;
 
     /**
      * A spec with its image pinned, or the reason why it is not.
@@ -190,6 +191,14 @@ public final class ImagePins {
         var changed = spec.toBuilder();
         changed.getTaskBuilder().getPlacementBuilder().addAllPlatforms(platforms);
         return changed.build();
+    }
+
+    /** The same warning for a service that has a digest from an earlier deploy. */
+    public static String keptWarning(String image, String warning) {
+        return warning.replace(
+                warning(image, ""),
+                "image " + image
+                        + " could not be accessed on a registry, so its services keep the digest that they have.");
     }
 
     private static String warning(String image, String reason) {

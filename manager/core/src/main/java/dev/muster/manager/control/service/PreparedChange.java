@@ -13,6 +13,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.VolumePolicies;
 import dev.muster.manager.write.Writer;
+import dev.muster.stack.label.LabelPlace;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +135,7 @@ public final class PreparedChange {
         warnings.addAll(ConstraintCheck.unmet(state, placement));
         warnings.addAll(ConstraintCheck.unsupported(state, spec));
         warnings.addAll(VolumePolicies.warnings(state, spec));
-        warnings.addAll(UnknownLabels.warnings(spec));
+        warnings.addAll(LabelPlace.warnings(spec));
         AutoscaledCount.unreachableAim(state, spec).ifPresent(warnings::add);
         return warnings;
     }

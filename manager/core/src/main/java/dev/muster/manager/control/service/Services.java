@@ -43,6 +43,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -80,19 +81,24 @@ public final class Services {
         var named = named(before, authorized);
         ControlFailure.check(() -> ServiceSpecCheck.check(named));
         check(before, named, "");
+        NewSharers.refuseRename(before, named);
         var pinned = pins.decide(authorized, Optional.empty(), request.getResolveImage(), request.getRegistryAuth());
         var id = Ids.create(random);
         return new PreparedChange(
                 transactions, clock, "CreateService", warnings(before, named, pinned.warning()), (state, changes) -> {
                     // Another service may have taken the first name while the registry was asked.
                     var spec = check(state, named(state, pinned.spec()), "");
-                    var change = SpecChange.created(id, spec, clock.instant());
+                    var change = SpecChange.created(state, id, spec, clock.instant());
                     return put(state, changes, change);
                 });
     }
 
     private static List<String> warnings(ClusterState state, ServiceSpec requested, Optional<String> ofImage) {
-        return Stream.concat(ofImage.stream(), AutoscaledCount.warning(state, requested).stream())
+        return Stream.of(
+                        ofImage.stream(),
+                        AutoscaledCount.warning(state, requested).stream(),
+                        NewSharers.warnings(state, requested).stream())
+                .flatMap(Function.identity())
                 .toList();
     }
 

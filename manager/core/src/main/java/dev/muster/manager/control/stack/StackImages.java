@@ -84,9 +84,9 @@ public final class StackImages {
                     if (deployed.filter(service -> sameImage(spec, service)).isEmpty()) {
                         StackCheck.within("service " + spec.getAnnotations().getName(), pinned::present);
                     }
-                    pinned.warning().ifPresent(warnings::add);
                     services.set(
                             i, answered(pinned, spec) ? withImage(spec, pinned.spec()) : asDeployed(spec, deployed));
+                    warning(pinned, spec, services.get(i)).ifPresent(warnings::add);
                 } else if (request.getResolveImage() == ResolveImage.CHANGED) {
                     services.set(i, asDeployed(spec, deployed));
                 } else {
@@ -99,6 +99,15 @@ public final class StackImages {
             }
         }
         return new Decided(services, List.copyOf(warnings));
+    }
+
+    /** Nodes do not ask for a tag by themselves if the service keeps its digest. */
+    private static Optional<String> warning(ImagePins.Pinned pinned, ServiceSpec asked, ServiceSpec decided) {
+        var image = lookup(asked).image();
+        boolean kept = !answered(pinned, asked)
+                && !pinned.missing()
+                && !lookup(decided).image().equals(image);
+        return pinned.warning().map(text -> kept ? ImagePins.keptWarning(image, text) : text);
     }
 
     /** All services with this image share the answer, so it must hold nothing of one of them. */

@@ -115,6 +115,7 @@ final class StackPlan {
         StackCheck.externals(state, stack);
         notes.addAll(ownership.ownExternals());
         notes.addAll(StackVolumes.check(state, stack.getNamespace(), services));
+        notes.addAll(StackVolumes.sharers(state, stack.getNamespace(), services, prune));
         if (prune) {
             pruneServices();
         }
@@ -277,7 +278,8 @@ final class StackPlan {
             var stored = state.serviceNamed(name);
             new ServiceAdmission(state, staying.values(), references, hasIngress()).require(resolved, stored);
             if (stored.isEmpty()) {
-                var created = Services.put(state, changes, SpecChange.created(Ids.create(random), resolved, now));
+                var created =
+                        Services.put(state, changes, SpecChange.created(state, Ids.create(random), resolved, now));
                 staying.put(created.getId(), created);
                 actions.add(serviceActions.of(StackAction.Action.CREATE, created));
             } else {

@@ -2,19 +2,27 @@ package dev.muster.manager.control.stack;
 
 import dev.muster.api.ClusterVolumeSpec;
 import dev.muster.api.Mount;
+import dev.muster.api.Names;
+import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.control.service.NewSharers;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds volumes whose name STACK_KEY is also that of another stack's volume. Volumes exist only on nodes, so their
+ * Finds the volumes that a deploy would share: with other services, or because their name STACK_KEY is also that of
+ * another stack's volume. Volumes exist only on nodes, so their
  * stacks are read from the mounts of services. An external volume has no stack there, and a name of another form was
  * chosen on purpose. Pure.
  */
@@ -48,6 +56,32 @@ final class StackVolumes {
                     + ", so both stacks have the same data on a node: " + advice);
         }
         return notes;
+    }
+
+    /** The notes about volumes that services begin to share. Fails if a left-over service would run beside its new name. */
+    static List<String> sharers(ClusterState state, String stack, Collection<ServiceSpec> services, boolean prune) {
+        var deployed = services.stream().collect(Collectors.toMap(StackVolumes::key, spec -> spec));
+        Predicate<ServiceSpec> leftOver =
+                spec -> StackCheck.in(stack, spec.getAnnotations()) && !deployed.containsKey(key(spec));
+        Function<Service, Optional<ServiceSpec>> after =
+                other -> Optional.of(deployed.getOrDefault(key(other.getSpec()), other.getSpec()))
+                        .filter(spec -> !prune || !leftOver.test(spec));
+        var notes = new LinkedHashSet<String>();
+        for (var spec : services) {
+            for (var sharer : NewSharers.of(state, spec, after)) {
+                if (sharer.isTwin() && leftOver.test(sharer.other())) {
+                    throw sharer.refusal(
+                            "With --prune, the old service is removed, and the new one starts when it has stopped");
+                }
+                notes.add(sharer.warning());
+            }
+            NewSharers.startFirst(state, spec).ifPresent(notes::add);
+        }
+        return List.copyOf(notes);
+    }
+
+    private static String key(ServiceSpec spec) {
+        return Names.key(spec.getAnnotations().getName());
     }
 
     /** The same for a cluster volume, which also has settings that cannot change. */

@@ -17,17 +17,18 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.service.ConstraintCheck;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.StoppedServices;
-import dev.muster.manager.control.service.UnknownLabels;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.storage.VolumePolicies;
+import dev.muster.stack.label.LabelPlace;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Stacks: all of a stack's objects are deployed, or removed, in one change. */
 public final class Stacks {
@@ -79,7 +80,7 @@ public final class Stacks {
                 .addAllWarnings(decided.warnings())
                 .addAllWarnings(plan.notes());
         decided.services().forEach(spec -> response.addAllWarnings(ConstraintCheck.unsupported(before, spec)));
-        decided.services().forEach(spec -> response.addAllWarnings(UnknownLabels.warnings(spec)));
+        response.addAllWarnings(labelWarnings(labelled.getStack()));
         decided.services().stream()
                 .flatMap(spec -> VolumePolicies.warnings(before, spec).stream())
                 .distinct()
@@ -98,6 +99,19 @@ public final class Stacks {
             }
         }
         return response.build();
+    }
+
+    private static List<String> labelWarnings(StackSpec stack) {
+        return Stream.of(
+                        stack.getServicesList().stream().map(LabelPlace::warnings),
+                        stack.getNetworksList().stream().map(one -> LabelPlace.NETWORK.warnings(one.getAnnotations())),
+                        stack.getSecretsList().stream().map(one -> LabelPlace.SECRET.warnings(one.getAnnotations())),
+                        stack.getConfigsList().stream().map(one -> LabelPlace.CONFIG.warnings(one.getAnnotations())),
+                        stack.getClusterVolumesList().stream()
+                                .map(one -> LabelPlace.CLUSTER_VOLUME.warnings(one.getAnnotations())))
+                .flatMap(lists -> lists.flatMap(List::stream))
+                .distinct()
+                .toList();
     }
 
     /** The services with the images that a deploy would give them. Asks the registries. */

@@ -3,6 +3,8 @@ package dev.muster.manager.control.storage;
 import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.CancelStorageOperationRequest;
 import dev.muster.api.ForgetVolumeRequest;
+import dev.muster.api.GetBackupStatusRequest;
+import dev.muster.api.GetBackupStatusResponse;
 import dev.muster.api.ListStorageRequest;
 import dev.muster.api.ListStorageResponse;
 import dev.muster.api.MoveNodeVolumesRequest;
@@ -16,13 +18,17 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.BackupStatus;
+import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.Operations;
+import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.storage.VolumePolicies;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The {@link dev.muster.api.StorageCalls} about volumes. A call only begins an operation; the leader's loops go on with it. */
@@ -67,6 +73,15 @@ public final class VolumeOperations {
                         response.addDown(node.getId());
                     }
                 });
+        var uses = VolumeGroup.uses(state);
+        for (var volume : state.volumes().values()) {
+            var gaps = CopyGap.of(VolumeGroup.of(state, uses, volume.getName(), volume.getHome()), volume.getName());
+            if (!gaps.isEmpty()) {
+                response.putGaps(
+                        volume.getId(),
+                        gaps.stream().map(gap -> "copies " + gap.text()).collect(Collectors.joining("; ")));
+            }
+        }
         var now = clock.instant();
         return response.addAllOverdue(state.volumes().values().stream()
                         .filter(volume -> VolumePolicies.overdue(volume, now))
@@ -75,16 +90,20 @@ public final class VolumeOperations {
                 .build();
     }
 
+    public GetBackupStatusResponse status(GetBackupStatusRequest request) {
+        return BackupStatus.of(transactions.read(), clock.instant());
+    }
+
     public StorageResponse backup(BackupVolumeRequest request) {
-        return commit("BackupVolume", requests -> requests.backup(request));
+        return commit("BackupVolume", begun -> new StorageRequests(begun).backup(request));
     }
 
     public StorageResponse move(MoveVolumeRequest request) {
-        return commit("MoveVolume", requests -> requests.move(request));
+        return commit("MoveVolume", begun -> new StorageRequests(begun).move(request));
     }
 
     public StorageResponse moveAll(MoveNodeVolumesRequest request) {
-        Consumer<StorageRequests> move = requests -> requests.moveAll(request);
+        Consumer<NewOperations> move = begun -> new StorageRequests(begun).moveAll(request);
         return request.getDryRun()
                 ? decide(transactions.read(), new ChangeSetBuilder(clock.instant(), "MoveNodeVolumes"), move)
                 : commit("MoveNodeVolumes", move);
@@ -93,30 +112,30 @@ public final class VolumeOperations {
     public StorageResponse restore(RestoreVolumeRequest request) {
         if (request.getMissing()) {
             transactions.await(
-                    state -> StorageRequests.undecided(state).findAny().isEmpty(), UNDECIDED);
+                    state -> RecoveryRequests.undecided(state).findAny().isEmpty(), UNDECIDED);
         }
-        return commit("RestoreVolume", requests -> requests.restore(request));
+        return commit("RestoreVolume", begun -> new RecoveryRequests(begun).restore(request));
     }
 
     public StorageResponse promote(PromoteVolumeRequest request) {
-        return commit("PromoteVolume", requests -> requests.promote(request));
+        return commit("PromoteVolume", begun -> new RecoveryRequests(begun).promote(request));
     }
 
     public StorageResponse forget(ForgetVolumeRequest request) {
-        return commit("ForgetVolume", requests -> requests.forget(request));
+        return commit("ForgetVolume", begun -> new StorageRequests(begun).forget(request));
     }
 
     public StorageResponse cancel(CancelStorageOperationRequest request) {
-        return commit("CancelStorageOperation", requests -> requests.cancel(request));
+        return commit("CancelStorageOperation", begun -> new StorageRequests(begun).cancel(request));
     }
 
-    private StorageResponse commit(String origin, Consumer<StorageRequests> request) {
+    private StorageResponse commit(String origin, Consumer<NewOperations> request) {
         return transactions.commit(origin, (state, changes) -> decide(state, changes, request));
     }
 
-    private StorageResponse decide(ClusterState state, ChangeSetBuilder changes, Consumer<StorageRequests> request) {
-        var requests = new StorageRequests(state, changes, random);
-        request.accept(requests);
-        return requests.response();
+    private StorageResponse decide(ClusterState state, ChangeSetBuilder changes, Consumer<NewOperations> request) {
+        var begun = new NewOperations(state, changes, random);
+        request.accept(begun);
+        return begun.response.build();
     }
 }

@@ -9,6 +9,9 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
+import dev.muster.manager.placement.BoundTasks;
+import dev.muster.manager.placement.VolumeHolder;
+import dev.muster.manager.placement.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
@@ -18,11 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives up the tasks of a node that has been down for a day: they become ORPHANED, so that their addresses, ports and
- * reservations are free. Should the node return, it is told to stop those that it still has.
+ * reservations are free. Should the node return, it is told to stop those that it still has. Tasks that can run
+ * nowhere else, or hold a volume, stay until the node is removed.
  */
 public final class LostNodeReconciler implements ControlLoop {
     /** How long swarm waits for a node that is down. */
@@ -68,9 +73,10 @@ public final class LostNodeReconciler implements ControlLoop {
 
     private void orphan(ClusterState state, Node node, Instant now, List<ChangeSet> changeSets) {
         var changes = new ChangeSetBuilder(now, name()).require(node);
+        var bound = new BoundTasks(state);
         for (var task : state.tasksByNode(node.getId()).values()) {
             // A task that never reached the node holds nothing there.
-            if (!TaskStates.ended(task) && !TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED)) {
+            if (TaskStates.holds(task) && !bound.keeps(task) && !holdsData(state, task)) {
                 changes.update(orphaned(task, now));
             }
             if (changes.size() == CHUNK) {
@@ -84,6 +90,14 @@ public final class LostNodeReconciler implements ControlLoop {
         if (!changes.isEmpty()) {
             changeSets.add(changes.build());
         }
+    }
+
+    /** Whether the next task on its volume must be able to wait for it, should the node return. */
+    private static boolean holdsData(ClusterState state, Task task) {
+        return VolumeHolder.holdsAny(state, task)
+                && VolumeRecords.names(state.revision(task), task.getSlot())
+                        .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
+                        .allMatch(volume -> volume.getHome().equals(task.getNodeId()));
     }
 
     private static Task orphaned(Task task, Instant now) {

@@ -11,6 +11,7 @@ import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.PassLimit;
 import dev.muster.manager.orchestrator.slot.Replacements;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.placement.BoundTasks;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
@@ -23,7 +24,7 @@ import java.util.random.RandomGenerator;
 /**
  * Compares each global service with the nodes. A node fits if it is neither drained nor down and meets the service's
  * constraints and platforms; a paused one keeps its tasks and gets no new ones. Tasks on a node that no longer fits are
- * stopped; tasks of a node that is gone are removed.
+ * stopped, except {@link BoundTasks}; tasks of a node that is gone are removed.
  */
 public final class GlobalReconciler implements ControlLoop {
     @Override
@@ -36,13 +37,14 @@ public final class GlobalReconciler implements ControlLoop {
         var changeSets = new ArrayList<ChangeSet>();
         var limit = new PassLimit(state, now);
         var replacements = new Replacements(state, random, now);
+        var bound = new BoundTasks(state);
         GlobalSlot.forEachTouched(state, touched, Mode.GLOBAL, global -> {
             var service = global.service();
             var slot = global.slot();
             var tasks = SlotTasks.of(slot, state.tasksBySlot(slot));
             if (!global.fits()) {
                 var changes = new ChangeSetBuilder(now, name());
-                global.evict(tasks, SlotTasks::alive, changes);
+                global.evict(tasks, task -> SlotTasks.alive(task) && !bound.keeps(task), changes);
                 changeSets.add(changes.build());
             } else if (isActive(global.node().orElseThrow()) && !tasks.isHeld(service) && limit.creations(1) > 0) {
                 var task = NewTasks.inSlot(service, Optional.of(tasks), random, now);

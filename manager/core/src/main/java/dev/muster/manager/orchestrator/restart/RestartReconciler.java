@@ -17,6 +17,7 @@ import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.Replacements;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.placement.BoundTasks;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -37,7 +38,8 @@ import java.util.random.RandomGenerator;
  * Retires each task that is wanted but has ended, or whose node is down or gone, and, where the policy allows, creates
  * its replacement in the same slot in the same change set. The replacement is desired READY, so that it prepares itself
  * during the delay; {@link StartReconciler} does the rest. A task that only lost its node is replaced immediately and
- * the move does not count as an attempt. Tasks of global services stay with their node: if it is lost, the global
+ * the move does not count as an attempt, unless it is one of the {@link BoundTasks}.
+ * Tasks of global services stay with their node: if it is lost, the global
  * orchestrators stop them. An update's task that cannot be prepared or placed gives an empty slot back to the old
  * revision. Finds its work by index, so the cost of a pass is proportional to the work.
  */
@@ -104,10 +106,11 @@ public final class RestartReconciler implements ControlLoop {
             }
         }
         var nodes = touched.everything() ? state.nodes().keySet() : touched.nodes();
+        var bound = new BoundTasks(state);
         for (var nodeId : nodes) {
             if (NodeEligibility.unreachable(state.node(nodeId))) {
                 state.tasksByNode(nodeId).forEach((id, task) -> {
-                    if (WANTED.contains(task.getDesiredState()) && !TaskStates.ended(task)) {
+                    if (WANTED.contains(task.getDesiredState()) && !TaskStates.ended(task) && !bound.keeps(task)) {
                         found.put(id, task);
                     }
                 });
@@ -173,7 +176,7 @@ public final class RestartReconciler implements ControlLoop {
     private static boolean mayRestart(Service service, Task task, boolean displaced) {
         var policy = RestartRule.policy(service);
         return displaced
-                ? policy.getCondition() != RestartPolicy.Condition.NONE
+                ? policy.getCondition() != RestartPolicy.Condition.NONE || task.getReplaceRequested()
                 : RestartRule.again(policy, Mode.of(service), task);
     }
 

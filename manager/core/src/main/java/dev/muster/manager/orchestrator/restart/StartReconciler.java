@@ -16,6 +16,7 @@ import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.placement.VolumeHolder;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * replaces has stopped. If that task waits for its successor, it is told to stop here, when the successor is prepared.
  * Unless the service uses start-first, all other tasks that are leaving the slot must have
  * stopped too; there may be several after a series of updates and lost nodes. A task counts as stopped if no report of
- * it can be expected any more. It is waited for during its grace period and a margin. Looks at waiting tasks only,
+ * it can be expected any more. It is waited for during its grace period and a margin, and without a limit
+ * if it is a {@link VolumeHolder}. Looks at waiting tasks only,
  * whatever was touched.
  */
 public final class StartReconciler implements ControlLoop {
@@ -85,6 +87,9 @@ public final class StartReconciler implements ControlLoop {
                         .require(task)
                         .update(NewTasks.desire(old.get(), TaskState.TASK_SHUTDOWN))
                         .build());
+                continue;
+            }
+            if (VolumeHolder.against(state, task, task.getNodeId()).isPresent()) {
                 continue;
             }
             var running = Mode.of(service.get()).job() ? TaskState.TASK_COMPLETE : TaskState.TASK_RUNNING;

@@ -83,6 +83,16 @@ class BackupTargetsTest {
     }
 
     @Test
+    void aCopyOfTheTargetNeedsNoPasswords() {
+        var passwords = set(at("/old")).getPasswords();
+        created.putAll(Map.of("/copy/volumes", passwords.getVolumes(), "/copy/state", passwords.getState()));
+
+        assertThat(set(at("/copy")).hasPasswords()).isFalse();
+        assertThat(stored().getVolumes().getPassword()).isEqualTo(passwords.getVolumes());
+        assertThat(stored().getAddress()).isEqualTo("/copy");
+    }
+
+    @Test
     void givesThePasswordsOnceAndShowsNoSecretAfterwards() {
         var passwords = set(at("s3:host/bucket").setCredentials(secret("keys", "AWS_SECRET_ACCESS_KEY=hush")))
                 .getPasswords();

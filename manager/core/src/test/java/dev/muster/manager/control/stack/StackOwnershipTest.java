@@ -126,9 +126,12 @@ class StackOwnershipTest {
     @Test
     void sharesAVolumeThatIsExternalOrHasAChosenName() {
         assertThat(deploy(mounting("backup", "a_b_c", false))).isEmpty();
-        assertThat(deploy(mounting("a", "a_b_c", true))).isEmpty();
-        assertThat(deploy(mounting("a_b", "a_b_c", false))).isEmpty();
-        assertThat(deploy(mounting("report", "a_b_c", false))).isEmpty();
+        assertThat(deploy(mounting("a", "a_b_c", true)))
+                .singleElement()
+                .asString()
+                .startsWith("service a_web now shares volume a_b_c with backup_web");
+        assertThat(deploy(mounting("a_b", "a_b_c", false))).hasSize(2);
+        assertThat(deploy(mounting("report", "a_b_c", false))).hasSize(3);
         assertThat(deploy(mounting("a_b", "a_b_c", false))).isEmpty();
     }
 

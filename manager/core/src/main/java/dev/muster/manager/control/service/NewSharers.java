@@ -1,0 +1,166 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.ConfigReference;
+import dev.muster.api.ImageReference;
+import dev.muster.api.Kind;
+import dev.muster.api.Mount;
+import dev.muster.api.NestedMounts;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.TaskState;
+import dev.muster.api.UpdateConfig;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.placement.HomeVolumes;
+import dev.muster.manager.revision.SpecChange;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ObjectKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the services with which a spec begins to share a volume, if one of them writes to it. Pure. */
+public final class NewSharers {
+    private NewSharers() {}
+
+    /** @param theirs the mount of the other service */
+    public record Sharer(ServiceSpec spec, Mount own, ServiceSpec other, Mount theirs) {
+        /** Whether the two look like the same service under two names. */
+        public boolean isTwin() {
+            return !own.getReadOnly()
+                    && !theirs.getReadOnly()
+                    && NestedMounts.same(own.getTarget(), theirs.getTarget())
+                    && imageName(spec).equals(imageName(other));
+        }
+
+        /** @param advice how to remove the other service */
+        public ControlFailure refusal(String advice) {
+            return ControlFailure.precondition("service " + name(spec) + " looks like " + name(other)
+                    + " under a new name: both would write to volume " + own.getSource() + " at " + own.getTarget()
+                    + ", which destroys a database. " + advice);
+        }
+
+        public String warning() {
+            return "service " + name(spec) + " now shares volume " + own.getSource() + " with " + name(other)
+                    + (own.getReadOnly() || theirs.getReadOnly()
+                            ? ""
+                            : ", and both write to it at the same time: no database survives that");
+        }
+    }
+
+    /** @param after the spec of an existing service after the change; empty if it is removed */
+    public static List<Sharer> of(
+            ClusterState state, ServiceSpec spec, Function<Service, Optional<ServiceSpec>> after) {
+        var had = state.serviceNamed(name(spec)).map(Service::getSpec).orElse(ServiceSpec.getDefaultInstance());
+        var sharers = new ArrayList<Sharer>();
+        for (var own : spec.getTask().getContainer().getMountsList()) {
+            if (own.getType() != Mount.Type.VOLUME
+                    || own.getSource().isEmpty()
+                    || mounts(had, own).anyMatch(old -> own.getReadOnly() || !old.getReadOnly())) {
+                continue;
+            }
+            state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, own.getSource())).values().stream()
+                    .filter(service -> !service.getPendingDelete()
+                            && !name(service.getSpec()).equalsIgnoreCase(name(spec)))
+                    .flatMap(service -> after.apply(service).stream())
+                    .filter(other ->
+                            volume(spec, own).isPresent() && volume(spec, own).equals(volume(other, own)))
+                    .forEach(other -> mounts(other, own)
+                            .filter(theirs -> !own.getReadOnly() || !theirs.getReadOnly())
+                            .forEach(theirs -> sharers.add(new Sharer(spec, own, other, theirs))));
+        }
+        return sharers;
+    }
+
+    /** For a change of one service. */
+    static List<String> warnings(ClusterState state, ServiceSpec spec) {
+        return Stream.concat(
+                        of(state, spec, other -> Optional.of(other.getSpec())).stream()
+                                .map(Sharer::warning),
+                        startFirst(state, spec).stream())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Docker's client deploys a stack service by service, and does not say which ones are left over. Two services of one
+     * file that share an image and a volume differ at least in what they run or where, so the rest counts as a rename.
+     */
+    static void refuseRename(ClusterState state, ServiceSpec spec) {
+        var stack = spec.getAnnotations().getLabelsOrDefault(StackCheck.NAMESPACE_LABEL, "");
+        Function<Service, Optional<ServiceSpec>> started = other -> Optional.of(other.getSpec())
+                .filter(found -> StackCheck.in(stack, found.getAnnotations())
+                        && state.tasksByService(other.getId()).stream()
+                                .anyMatch(task -> task.getStatus().getState() == TaskState.TASK_RUNNING));
+        for (var sharer : stack.isEmpty() ? List.<Sharer>of() : of(state, spec, started)) {
+            if (sharer.isTwin()
+                    && HomeVolumes.hasOneTaskOnNode(spec)
+                    && work(spec).equals(work(sharer.other()))) {
+                throw sharer.refusal("Deploy with --prune, or remove " + name(sharer.other()) + " first");
+            }
+        }
+    }
+
+    /** The old and the new task of a service that begins to start first are sharers too. */
+    public static Optional<String> startFirst(ClusterState state, ServiceSpec spec) {
+        var before = state.serviceNamed(name(spec))
+                .map(service -> overlapping(service.getSpec()))
+                .orElse(List.of());
+        return overlapping(spec).stream()
+                .filter(volume -> !before.contains(volume))
+                .findFirst()
+                .map(volume -> "with the order start-first, two tasks of service " + name(spec) + " write to volume "
+                        + volume + " during each update: a database needs stop-first");
+    }
+
+    private static List<String> overlapping(ServiceSpec spec) {
+        return spec.getTask().getContainer().getMountsList().stream()
+                .filter(_ -> spec.getUpdate().getOrder() == UpdateConfig.Order.START_FIRST)
+                .filter(mount -> HomeVolumes.isLocal(mount) && !mount.getReadOnly())
+                .flatMap(mount -> volume(spec, mount).stream())
+                .filter(HomeVolumes.exclusive(spec, revision(spec), 1)::contains)
+                .toList();
+    }
+
+    private static List<Object> work(ServiceSpec spec) {
+        var container = spec.getTask().getContainer();
+        return List.of(
+                container.getCommandList(),
+                container.getArgsList(),
+                Set.copyOf(container.getEnvList()),
+                container.getConfigsList().stream()
+                        .map(ConfigReference::getConfigName)
+                        .collect(Collectors.toSet()),
+                Set.copyOf(spec.getTask().getPlacement().getConstraintsList()));
+    }
+
+    private static Stream<Mount> mounts(ServiceSpec spec, Mount like) {
+        return spec.getTask().getContainer().getMountsList().stream()
+                .filter(mount -> mount.getType() == Mount.Type.VOLUME
+                        && mount.getSource().equals(like.getSource()));
+    }
+
+    /** The name in the first slot. */
+    private static Optional<String> volume(ServiceSpec spec, Mount mount) {
+        return HomeVolumes.name(revision(spec), mount.getSource(), 1);
+    }
+
+    private static ServiceRevision revision(ServiceSpec spec) {
+        return SpecChange.revision(
+                Service.newBuilder().setId(name(spec)).setSpec(spec).build());
+    }
+
+    private static String imageName(ServiceSpec spec) {
+        var image = spec.getTask().getContainer().getImage();
+        return ImageReference.find(image).map(ImageReference::name).orElse(image);
+    }
+
+    private static String name(ServiceSpec spec) {
+        return spec.getAnnotations().getName();
+    }
+}

@@ -1,0 +1,147 @@
+package dev.muster.manager.control.storage;
+
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.StorageResponse;
+import dev.muster.api.Volume;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.CopyGap;
+import dev.muster.manager.storage.Destinations;
+import dev.muster.manager.storage.Operations;
+import dev.muster.manager.storage.VolumeGroup;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** The operations that one request begins, in one change set, and the answer to it. Refuses by throwing {@link ControlFailure}. One thread. */
+final class NewOperations {
+    final ClusterState state;
+    final ChangeSetBuilder changes;
+    final RandomGenerator random;
+    final VolumeFinder finder;
+    final StorageResponse.Builder response = StorageResponse.newBuilder();
+    private final Destinations destinations;
+
+    NewOperations(ClusterState state, ChangeSetBuilder changes, RandomGenerator random) {
+        this.state = state;
+        this.changes = changes;
+        this.random = random;
+        this.finder = new VolumeFinder(state, changes.at());
+        this.destinations = new Destinations(state, changes.at());
+    }
+
+    /** An operation that brings volumes with the same home to a node. */
+    StorageOperation.Builder of(StorageOperation.Type type, List<Volume> volumes, String to) {
+        var from = volumes.getFirst().getHome();
+        return Operations.of(type, volumes, random, changes.at())
+                .setFrom(from)
+                .setTo(to)
+                .setHomeLost(isLost(volumes.getFirst()));
+    }
+
+    boolean isLost(Volume volume) {
+        return !volume.getHome().isEmpty() && NodeEligibility.unreachable(state.node(volume.getHome()));
+    }
+
+    /** One volume that is refused does not keep the others. Those that an earlier one has taken along are skipped. */
+    void each(List<Volume> volumes, Consumer<Volume> request) {
+        for (var volume : volumes) {
+            try {
+                if (response.getOperationsList().stream()
+                        .flatMap(Operations::volumeIds)
+                        .noneMatch(volume.getId()::equals)) {
+                    request.accept(volume);
+                }
+            } catch (ControlFailure e) {
+                response.addRefusals(e.text());
+            }
+        }
+    }
+
+    void begin(StorageOperation.Builder operation, List<Volume> volumes) {
+        for (var other : Operations.active(state)) {
+            if (StorageOperations.switches(other) || (other.getRequested() && other.getType() == operation.getType())) {
+                volumes.forEach(volume -> requireUntouched(volume, other));
+            }
+        }
+        // Each is written, so that of two requests at the same time the second sees the first.
+        volumes.forEach(volume -> {
+            var _ = volume.hasMeta() ? changes.update(volume) : changes.create(volume);
+        });
+        Stream.of(operation.getFrom(), operation.getTo())
+                .filter(id -> state.node(id).isPresent())
+                .forEach(id -> operation.putHostnames(id, Operations.hostname(state, id)));
+        changes.create(operation.setRequested(true).build());
+        response.addOperations(operation);
+    }
+
+    /** @param nodeId empty if the cluster is to choose */
+    String destination(Volume volume, VolumeGroup group, List<Volume> arriving, String nodeId) {
+        var names = arriving.stream().map(Volume::getName).toList();
+        var to = Optional.of(nodeId)
+                .filter(id -> !id.isEmpty())
+                .or(() -> destinations.choose(group, names, volume.getHome()))
+                .orElseThrow(() ->
+                        refusal(volume, "has nowhere to go: " + destinations.explain(group, names, volume.getHome())));
+        var obstacle = state.node(to)
+                .map(node -> destinations.obstacle(group, names, node))
+                .orElseGet(() -> Operations.obstacle(state, to));
+        if (obstacle.isPresent()) {
+            throw refusal(volume, "cannot go there: " + obstacle.get());
+        }
+        destinations.plan(group, to);
+        return to;
+    }
+
+    /** Says which directories the copies of these volumes lack. */
+    void warnOfGaps(VolumeGroup group, List<Volume> volumes) {
+        volumes.stream()
+                .flatMap(volume -> CopyGap.of(group, volume.getName()).stream())
+                .map(CopyGap::warning)
+                .forEach(response::addWarnings);
+    }
+
+    void requireUntouched(Volume volume, StorageOperation other) {
+        if (Operations.volumeIds(other).anyMatch(volume.getId()::equals)) {
+            throw refusal(
+                    volume,
+                    "is busy with the " + Operations.title(state, other) + ": wait, or run muster volume cancel "
+                            + other.getId());
+        }
+    }
+
+    static void requireSingle(Volume volume, VolumeGroup group) {
+        var spread = group.uses().stream()
+                .filter(use ->
+                        use.names().contains(volume.getName()) && !use.single().contains(volume.getName()))
+                .findFirst();
+        if (spread.isPresent() || !volume.getId().equals(volume.getName())) {
+            throw refusal(
+                    volume,
+                    "has no single home: each node"
+                            + spread.map(use -> " with a task of service " + use.serviceName())
+                                    .orElse("")
+                            + " has its own. A backup of it can be restored in place, or under another name with --as");
+        }
+    }
+
+    void requireTarget() {
+        if (!Lookup.cluster(state).hasBackupTarget()) {
+            throw ControlFailure.precondition("the cluster has no backup target: muster backup target ADDRESS");
+        }
+    }
+
+    String nodeId(String reference) {
+        return reference.isEmpty() ? "" : Lookup.node(state, reference).getId();
+    }
+
+    static ControlFailure refusal(Volume volume, String reason) {
+        return ControlFailure.precondition("volume " + volume.getId() + " " + reason);
+    }
+}

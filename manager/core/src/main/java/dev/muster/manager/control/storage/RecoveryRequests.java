@@ -1,0 +1,280 @@
+package dev.muster.manager.control.storage;
+
+import static dev.muster.manager.control.storage.NewOperations.refusal;
+
+import dev.muster.api.NodeState;
+import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.api.VolumeBackup;
+import dev.muster.manager.placement.NewestCopy;
+import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.placement.VolumeRecords;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.CopyGap;
+import dev.muster.manager.storage.Operations;
+import dev.muster.manager.storage.VolumeGroup;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The requests that put an older copy in a volume's place: restores and promotions. Each takes the {@link NewestCopy} unless
+ * the user has chosen another, and says what is lost. One thread.
+ */
+record RecoveryRequests(NewOperations begun) {
+
+    /** The volumes whose home a new leader has not heard from yet. */
+    static Stream<Volume> undecided(ClusterState state) {
+        return state.volumes().values().stream()
+                .filter(volume -> state.node(volume.getHome())
+                        .filter(node -> node.getStatus().getState() == NodeState.NODE_UNKNOWN)
+                        .isPresent());
+    }
+
+    void restore(RestoreVolumeRequest request) {
+        if (request.getMissing()) {
+            undecided(begun.state)
+                    .forEach(volume -> begun.response.addRefusals("volume " + volume.getId() + " is on "
+                            + volume.getHomeName() + ", which does not count as down yet: try again in a minute"));
+            begun.each(
+                    begun.state.volumes().values().stream()
+                            .filter(begun::isLost)
+                            .toList(),
+                    volume -> bringBack(request, volume));
+            return;
+        }
+        begun.requireTarget();
+        var nodeId = begun.nodeId(request.getNode());
+        var source = begun.finder.toRestore(request.getName(), nodeId);
+        if (request.getNewName().isEmpty()) {
+            restoreInPlace(request, source, nodeId);
+        } else {
+            restoreAsNew(request, source, nodeId);
+        }
+    }
+
+    private void restoreAsNew(RestoreVolumeRequest request, Volume source, String nodeId) {
+        var volume = begun.finder.fresh(request.getNewName());
+        var group = begun.finder.group(volume);
+        var beside = placeOfOthers(group)
+                .or(() -> Optional.of(source.getHome())
+                        .filter(id -> Operations.obstacle(begun.state, id).isEmpty()))
+                .orElse("");
+        NewOperations.requireSingle(volume, group);
+        var operation = restoring(
+                request,
+                List.of(volume),
+                begun.destination(volume, group, List.of(volume), nodeId.isEmpty() ? beside : nodeId));
+        operation.getVolumesBuilder(0).setSeries(source.getId());
+        begun.begin(operation, List.of(volume));
+        CopyGap.nested(begun.finder.group(source), source.getName())
+                .forEach(name -> begun.response.addWarnings("volume " + name + " is mounted inside " + source.getName()
+                        + ", and has backups of its own: restore it too"));
+    }
+
+    private void restoreInPlace(RestoreVolumeRequest request, Volume volume, String nodeId) {
+        var group = begun.finder.group(volume);
+        var newest = NewestCopy.of(begun.state, volume);
+        boolean homeLives = !NodeEligibility.unreachable(begun.state.node(volume.getHome()));
+        if (!homeLives && !request.hasAt() && newest.isUsableStandby()) {
+            throw refusal(
+                    volume,
+                    "has " + newest.standbyText() + ", which is newer than its backups: muster volume promote "
+                            + volume.getName() + ". To take a backup all the same, give its time with --at");
+        }
+        var volumes = withNested(request, volume, group);
+        var to = !nodeId.isEmpty()
+                ? nodeId
+                : homeLives ? volume.getHome() : placeOfOthers(group).orElse("");
+        if (!homeLives || !to.equals(volume.getHome())) {
+            NewOperations.requireSingle(volume, group);
+            if (homeLives && group.names().size() > 1) {
+                throw refusal(
+                        volume,
+                        "is used together with other volumes on " + volume.getHomeName()
+                                + ": restore it there, and move it afterwards");
+            }
+            to = begun.destination(volume, group, volumes, to);
+        }
+        restore(request, group, volumes, to);
+        warnOfEmpty(group, volume);
+    }
+
+    /** What the container sees in a volume is restored with it. Earlier versions made no backups of nested volumes. */
+    private List<Volume> withNested(RestoreVolumeRequest request, Volume volume, VolumeGroup group) {
+        var volumes = new ArrayList<>(List.of(volume));
+        for (var name : CopyGap.nested(group, volume.getName())) {
+            VolumeRecords.on(begun.state, name, volume.getHome())
+                    .filter(inner -> backup(request, inner).isPresent())
+                    .ifPresentOrElse(
+                            volumes::add,
+                            () -> begun.response.addWarnings("volume " + name + " is mounted inside " + volume.getName()
+                                    + " and has no such backup, so it is not restored"));
+        }
+        return volumes;
+    }
+
+    /** Brings back a volume whose home is lost, and those that its tasks use with it, each from its newest copy. */
+    private void bringBack(RestoreVolumeRequest request, Volume volume) {
+        var group = begun.finder.group(volume);
+        if (!isPromoted(request, volume) && !hasBackups(volume)) {
+            var reason = volume.hasStandby() && !request.hasAt()
+                    ? "has no backup, and the node of its standby copy is lost too"
+                    : "has no backup";
+            if (!group.uses().isEmpty()) {
+                throw refusal(volume, reason);
+            }
+            begun.response.addWarnings("volume " + volume.getId() + " " + reason + ", and no service uses it");
+            return;
+        }
+        NewOperations.requireSingle(volume, group);
+        var lost = group.records(begun.state).stream()
+                .filter(other -> other.getHome().equals(volume.getHome()))
+                .toList();
+        var promoted = lost.stream().filter(other -> isPromoted(request, other)).toList();
+        var restored = lost.stream()
+                .filter(other -> !promoted.contains(other) && hasBackups(other))
+                .toList();
+        var nodeId = placeOfOthers(group).orElse(begun.nodeId(request.getNode()));
+        for (var one : promoted) {
+            if (!nodeId.isEmpty() && !nodeId.equals(one.getStandby().getNodeId())) {
+                throw refusal(
+                        one,
+                        "is to go to " + Operations.hostname(begun.state, nodeId) + ", but its newest copy is "
+                                + NewestCopy.of(begun.state, one).standbyText()
+                                + ": promote it and move it afterwards, or choose a backup with --at");
+            }
+            nodeId = one.getStandby().getNodeId();
+        }
+        if (!restored.isEmpty()) {
+            begun.requireTarget();
+        }
+        var to = begun.destination(
+                volume,
+                group,
+                Stream.concat(promoted.stream(), restored.stream()).toList(),
+                nodeId);
+        if (!promoted.isEmpty()) {
+            promote(group, promoted, to);
+        }
+        if (!restored.isEmpty()) {
+            restore(request, group, restored, to);
+        }
+        warnOfEmpty(group, volume);
+    }
+
+    private boolean isPromoted(RestoreVolumeRequest request, Volume volume) {
+        return !request.hasAt() && NewestCopy.of(begun.state, volume).isUsableStandby();
+    }
+
+    /** The state may be older than the first backup of a volume. */
+    private static boolean hasBackups(Volume volume) {
+        return volume.getBackupsCount() > 0 || volume.hasBackupDueAt();
+    }
+
+    private void restore(RestoreVolumeRequest request, VolumeGroup group, List<Volume> volumes, String to) {
+        begun.begin(restoring(request, volumes, to), volumes);
+        for (var volume : volumes) {
+            var newest = NewestCopy.of(begun.state, volume);
+            var backup = backup(request, volume);
+            if (!volume.getHome().isEmpty()) {
+                // The target may have backups that the record does not list.
+                warnOfLoss(
+                        volume,
+                        backup.map(one -> "a backup of " + StorageOperations.time(one.getAt())
+                                        + (request.hasAt() ? "" : " or later"))
+                                .orElse("a backup"));
+            }
+            if (begun.isLost(volume) && newest.standby().isPresent() && (request.hasAt() || newest.isStandby())) {
+                begun.response.addWarnings("volume " + volume.getName() + " does not get " + newest.standbyText()
+                        + ", which is set aside there for a day");
+            }
+            backup.map(VolumeBackup::getWarning).filter(text -> !text.isEmpty()).ifPresent(begun.response::addWarnings);
+        }
+        begun.warnOfGaps(group, volumes);
+    }
+
+    /** The newest listed backup that the request allows. A time in whole seconds includes that second. */
+    private static Optional<VolumeBackup> backup(RestoreVolumeRequest request, Volume volume) {
+        return volume.getBackupsList().reversed().stream()
+                .filter(one -> !request.hasAt()
+                        || one.getAt().getSeconds() <= request.getAt().getSeconds())
+                .findFirst();
+    }
+
+    private StorageOperation.Builder restoring(RestoreVolumeRequest request, List<Volume> volumes, String to) {
+        var operation = begun.of(StorageOperation.Type.RESTORE, volumes, to);
+        return request.hasAt() ? operation.setNotAfter(request.getAt()) : operation;
+    }
+
+    void promote(PromoteVolumeRequest request) {
+        var volume = begun.finder.recorded(request.getName());
+        if (!volume.hasStandby()) {
+            throw refusal(volume, "has no standby copy");
+        }
+        if (!NodeEligibility.unreachable(begun.state.node(volume.getHome()))) {
+            throw refusal(
+                    volume,
+                    "is on " + volume.getHomeName()
+                            + ", which is not down. A promotion would lose the newest writes: use muster volume move");
+        }
+        var to = volume.getStandby().getNodeId();
+        var group = begun.finder.group(volume);
+        var volumes = group.records(begun.state).stream()
+                .filter(other -> other.getHome().equals(volume.getHome())
+                        && other.getStandby().getNodeId().equals(to))
+                .toList();
+        begun.destination(volume, group, volumes, to);
+        for (var one : volumes) {
+            var newest = NewestCopy.of(begun.state, one);
+            if (!newest.isStandby() && !request.getForce()) {
+                throw refusal(
+                        one,
+                        "has " + newest.backupText() + ", which is newer than " + newest.standbyText()
+                                + ": muster volume restore --missing. To take the standby copy all the same, add --force");
+            }
+        }
+        promote(group, volumes, to);
+        warnOfEmpty(group, volume);
+    }
+
+    private void promote(VolumeGroup group, List<Volume> volumes, String to) {
+        var oldest = volumes.stream()
+                .map(volume -> volume.getStandby().getAt())
+                .min(Comparator.comparing(Timestamps::instant));
+        begun.begin(begun.of(StorageOperation.Type.PROMOTE, volumes, to).setDataAt(oldest.orElseThrow()), volumes);
+        volumes.forEach(
+                volume -> warnOfLoss(volume, NewestCopy.of(begun.state, volume).standbyText()));
+        begun.warnOfGaps(group, volumes);
+    }
+
+    private void warnOfLoss(Volume volume, String copy) {
+        var kept = begun.state.node(volume.getHome()).isEmpty()
+                ? ""
+                : ". " + volume.getHomeName() + " keeps its data for a day"
+                        + (begun.isLost(volume) ? " after it returns" : "") + ", in volumes/.storage/aside";
+        begun.response.addWarnings(
+                "volume " + volume.getName() + " gets " + copy + ", and loses what was written after that" + kept);
+    }
+
+    /** Where volumes of the group are that were brought back before. */
+    private Optional<String> placeOfOthers(VolumeGroup group) {
+        return group.records(begun.state).stream()
+                .map(Volume::getHome)
+                .filter(home -> !NodeEligibility.unreachable(begun.state.node(home)))
+                .findFirst();
+    }
+
+    private void warnOfEmpty(VolumeGroup group, Volume arriving) {
+        group.names().stream()
+                .filter(name -> begun.isLost(arriving) && !begun.state.volumes().containsKey(name))
+                .forEach(name -> begun.response.addWarnings(
+                        "volume " + name + " is used by the same tasks and has no copy: it starts empty"));
+    }
+}

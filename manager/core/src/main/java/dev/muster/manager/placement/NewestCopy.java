@@ -1,0 +1,104 @@
+package dev.muster.manager.placement;
+
+import com.google.protobuf.Timestamp;
+import dev.muster.api.Cluster;
+import dev.muster.api.LetterCase;
+import dev.muster.api.RoughDuration;
+import dev.muster.api.StandbyCopy;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.api.VolumeBackup;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * Compares the copies of a volume. Every command and every piece of advice for a lost home asks here. Pure.
+ *
+ * @param standby empty if there is none, or its node is removed
+ * @param backup the newest one at the present target
+ */
+public record NewestCopy(
+        ClusterState state, Volume volume, Optional<StandbyCopy> standby, Optional<VolumeBackup> backup) {
+
+    public static NewestCopy of(ClusterState state, Volume volume) {
+        boolean target = state.cluster().filter(Cluster::hasBackupTarget).isPresent();
+        return new NewestCopy(
+                state,
+                volume,
+                Optional.of(volume.getStandby())
+                        .filter(copy -> state.node(copy.getNodeId()).isPresent()),
+                volume.getBackupsList().stream()
+                        .filter(_ -> target)
+                        .max(Comparator.comparing(one -> Timestamps.instant(one.getAt()))));
+    }
+
+    /** Whether there is a standby copy, and no newer backup. */
+    public boolean isStandby() {
+        return standby.isPresent()
+                && backup.filter(one -> Timestamps.instant(one.getAt())
+                                .isAfter(Timestamps.instant(standby.get().getAt())))
+                        .isEmpty();
+    }
+
+    /** Whether the standby copy is the newest, and its node is not down. */
+    public boolean isUsableStandby() {
+        return isStandby()
+                && !NodeEligibility.unreachable(state.node(volume.getStandby().getNodeId()));
+    }
+
+    /** Such as "the standby copy of 2026-01-02T03:00:00Z on node-3". */
+    public String standbyText() {
+        return "the standby copy of "
+                + StorageOperations.time(volume.getStandby().getAt()) + " on " + standbyHost();
+    }
+
+    public String backupText() {
+        return "the backup of " + StorageOperations.time(backup.orElseThrow().getAt());
+    }
+
+    private String standbyHost() {
+        return NodeName.of(state, volume.getStandby().getNodeId());
+    }
+
+    /** Where the volume is, and how to get it back. Empty unless its home is lost and there is something to advise. */
+    public Optional<String> advice() {
+        var home = state.node(volume.getHome());
+        if (!NodeEligibility.unreachable(home)) {
+            return Optional.empty();
+        }
+        var name = volume.getName();
+        var where = "volume " + name + " is on " + volume.getHomeName() + ", which is "
+                + (home.isPresent() ? "down" : "removed") + "; ";
+        if (isUsableStandby()) {
+            return Optional.of(where + standbyHost() + " has a copy from "
+                    + age(volume.getStandby().getAt()) + ": muster volume promote " + name);
+        }
+        var away = isStandby()
+                ? standbyHost() + ", which is down too, has a copy from "
+                        + age(volume.getStandby().getAt())
+                : "";
+        if (backup.isPresent()) {
+            return Optional.of(where + (away.isEmpty() ? "" : away + "; ") + "there is a backup from "
+                    + age(backup.get().getAt()) + ": muster volume restore " + name);
+        }
+        if (!away.isEmpty()) {
+            return Optional.of(where + away);
+        }
+        return home.isPresent()
+                ? Optional.empty()
+                : Optional.of(where + "to start without its data: muster volume forget " + name);
+    }
+
+    private String age(Timestamp copy) {
+        return state.node(volume.getHome())
+                .map(home -> Duration.between(
+                        Timestamps.instant(copy),
+                        Timestamps.instant(home.getStatus().getSince())))
+                .map(age -> LetterCase.lower(RoughDuration.words(age)) + " earlier")
+                .orElse(StorageOperations.time(copy));
+    }
+}

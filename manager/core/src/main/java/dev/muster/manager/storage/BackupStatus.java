@@ -1,0 +1,222 @@
+package dev.muster.manager.storage;
+
+import dev.muster.api.BackupTarget;
+import dev.muster.api.Cluster;
+import dev.muster.api.CopyStatus;
+import dev.muster.api.GetBackupStatusResponse;
+import dev.muster.api.Mount;
+import dev.muster.api.NestedMounts;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.manager.placement.HomeVolumes;
+import dev.muster.manager.placement.NewestCopy;
+import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.placement.VolumeRecords;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What would be lost with a host, or with all hosts: the newest copies of the state and of every service's data. Pure. */
+public final class BackupStatus {
+    /** A change is sent within a minute, and a slow target may take a few more. */
+    private static final Duration STATE_LATE_AFTER = Duration.ofMinutes(10);
+
+    /** Bind mounts of these hold no data of a service. */
+    private static final Pattern OF_SYSTEM = Pattern.compile("/(dev|proc|sys|run|var/run)(/.*)?|.*\\.sock");
+
+    private final ClusterState state;
+    private final Instant now;
+    private final Optional<BackupTarget> target;
+    private final Map<String, List<VolumeGroup.Use>> uses;
+
+    private BackupStatus(ClusterState state, Instant now) {
+        this.state = state;
+        this.now = now;
+        this.target = state.cluster().filter(Cluster::hasBackupTarget).map(Cluster::getBackupTarget);
+        this.uses = VolumeGroup.uses(state);
+    }
+
+    public static GetBackupStatusResponse of(ClusterState state, Instant now) {
+        var status = new BackupStatus(state, now);
+        return GetBackupStatusResponse.newBuilder()
+                .setState(status.ofState())
+                .addAllVolumes(Stream.concat(status.local(), status.others())
+                        .map(CopyStatus.Builder::build)
+                        .sorted(Comparator.comparing(CopyStatus::getName).thenComparing(CopyStatus::getNode))
+                        .toList())
+                .build();
+    }
+
+    private CopyStatus.Builder ofState() {
+        var managers = state.managers().keySet().stream()
+                .filter(id -> !NodeEligibility.unreachable(state.node(id)))
+                .map(id -> NodeName.of(state, id))
+                .sorted()
+                .toList();
+        var status = CopyStatus.newBuilder()
+                .setName("the cluster's state")
+                .setNode(managers.isEmpty() ? "" : managers.getFirst())
+                .setOtherNode(managers.stream().skip(1).collect(Collectors.joining(", ")));
+        if (target.isEmpty()) {
+            return status.addNotes("no backup target");
+        }
+        if (target.get().hasStateSentAt()) {
+            status.setOutsideAt(target.get().getStateSentAt());
+        }
+        if (target.get().hasStateFailure()) {
+            return status.addProblems(
+                    "could not be sent: " + target.get().getStateFailure().getMessage());
+        }
+        UnsentChanges.since(state).ifPresent(since -> {
+            var setAt = Timestamps.instant(target.get().getSetAt());
+            var lacking = "the target lacks the changes since " + StorageOperations.time(Timestamps.of(since));
+            var _ = (since.isAfter(setAt) ? since : setAt)
+                            .plus(STATE_LATE_AFTER)
+                            .isBefore(now)
+                    ? status.addProblems(lacking)
+                    : status.addNotes(lacking);
+        });
+        return status;
+    }
+
+    /** Those with a record, and those that tasks have on nodes without one. */
+    private Stream<CopyStatus.Builder> local() {
+        var recorded = state.volumes().values().stream()
+                .filter(volume -> !volume.getHome().isEmpty())
+                .map(volume -> withCopies(volume, row(volume.getName(), volume.getHome(), volume.getHomeName())));
+        var others = uses.entrySet().stream()
+                .flatMap(entry -> entry.getValue().stream()
+                        .filter(use -> !use.single().contains(entry.getKey())
+                                || state.volumes()
+                                        .getOrDefault(entry.getKey(), Volume.getDefaultInstance())
+                                        .getHome()
+                                        .isEmpty())
+                        .map(VolumeGroup.Use::nodeId)
+                        .flatMap(id -> id.isEmpty()
+                                        && !state.nodesWithVolume(entry.getKey())
+                                                .isEmpty()
+                                ? state.nodesWithVolume(entry.getKey()).stream()
+                                : Stream.of(id))
+                        .distinct()
+                        .filter(id -> VolumeRecords.on(state, entry.getKey(), id)
+                                .filter(volume -> !volume.getHome().isEmpty())
+                                .isEmpty())
+                        .map(id -> row(entry.getKey(), id, NodeName.of(state, id))));
+        return Stream.concat(recorded, others);
+    }
+
+    private CopyStatus.Builder row(String name, String nodeId, String hostname) {
+        var here = new VolumeGroup(
+                Set.of(name),
+                uses.getOrDefault(name, List.of()).stream()
+                        .filter(use -> use.nodeId().equals(nodeId)
+                                || use.nodeId().isEmpty()
+                                || use.single().contains(name))
+                        .toList());
+        var row = CopyStatus.newBuilder()
+                .setName(name)
+                .addAllServices(here.uses().stream()
+                        .map(VolumeGroup.Use::serviceName)
+                        .distinct()
+                        .sorted()
+                        .toList())
+                .setNode(nodeId.isEmpty() ? "" : node(nodeId, hostname));
+        boolean promised =
+                VolumeRecords.on(state, name, nodeId).filter(Volume::hasPolicy).isPresent();
+        for (var gap : CopyGap.of(here, name)) {
+            // The other kinds are in the spec, where the user has put them.
+            var _ = promised && gap.kind() == CopyGap.Kind.IMAGE_VOLUME
+                    ? row.addProblems("copies " + gap.text())
+                    : row.addNotes("copies " + gap.text());
+        }
+        return row;
+    }
+
+    private CopyStatus.Builder withCopies(Volume volume, CopyStatus.Builder row) {
+        var newest = NewestCopy.of(state, volume);
+        newest.standby()
+                .ifPresent(copy -> row.setOtherNode(node(copy.getNodeId(), "")).setOtherNodeAt(copy.getAt()));
+        newest.backup().ifPresent(backup -> {
+            row.setOutsideAt(backup.getAt());
+            if (!backup.getWarning().isEmpty()) {
+                row.addNotes(backup.getWarning());
+            }
+        });
+        if (volume.hasBackupDueAt() && target.isEmpty()) {
+            row.addProblems("no backup target");
+        } else if (VolumePolicies.overdue(volume, now)) {
+            row.addProblems("backup overdue since " + StorageOperations.time(volume.getBackupDueAt()));
+        }
+        if (volume.hasBackupFailure()) {
+            row.addProblems("backup failed: " + volume.getBackupFailure().getMessage());
+        } else if (volume.hasBackupDueAt()
+                && target.isPresent()
+                && newest.backup().isEmpty()) {
+            row.addNotes("the first backup is due at " + StorageOperations.time(volume.getBackupDueAt()));
+        }
+        if (volume.hasStandbyFailure()) {
+            row.addProblems("standby copy failed: " + volume.getStandbyFailure().getMessage());
+        } else if (VolumePolicies.standbyLate(volume, now)) {
+            row.addProblems("standby copy overdue");
+        }
+        if (volume.hasPolicy() && NodeEligibility.unreachable(state.node(volume.getHome()))) {
+            row.addProblems("no copies are made while its node is lost");
+        }
+        return row;
+    }
+
+    private String node(String id, String lastName) {
+        var node = state.node(id);
+        return node.isEmpty()
+                ? lastName + " (removed)"
+                : NodeName.of(state, id) + (NodeEligibility.unreachable(node) ? " (down)" : "");
+    }
+
+    /** The mounts of which Muster makes no copies. */
+    private Stream<CopyStatus.Builder> others() {
+        var rows = new TreeMap<List<String>, CopyStatus.Builder>(Comparator.comparing(List::toString));
+        for (var service : state.services().values()) {
+            var revision = state.revision(service.getId(), service.getRevision())
+                    .filter(_ -> !service.getPendingDelete())
+                    .orElse(ServiceRevision.getDefaultInstance());
+            for (var mount : revision.getTask().getContainer().getMountsList()) {
+                var name = mount.getSource().isEmpty() ? mount.getTarget() : mount.getSource();
+                uncopied(revision, mount)
+                        .ifPresent(note -> rows.computeIfAbsent(
+                                        List.of(name, note),
+                                        _ -> CopyStatus.newBuilder()
+                                                .setName(name)
+                                                .addNotes(note))
+                                .addServices(revision.getServiceName()));
+            }
+        }
+        return rows.values().stream();
+    }
+
+    private static Optional<String> uncopied(ServiceRevision revision, Mount mount) {
+        if (mount.getType() == Mount.Type.BIND) {
+            return Optional.of("a bind mount")
+                    .filter(_ -> !mount.getReadOnly()
+                            && !OF_SYSTEM.matcher(mount.getSource()).matches());
+        }
+        if (HomeVolumes.isLocal(mount)) {
+            return Optional.of("each node or task has its own")
+                    .filter(_ ->
+                            HomeVolumes.name(revision, mount.getSource(), 1).isEmpty());
+        }
+        return Optional.of(NestedMounts.isNamedVolume(mount) ? "its driver keeps it" : "an anonymous volume")
+                .filter(_ -> mount.getType() != Mount.Type.TMPFS);
+    }
+}

@@ -1,0 +1,125 @@
+package dev.muster.manager.storage;
+
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.dependency.Dependencies;
+import dev.muster.manager.state.ClusterState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/** Whether the tasks run again after an operation has switched their volumes. Pure. */
+sealed interface Startup {
+    /** As long as the command that creates a service watches its tasks: a database may end on data that it cannot open. */
+    Duration STABLE_AFTER = Duration.ofSeconds(5);
+
+    /** The wait for a node, which may first have to report that the old task has freed its room. */
+    Duration PLACED_WITHIN = Duration.ofMinutes(1);
+
+    /** A database may have much to recover. */
+    Duration RUNNING_WITHIN = Duration.ofMinutes(10);
+
+    /** A task may fail because a service that moved with it is not up yet. */
+    int MAX_FAILURES = 3;
+
+    /** @param warning empty unless tasks wait for volumes that the operation was not about */
+    record Running(String warning) implements Startup {}
+
+    record Pending() implements Startup {}
+
+    record Failed(String reason) implements Startup {}
+
+    static Startup of(ClusterState state, StorageOperation operation, Instant now) {
+        Startup all = new Running("");
+        for (var use : awaited(state, operation)) {
+            var one = of(state, operation, use, now);
+            if (one instanceof Failed) {
+                return one;
+            }
+            if (all instanceof Running && !one.equals(new Running(""))) {
+                all = one;
+            }
+        }
+        return all;
+    }
+
+    /** Jobs run when it is their turn. */
+    static List<VolumeGroup.Use> awaited(ClusterState state, StorageOperation operation) {
+        return VolumeGroup.stoppedBy(state, operation, operation.getTo()).stream()
+                .filter(use -> !use.service().getSpec().hasReplicatedJob()
+                        && !use.service().getSpec().hasGlobalJob())
+                .toList();
+    }
+
+    private static Startup of(ClusterState state, StorageOperation operation, VolumeGroup.Use use, Instant now) {
+        var volumes = use.single().stream()
+                .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
+                .toList();
+        var away = volumes.stream()
+                .filter(volume ->
+                        !volume.getHome().isEmpty() && !volume.getHome().equals(operation.getTo()))
+                .findFirst();
+        if (away.isPresent()) {
+            boolean comes = Operations.active(state).stream()
+                    .filter(StorageOperations::switches)
+                    .flatMap(Operations::volumeIds)
+                    .anyMatch(away.get().getId()::equals);
+            return comes
+                    ? new Pending()
+                    : new Running("service " + use.serviceName() + " still waits for volume "
+                            + away.get().getName() + ", which is on "
+                            + away.get().getHomeName());
+        }
+        var since = volumes.stream()
+                .map(volume -> Timestamps.instant(volume.getHomedAt()))
+                .reduce(Timestamps.instant(operation.getStepAt()), BinaryOperator.maxBy(Comparator.naturalOrder()));
+        return of(use, since, now);
+    }
+
+    private static Startup of(VolumeGroup.Use use, Instant since, Instant now) {
+        var wanted = use.tasks().stream()
+                .filter(task -> !TaskStates.stopRequested(task))
+                .toList();
+        var failed = use.tasks().stream()
+                .filter(task -> Set.of(TaskState.TASK_FAILED, TaskState.TASK_REJECTED)
+                                .contains(task.getStatus().getState())
+                        && !reported(task).isBefore(since))
+                .sorted(Comparator.comparing(Startup::reported))
+                .toList();
+        if (wanted.stream()
+                        .anyMatch(task -> TaskStates.up(task)
+                                && !reported(task).plus(STABLE_AFTER).isAfter(now))
+                || (wanted.isEmpty() && failed.isEmpty())) {
+            return new Running("");
+        }
+        boolean placeless = wanted.stream()
+                .noneMatch(task -> TaskStates.holds(task)
+                        || TaskStates.ended(task)
+                        || Dependencies.isWaiting(task)
+                        || task.getStatus().getErr().isEmpty());
+        boolean late = !since.plus(placeless ? PLACED_WITHIN : RUNNING_WITHIN).isAfter(now);
+        if (!wanted.isEmpty()
+                && !late
+                && (failed.size() < MAX_FAILURES || wanted.stream().anyMatch(TaskStates::up))) {
+            return new Pending();
+        }
+        return new Failed("service " + use.serviceName() + " does not run: "
+                + Stream.concat(wanted.stream(), failed.reversed().stream())
+                        .map(task -> task.getStatus().getErr())
+                        .filter(error -> !error.isEmpty())
+                        .findFirst()
+                        .orElse("no task has stayed up within " + RUNNING_WITHIN.toMinutes() + " minutes"));
+    }
+
+    private static Instant reported(Task task) {
+        return Timestamps.instant(task.getStatus().getAppliedAt());
+    }
+}

@@ -1,0 +1,102 @@
+package dev.muster.manager.control.stack;
+
+import dev.muster.api.ApplyStackRequest.ResolveImage;
+import dev.muster.api.ApplyStackRequest;
+import dev.muster.manager.control.ControlFixture;
+import dev.muster.api.CreateServiceRequest;
+import java.util.List;
+import dev.muster.api.Mount;
+import dev.muster.manager.orchestrator.slot.NewTasks;
+import dev.muster.api.ServiceSpec;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import dev.muster.api.TaskState;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static dev.muster.manager.control.ControlFixture.spec;
+
+/** A service under a new name must not write to a volume beside the old one. */
+class RenameTest {
+    private final ControlFixture fixture = new ControlFixture();
+
+    private static ServiceSpec.Builder service(String name, String image, String target) {
+        var spec = spec(name, image);
+        spec.getAnnotationsBuilder().putLabels("com.docker.stack.namespace", "shop");
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setType(Mount.Type.VOLUME)
+                .setSource("shop_db")
+                .setTarget(target);
+        return spec;
+    }
+
+    private List<String> deploy(boolean prune, ServiceSpec.Builder... services) {
+        var request = ApplyStackRequest.newBuilder().setPrune(prune).setResolveImage(ResolveImage.NEVER);
+        Stream.of(services).forEach(request.getStackBuilder().setNamespace("shop")::addServices);
+        return fixture.control.stacks().apply(request.build()).getWarningsList();
+    }
+
+    @Test
+    void isRefusedWithoutPruneWhateverTheTagAndTheSpellingOfTheTarget() {
+        deploy(false, service("shop_db", "postgres:15", "/data"));
+        var renamed = service("shop_pg", "docker.io/library/postgres:16", "/data/");
+
+        assertThatThrownBy(() -> deploy(false, renamed))
+                .hasMessageContainingAll("shop_pg looks like shop_db", "volume shop_db", "--prune");
+        assertThat(deploy(true, renamed)).isEmpty();
+    }
+
+    @Test
+    void otherNewSharersAreNamedOnce() {
+        var database = service("shop_db", "postgres", "/data");
+        var second = service("shop_tool", "postgres", "/data");
+        deploy(false, database);
+
+        assertThat(deploy(false, database, second))
+                .singleElement()
+                .asString()
+                .startsWith("service shop_tool now shares volume shop_db with shop_db, and both write");
+        assertThat(deploy(false, database, second)).isEmpty();
+        assertThat(deploy(false, service("shop_dump", "restic", "/data"))).hasSize(2);
+    }
+
+    @Test
+    void dockersClientIsRefusedIfTheServicesDoTheSame() {
+        var old = fixture.service(service("shop_db", "postgres", "/data"));
+        var task = NewTasks.of(old, new SplittableRandom(1), ControlFixture.NOW)
+                .setSlot(1)
+                .setNodeId(ControlFixture.WORKER);
+        task.getStatusBuilder().setState(TaskState.TASK_RUNNING);
+        fixture.change(changes -> changes.create(task.build()));
+        var other = service("shop_tool", "postgres", "/data");
+        other.getTaskBuilder().getContainerBuilder().addArgs("vacuum");
+
+        assertThatThrownBy(() -> fixture.service(service("shop_pg", "postgres", "/data")))
+                .hasMessageContaining("looks like shop_db");
+        assertThat(fixture.control
+                        .services()
+                        .create(CreateServiceRequest.newBuilder().setSpec(other).build())
+                        .getWarningsList())
+                .anyMatch(warning -> warning.contains("now shares volume shop_db"));
+    }
+
+    @Test
+    void labelsWithoutEffectAreReportedWhereverTheyAre() {
+        var spec = service("shop_db", "postgres", "/data");
+        spec.getAnnotationsBuilder().putLabels("muster.backup", "@daily");
+        var container = spec.getTaskBuilder()
+                .getContainerBuilder()
+                .putLabels("muster.backup.before", "dump")
+                .putLabels("muster.rout", "a.test");
+        container.getMountsBuilder(0).getVolumeBuilder().putLabels("muster.ingress", "false");
+
+        assertThat(deploy(false, spec))
+                .containsExactly(
+                        "service shop_db: the label muster.backup has no effect on a service: give it to a volume of a stack file, or with volume-label in --mount of a service",
+                        "service shop_db: the label muster.backup.before has no effect on a container: put it under deploy.labels, or give it with --label of a service",
+                        "service shop_db: the label muster.rout has no effect on a container: did you mean muster.route?",
+                        "volume shop_db: the label muster.ingress has no effect on a volume: give it to a node");
+    }
+}

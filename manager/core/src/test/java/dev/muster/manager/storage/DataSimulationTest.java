@@ -1,0 +1,111 @@
+package dev.muster.manager.storage;
+
+import dev.muster.api.Change;
+import dev.muster.api.ChangeSet;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ClusterStateBuilder;
+import java.util.function.Consumer;
+import dev.muster.manager.loop.ControlLoop;
+import dev.muster.manager.loop.Decision;
+import java.time.Instant;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.provider.MethodSource;
+import java.util.Objects;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.random.RandomGenerator;
+import java.util.SplittableRandom;
+import dev.muster.api.StorageOperation;
+import org.junit.jupiter.api.Tag;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStatus;
+import org.junit.jupiter.api.Test;
+import dev.muster.manager.state.Touched;
+import java.util.function.UnaryOperator;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+/** The rules for data hold in seeded lives, and a bug in each of three rules is found. {@code -Dmuster.seeds=N} runs more. */
+@Tag("slow")
+class DataSimulationTest {
+    private static final long FIRST = Long.getLong("muster.seed", new SplittableRandom().nextInt(1_000_000_000)) * 1000;
+    private static final int MAX_SEEDS_FOR_BUG = 40;
+
+    static LongStream seeds() {
+        return LongStream.range(FIRST, FIRST + Integer.getInteger("muster.seeds", 6));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void theRulesHold(long seed) {
+        new DataSimulation(seed, UnaryOperator.identity()).run();
+    }
+
+    /** A loop that sees another state, or whose decisions are altered. */
+    private record Planted(ControlLoop loop, UnaryOperator<ClusterState> seen, Consumer<Change.Builder> altered)
+            implements ControlLoop {
+        @Override
+        public String name() {
+            return loop.name();
+        }
+
+        @Override
+        public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
+            var decision = loop.decide(seen.apply(state), now, random, touched);
+            var changeSets =
+                    decision.changeSets().stream().map(ChangeSet::toBuilder).toList();
+            changeSets.forEach(changes -> changes.getChangesBuilderList().forEach(altered));
+            return new Decision(
+                    changeSets.stream().map(ChangeSet.Builder::build).toList(),
+                    decision.nextWakeup(),
+                    decision.serviceWakeups());
+        }
+    }
+
+    private static void assertFound(
+            String rule, String loopName, UnaryOperator<ClusterState> seen, Consumer<Change.Builder> altered) {
+        UnaryOperator<ControlLoop> plant =
+                loop -> loop.name().equals(loopName) ? new Planted(loop, seen, altered) : loop;
+        assertThat(LongStream.rangeClosed(1, MAX_SEEDS_FOR_BUG)
+                        .mapToObj(seed -> catchThrowable(() -> new DataSimulation(seed, plant).run()))
+                        .filter(Objects::nonNull)
+                        .findFirst())
+                .hasValueSatisfying(broken -> assertThat(broken).hasMessageContaining(rule));
+    }
+
+    @Test
+    void aSchedulerThatOverlooksTheTasksOfRemovedServicesIsFound() {
+        assertFound(
+                SimulatedDisks.ONE_WRITER,
+                "scheduler",
+                state -> {
+                    var seen = new ClusterStateBuilder(state);
+                    state.taskQueries()
+                            .tasksDesired(TaskState.TASK_REMOVE)
+                            .forEach(task -> seen.put(task.toBuilder()
+                                    .setStatus(TaskStatus.newBuilder().setState(TaskState.TASK_SHUTDOWN))
+                                    .build()));
+                    return seen.build();
+                },
+                _ -> {});
+    }
+
+    @Test
+    void aRestoreThatDeletesTheNewerStandbyCopyIsFound() {
+        assertFound(SimulatedDisks.NEWEST_COPY, "storage-operations", UnaryOperator.identity(), change -> {
+            if (change.getObject().getOperation().hasRetire()) {
+                change.getObjectBuilder()
+                        .getOperationBuilder()
+                        .getRetireBuilder()
+                        .clearSetAside();
+            }
+        });
+    }
+
+    @Test
+    void aMoveThatDoesNotGetTheImageFirstIsFound() {
+        assertFound(SimulatedDisks.REPLACEMENT, "storage-operations", UnaryOperator.identity(), change -> {
+            if (change.getObject().getOperation().getStep() == StorageOperation.Step.PREPARING) {
+                change.getObjectBuilder().getOperationBuilder().setStep(StorageOperation.Step.COPYING);
+            }
+        });
+    }
+}

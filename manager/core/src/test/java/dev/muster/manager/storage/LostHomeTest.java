@@ -1,0 +1,186 @@
+package dev.muster.manager.storage;
+
+import dev.muster.api.BackupVolumeRequest;
+import java.util.function.Consumer;
+import dev.muster.api.CopyStatus;
+import java.time.Duration;
+import java.util.Map;
+import dev.muster.api.NodeSpec;
+import dev.muster.api.NodeState;
+import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.RestoreVolumeRequest;
+import java.util.Set;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageResponse;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static dev.muster.manager.simulation.Specs.replicated;
+import static dev.muster.manager.storage.StorageCluster.mounting;
+
+/** What happens while the node of a volume is down, and what users are told. */
+class LostHomeTest {
+    private static final RestoreVolumeRequest MISSING =
+            RestoreVolumeRequest.newBuilder().setMissing(true).build();
+    private static final PromoteVolumeRequest PROMOTE =
+            PromoteVolumeRequest.newBuilder().setName("data").build();
+
+    private final StorageCluster cluster = new StorageCluster(1);
+    private String home = "";
+
+    /** A backup, and before or after it a standby copy. Then the home is lost. */
+    private void lose(String standby) {
+        cluster.deploy(
+                mounting(replicated("db", 1), "data", Map.of("muster.backup", "@yearly", "muster.standby", standby)));
+        cluster.succeed();
+        home = cluster.task("db").getNodeId();
+        cluster.calls.backup(BackupVolumeRequest.newBuilder().setName("data").build());
+        cluster.succeed();
+        cluster.simulation.nodeState(home, NodeState.NODE_DOWN);
+        cluster.run(Duration.ofSeconds(1));
+    }
+
+    private StorageOperation stored(StorageResponse response) {
+        return cluster.state().operations().get(response.getOperations(0).getId());
+    }
+
+    @Test
+    void missingVolumesComeBackFromANewerStandbyCopy() {
+        lose("10s");
+        var standby = cluster.volume("data").getStandby().getNodeId();
+        assertThatThrownBy(() -> cluster.calls.restore(
+                        RestoreVolumeRequest.newBuilder().setName("data").build()))
+                .hasMessageContainingAll("newer than its backups", "muster volume promote data");
+
+        var begun = cluster.calls.restore(MISSING);
+        cluster.succeed();
+
+        assertThat(begun.getWarningsList())
+                .singleElement()
+                .asString()
+                .contains("gets the standby copy of", "loses what was written after");
+        assertThat(stored(begun).getType()).isEqualTo(StorageOperation.Type.PROMOTE);
+        assertThat(stored(begun).getStep()).isEqualTo(StorageOperation.Step.DONE);
+        assertThat(cluster.task("db").getNodeId()).isEqualTo(standby);
+    }
+
+    @Test
+    void aNewerBackupIsAdvisedAndKeepsAPromotionFromBeginning() {
+        lose("1h");
+
+        assertThat(cluster.task("db").getStatus().getErr())
+                .contains("muster volume restore data")
+                .doesNotContain("promote");
+        assertThatThrownBy(() -> cluster.calls.promote(PROMOTE))
+                .hasMessageContainingAll("which is newer than the standby copy", "--force");
+        assertThat(cluster.calls
+                        .promote(PROMOTE.toBuilder().setForce(true).build())
+                        .getOperationsList())
+                .hasSize(1);
+    }
+
+    @Test
+    void aStandbyCopyOnANodeThatIsDownTooIsNamedAndSetAsideWhenThatReturns() {
+        lose("10s");
+        var standby = cluster.volume("data").getStandby();
+        cluster.simulation.nodeState(standby.getNodeId(), NodeState.NODE_DOWN);
+
+        var begun = cluster.calls.restore(MISSING);
+        cluster.succeed();
+
+        assertThat(begun.getWarningsList()).anyMatch(warning -> warning.contains("does not get the standby copy of"));
+        assertThat(cluster.work(standby.getNodeId())).singleElement().satisfies(work -> {
+            assertThat(work.getRetire().getSetAside()).isTrue();
+            assertThat(work.getVolumes(0).getDirectory()).isEqualTo(standby.getDirectory());
+        });
+    }
+
+    @Test
+    void aHomeThatReturnsEndsItsReplacementAndKeepsItsTask() {
+        lose("1h");
+        var task = cluster.task("db").getId();
+        var begun = cluster.calls.restore(MISSING);
+        cluster.run(Duration.ofSeconds(1));
+
+        cluster.simulation.nodeState(home, NodeState.NODE_READY);
+        cluster.succeed();
+
+        assertThat(stored(begun).getError()).isEqualTo(home + " is back with newer data, so nothing was replaced");
+        assertThat(cluster.task("db"))
+                .matches(TaskStates::runs)
+                .extracting(Task::getId)
+                .isEqualTo(task);
+    }
+
+    @Test
+    void aStandbyCopyOutlivesItsServiceUntilTheHomeIsKnownToLive() {
+        lose("10s");
+        cluster.simulation.nodeState(home, NodeState.NODE_READY);
+        cluster.simulation.remove("db");
+        cluster.run(Duration.ofMinutes(2));
+        cluster.simulation.nodeState(home, NodeState.NODE_DOWN);
+        cluster.run(Duration.ofDays(2));
+        assertThat(cluster.volume("data").hasStandby()).isTrue();
+
+        cluster.simulation.nodeState(home, NodeState.NODE_READY);
+        cluster.succeed();
+
+        assertThat(cluster.volume("data").hasStandby()).isFalse();
+    }
+
+    @Test
+    void tasksThatTheirConstraintsBindAreKeptUntilAnotherNodeFits() {
+        Consumer<String> label = id -> cluster.simulation.node(
+                id,
+                node -> node.mergeSpec(NodeSpec.newBuilder()
+                        .setAnnotations(
+                                node.getSpec().getAnnotations().toBuilder().putLabels("db", "yes"))
+                        .build()));
+        label.accept("node1");
+        cluster.deploy(Specs.constrained(replicated("db", 1), "node.labels.db==yes"));
+        cluster.deploy(Specs.constrained(Specs.global("proxy"), "node.labels.db==yes"));
+        var tasks = Set.copyOf(cluster.state().tasks().keySet());
+
+        cluster.simulation.nodeState("node1", NodeState.NODE_DOWN);
+        cluster.run(Duration.ofDays(2));
+        assertThat(cluster.state().tasks()).containsOnlyKeys(tasks);
+        assertThat(cluster.state().tasks().values())
+                .allMatch(task -> TaskStates.active(task) && !TaskStates.runs(task));
+
+        label.accept("node2");
+        cluster.run(Duration.ofSeconds(5));
+        assertThat(cluster.state().tasks().values())
+                .filteredOn(TaskStates::active)
+                .map(Task::getNodeId)
+                .containsExactly("node2", "node2");
+    }
+
+    @Test
+    void theStatusNamesEveryCopyAndWhatIsLate() {
+        lose("10s");
+        cluster.deploy(mounting(replicated("cache", 1), "plain", Map.of()));
+        var volume = cluster.volume("data");
+
+        var status = BackupStatus.of(cluster.state(), cluster.simulation.now()).getVolumesList();
+
+        assertThat(status)
+                .containsExactly(
+                        CopyStatus.newBuilder()
+                                .setName("data")
+                                .addServices("db")
+                                .setNode(home + " (down)")
+                                .setOtherNode(volume.getStandby().getNodeId())
+                                .setOtherNodeAt(volume.getStandby().getAt())
+                                .setOutsideAt(volume.getBackups(0).getAt())
+                                .addProblems("no copies are made while its node is lost")
+                                .build(),
+                        CopyStatus.newBuilder()
+                                .setName("plain")
+                                .addServices("cache")
+                                .setNode(cluster.task("cache").getNodeId())
+                                .build());
+    }
+}
