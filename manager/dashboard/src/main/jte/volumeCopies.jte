@@ -1,3 +1,4 @@
+@import dev.muster.manager.dashboard.view.Mark
 @import dev.muster.manager.dashboard.view.VolumeCopies
 @param VolumeCopies copies
 @param String name
@@ -12,6 +13,9 @@
       !{var standby = copies.standby().get();}
       <p>${standby.node()} has a standby copy from @template.age(age = standby.at()) ago.</p>
     @endif
+    @for(var gap : copies.gaps())
+      <p>@template.status(mark = Mark.WARN, text = gap)</p>
+    @endfor
     @if(copies.schedule().isEmpty())
       <p class="muted">No backups are scheduled. The volume's label <code>muster.backup</code> asks for them.</p>
     @else

@@ -30,6 +30,9 @@
     fields = fields,
     content = @`
       <p>${copies.stops()} The replaced data stays on its node for a day.</p>
+      @if(!copies.newest().isEmpty())
+        <p><strong>${copies.newest()}</strong></p>
+      @endif
       @template.backupChoice(copies = copies)
       @template.confirmation()
     `)
@@ -72,14 +75,17 @@
     id = "promote" + suffix,
     path = "/do/promote-volume",
     title = "Use the copy on " + standby.node() + ", and lose what was written after " + standby.at().clock() + " UTC?",
-    command = "muster volume promote " + copies.id(),
+    command = "muster volume promote " + (copies.hasNewerBackup() ? "--force " : "") + copies.id(),
     button = "Promote",
-    fields = fields,
+    fields = copies.hasNewerBackup() ? Map.of("volume", copies.id(), "force", "true") : fields,
     content = @`
       <p>
         The tasks that use ${name} start on ${standby.node()}. If ${copies.home()} comes back, it stops its tasks and
         sets its data aside for a day.
       </p>
+      @if(!copies.newest().isEmpty())
+        <p><strong>${copies.newest()}</strong></p>
+      @endif
       @if(!copies.companions().isEmpty())
         <p>
           The same tasks use ${copies.companions()}. Their copies are promoted too; a volume without one may start
@@ -98,6 +104,6 @@
       command = "muster volume cancel " + operation.id(),
       button = "End the operation",
       fields = Map.of("id", operation.id()),
-      content = @`<p>The volume keeps its data and its node. Tasks that were stopped for it start again.</p>`)
+      content = @`<p>The volume keeps the data and the node that it has now. Tasks that were stopped for it start again.</p>`)
   @endif
 @endfor

@@ -13,10 +13,6 @@
             <tr>
               <th>Name</th>
               <th>Data on</th>
-              @if(view.hasCopies())
-                <th>Last backup</th>
-                <th>Standby copy</th>
-              @endif
               <th>Services</th>
               <th>Driver</th>
             </tr>
@@ -31,22 +27,6 @@
                     <div>@template.status(mark = problem.mark(), text = problem.text())</div>
                   @endfor
                 </td>
-                @if(view.hasCopies())
-                  <td data-label="Last backup">
-                    @if(row.backup().isPresent())
-                      @template.age(age = row.backup().get()) ago
-                    @else
-                      <span class="muted">none</span>
-                    @endif
-                  </td>
-                  <td data-label="Standby copy">
-                    @if(row.standby().isPresent())
-                      ${row.standby().get().node()}, @template.age(age = row.standby().get().at()) ago
-                    @else
-                      <span class="muted">none</span>
-                    @endif
-                  </td>
-                @endif
                 <td class="wide">@template.usedBy(users = row.users())</td>
                 <td class="secondary">${row.driver()}</td>
               </tr>
@@ -62,6 +42,7 @@
       </p>
     </div>
   </section>
+  @template.copies(copies = view.copies())
   @if(!view.clusterVolumes().isEmpty())
     <section class="section">
       @template.heading(title = "Cluster volumes", note = "A CSI driver keeps them outside the nodes.")

@@ -13,6 +13,9 @@ import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.gate.Calls;
+import dev.muster.stack.label.LabelPlace;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Actions on nodes. One request. */
 record NodeActions(Calls calls) {
@@ -89,7 +92,9 @@ record NodeActions(Calls calls) {
         NodeSpec.Builder spec = before.getSpec().toBuilder();
         spec.getAnnotationsBuilder().putLabels(parts[0], value);
         Node after = update(form, spec);
-        String message = name(after) + " has the label " + parts[0] + "=" + value + ".";
+        String message = name(after) + " has the label " + parts[0] + "=" + value + "."
+                + LabelPlace.NODE.warnings(" Warning", List.of(parts[0])).stream()
+                        .collect(Collectors.joining());
         return there
                 ? undoable(message, after, "node-label", "label", parts[0] + "=" + former)
                 : undoable(message, after, "node-unlabel", "key", parts[0]);

@@ -62,7 +62,8 @@ record StorageActions(Calls calls) {
 
     private Done promote(Form form) {
         confirm(form);
-        var request = PromoteVolumeRequest.newBuilder().setName(form.text("volume"));
+        var request =
+                PromoteVolumeRequest.newBuilder().setName(form.text("volume")).setForce(form.has("force"));
         return begun("promotion", calls.call(StorageCalls.promoteVolume(), request.build()));
     }
 

@@ -34,7 +34,7 @@ record SlotHealth(Kind kind, Task task, Optional<Task> last) {
     enum Kind {
         RUNNING,
         STARTING,
-        /** Its task has no node, for a known reason. */
+        /** Its task has no node, for a known reason, or awaits one that is down. */
         WAITING,
         /** Its last task failed or ended although it should last, and no task runs. */
         FAILING,
@@ -94,6 +94,9 @@ record SlotHealth(Kind kind, Task task, Optional<Task> last) {
                         task -> task.getRevision() == current.getRevision() && ExitTexts.isFailure(state, task))
                 .isPresent();
         boolean loops = current.getRestarts().getInARow() >= LOOP && (failed || last.isEmpty());
+        if (current.getAwaitsNode()) {
+            return Kind.WAITING;
+        }
         if (status.getState() == TaskState.TASK_RUNNING) {
             return loops && now.isBefore(healthyAt(current)) ? Kind.RESTARTING : Kind.RUNNING;
         }
@@ -119,7 +122,7 @@ record SlotHealth(Kind kind, Task task, Optional<Task> last) {
     /** When the trouble of a waiting, failing or restarting slot began. */
     Instant since() {
         if (kind == Kind.WAITING) {
-            return created(task);
+            return task.getAwaitsNode() ? Timestamps.instant(task.getMeta().getUpdatedAt()) : created(task);
         }
         return isInARow() ? Timestamps.instant(task.getRestarts().getSince()) : RestartRule.ended(last.orElse(task));
     }

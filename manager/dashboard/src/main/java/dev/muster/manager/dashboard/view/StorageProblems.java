@@ -67,7 +67,10 @@ final class StorageProblems {
         return Optional.of(volume)
                 .filter(Volume::hasBackupFailure)
                 .map(_ -> problem(
-                        model.age(volume.getBackupFailure().getAt()), volume, "could not be backed up", failure));
+                        model.age(volume.getBackupFailure().getAt()),
+                        volume,
+                        "could not be backed up",
+                        failure + " It is tried again every 5 minutes."));
     }
 
     private static Optional<Problem> standby(PageModel model, Volume volume) {

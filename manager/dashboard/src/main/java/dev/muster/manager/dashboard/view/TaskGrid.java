@@ -95,7 +95,7 @@ public record TaskGrid(List<Column> columns, List<Row> rows, Meter.Host total, i
 
     static Dot dot(Task task) {
         return switch (task.getStatus().getState()) {
-            case TASK_RUNNING -> new Dot(Mark.OK, "running");
+            case TASK_RUNNING -> task.getAwaitsNode() ? new Dot(Mark.WARN, "unknown") : new Dot(Mark.OK, "running");
             case TASK_NEW, TASK_PENDING -> new Dot(Mark.WARN, "waiting");
             case TASK_FAILED, TASK_REJECTED, TASK_ORPHANED -> new Dot(Mark.BAD, "failed");
             case TASK_COMPLETE, TASK_SHUTDOWN -> new Dot(Mark.OFF, "ended");

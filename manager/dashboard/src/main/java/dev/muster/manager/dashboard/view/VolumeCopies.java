@@ -3,8 +3,10 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
+import dev.muster.manager.placement.NewestCopy;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.OperationStep;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
@@ -22,6 +24,8 @@ import java.util.Optional;
  * @param stopped the services whose tasks a move or a restore stops
  * @param companions the volumes that move with it
  * @param destinations some of the nodes to which it may move
+ * @param newest which of two copies is newer, as a sentence; empty unless the home is lost and there are both
+ * @param gaps the directories that its copies lack, as sentences
  */
 public record VolumeCopies(
         String id,
@@ -34,7 +38,9 @@ public record VolumeCopies(
         Offers offers,
         UsedBy stopped,
         String companions,
-        List<String> destinations) {
+        List<String> destinations,
+        String newest,
+        List<String> gaps) {
     private static final int MAX_OPERATIONS = 20;
     private static final int MAX_DESTINATIONS = 100;
 
@@ -85,7 +91,11 @@ public record VolumeCopies(
                 new Offers(
                         target && readable,
                         target && volume.getBackupsCount() > 0,
-                        readable && volume.getId().equals(volume.getName()) && !destinations.isEmpty(),
+                        readable
+                                && volume.getId().equals(volume.getName())
+                                && !destinations.isEmpty()
+                                && CopyGap.of(group, volume.getName()).stream()
+                                        .allMatch(gap -> gap.kind() == CopyGap.Kind.EXTERNAL),
                         lost && volume.hasStandby()),
                 UsedBy.of(group.uses().stream()
                         .map(use -> UsedBy.name(use.service()))
@@ -93,14 +103,28 @@ public record VolumeCopies(
                 Words.few(group.names().stream()
                         .filter(name -> !name.equals(volume.getName()))
                         .toList()),
-                destinations);
+                destinations,
+                lost ? newest(NewestCopy.of(state, volume)) : "",
+                CopyGap.of(group, volume.getName()).stream()
+                        .map(gap -> Words.sentence(gap.warning()))
+                        .toList());
+    }
+
+    private static String newest(NewestCopy copies) {
+        if (copies.standby().isEmpty() || copies.backup().isEmpty()) {
+            return "";
+        }
+        return Words.sentence(
+                copies.isStandby()
+                        ? copies.standbyText() + " is newer than all backups"
+                        : copies.backupText() + " is newer than the standby copy");
     }
 
     private static Operation operation(PageModel model, StorageOperation operation) {
         boolean ended = StorageOperations.ended(operation);
         return new Operation(
                 operation.getId(),
-                StorageOperations.title(operation, id -> Operations.hostname(model.state(), id)),
+                Operations.title(model.state(), operation),
                 !ended ? Mark.RUN : operation.getStep() == StorageOperation.Step.DONE ? Mark.OK : Mark.BAD,
                 StorageOperations.status(operation),
                 model.age(operation.getStepAt()),
@@ -112,5 +136,11 @@ public record VolumeCopies(
         return stopped.isNone()
                 ? "No service uses it."
                 : "The tasks of " + stopped.text() + " that use it stop, and start again when the data is in place.";
+    }
+
+    public boolean hasNewerBackup() {
+        return standby.filter(copy -> !backups.isEmpty()
+                        && backups.getFirst().at().at().isAfter(copy.at().at()))
+                .isPresent();
     }
 }

@@ -15,14 +15,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The list of volumes: named volumes that have content or a record, or that a service uses. Pure. */
-public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolumeRow> clusterVolumes)
+public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolumeRow> clusterVolumes, CopiesView copies)
         implements PageView {
     private static final int MAX_NODES = 4;
 
@@ -31,17 +31,9 @@ public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolume
      *
      * @param nodes on which it has content or is mounted
      * @param more the number of such nodes that are not named
-     * @param backup the time of its last backup; if nodes have their own volumes, the oldest of these times
      */
     public record Row(
-            String name,
-            String driver,
-            List<Location> nodes,
-            int more,
-            UsedBy users,
-            Optional<Age> backup,
-            Optional<VolumeCopies.Standby> standby,
-            List<Problem> problems) {}
+            String name, String driver, List<Location> nodes, int more, UsedBy users, List<Problem> problems) {}
 
     public record Location(String id, String name, Mark mark, String status) {
         private static final String REMOVED = "removed";
@@ -53,12 +45,6 @@ public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolume
         public boolean isRemoved() {
             return status.equals(REMOVED);
         }
-    }
-
-    /** Whether the list needs the columns for backups and standby copies. */
-    public boolean hasCopies() {
-        return volumes.rows().stream()
-                .anyMatch(row -> row.backup().isPresent() || row.standby().isPresent());
     }
 
     public static VolumesView of(PageModel model, Query query) {
@@ -73,16 +59,20 @@ public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolume
                 .map(volume -> row(model, volume.getKey(), volume.getValue()))
                 .toList();
         var ofCluster = ClusterVolumeRow.all(state);
+        var page = Page.of(
+                rows,
+                row -> String.join(" ", row.name(), row.driver(), row.users().text(), hosts(row)),
+                query);
+        var shown = Stream.concat(
+                        page.rows().stream().map(Row::name), ofCluster.stream().map(ClusterVolumeRow::name))
+                .collect(Collectors.toSet());
         return new VolumesView(
                 StorageProblems.added(
                         ClusterVolumeRow.summary(ofCluster, summary(rows), rows.isEmpty()),
                         rows.stream().flatMap(row -> row.problems().stream()).toList()),
-                Page.of(
-                        rows,
-                        row -> String.join(
-                                " ", row.name(), row.driver(), row.users().text(), hosts(row)),
-                        query),
-                ofCluster);
+                page,
+                ofCluster,
+                CopiesView.of(model, shown::contains));
     }
 
     private static String hosts(Row row) {
@@ -154,14 +144,6 @@ public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolume
                 locations.stream().limit(MAX_NODES).toList(),
                 Math.max(0, locations.size() - MAX_NODES),
                 UsedBy.of(services.stream().map(UsedBy::name).toList()),
-                use.records().stream()
-                        .filter(volume -> volume.getBackupsCount() > 0)
-                        .map(volume ->
-                                model.age(volume.getBackupsList().getLast().getAt()))
-                        .min(Comparator.comparing(Age::at)),
-                use.records().stream()
-                        .flatMap(volume -> VolumeCopies.Standby.of(model, volume).stream())
-                        .findFirst(),
                 use.records().stream()
                         .flatMap(volume -> StorageProblems.of(model, volume).stream())
                         .toList());
