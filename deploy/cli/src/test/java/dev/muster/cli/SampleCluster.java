@@ -1,5 +1,6 @@
 package dev.muster.cli;
 
+import dev.muster.api.GetBackupStatusResponse;
 import static dev.muster.cli.Messages.message;
 
 import com.google.protobuf.ByteString;
@@ -280,7 +281,8 @@ final class SampleCluster {
                 .forEach(call -> daemon.on(call, begun));
         daemon.on(ClusterVolumeCalls.update(), ClusterVolumeResponse.getDefaultInstance())
                 .on(ClusterVolumeCalls.detach(), ClusterVolumeResponse.getDefaultInstance());
-        daemon.on(
+        daemon.on(StorageCalls.getBackupStatus(), GetBackupStatusResponse.getDefaultInstance());
+daemon.on(
                 StorageCalls.listStorage(),
                 message("volumes { id: 'v' backups {} } operations { id: 'o' step: DONE }", ListStorageResponse.class));
         daemon.on(ControlCalls.createUser(), CreateUserResponse.getDefaultInstance())

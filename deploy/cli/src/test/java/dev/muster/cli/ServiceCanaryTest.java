@@ -58,6 +58,8 @@ class ServiceCanaryTest {
             canary: on trial
             """, """
             web is not updated yet: its canaries wait for promotion.
+              canary, revision 2: requests 200, errors 3 (1.5%)
+              stable, revision 1: requests 900, errors 0
             To continue the update: muster service promote web
             To remove the canaries: muster service rollback web
             """));

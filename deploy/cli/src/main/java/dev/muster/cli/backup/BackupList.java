@@ -1,7 +1,7 @@
 package dev.muster.cli.backup;
 
-import com.google.protobuf.Timestamp;
 import dev.muster.api.ShownText;
+import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
@@ -11,7 +11,6 @@ import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.progress.StorageProgress;
-import java.time.Instant;
 import java.util.stream.Stream;
 
 /** {@code muster backup ls}: the backups that managers know of, with the last attempt if it has failed. */
@@ -63,7 +62,7 @@ final class BackupList {
         volumes.stream()
                 .filter(volume -> storage.getOverdueList().contains(volume.getId()))
                 .forEach(volume -> console.warn("The backup of " + volume.getId() + " is overdue since "
-                        + time(volume.getBackupDueAt()) + "."));
+                        + StorageOperations.time(volume.getBackupDueAt()) + "."));
         if (storage.getTarget().hasPruneFailure()) {
             console.warn("Pruning or checking the backups has failed: "
                     + ShownText.line(storage.getTarget().getPruneFailure().getMessage()));
@@ -79,7 +78,7 @@ final class BackupList {
                                 "Volume",
                                 volume.getId(),
                                 "Time",
-                                time(backup.getAt()),
+                                StorageOperations.time(backup.getAt()),
                                 "Node",
                                 backup.getNode(),
                                 "Size",
@@ -92,12 +91,14 @@ final class BackupList {
                                                         SHORT_ID,
                                                         backup.getSnapshot().length())),
                                 "Result",
-                                "ok")),
+                                backup.getWarning().isEmpty()
+                                        ? "ok"
+                                        : "ok, but " + ShownText.line(backup.getWarning()))),
                 Stream.of(Row.of(
                                 "Volume",
                                 volume.getId(),
                                 "Time",
-                                time(failure.getAt()),
+                                StorageOperations.time(failure.getAt()),
                                 "Node",
                                 failure.getNode(),
                                 "Size",
@@ -107,10 +108,5 @@ final class BackupList {
                                 "Result",
                                 "failed: " + ShownText.line(failure.getMessage())))
                         .filter(_ -> volume.hasBackupFailure()));
-    }
-
-    /** As {@code volume restore --at} takes it. */
-    private static String time(Timestamp time) {
-        return Instant.ofEpochSecond(time.getSeconds()).toString();
     }
 }

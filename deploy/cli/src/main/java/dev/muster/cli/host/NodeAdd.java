@@ -20,6 +20,7 @@ import dev.muster.cli.node.PortCheck;
 import dev.muster.cli.node.RoleCommands;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.value.Pairs;
+import dev.muster.stack.label.LabelPlace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,6 +80,7 @@ public final class NodeAdd {
         List<Target> targets =
                 invocation.operands().stream().map(Target::parse).distinct().toList();
         var labels = Pairs.map(invocation.list("label"));
+        LabelPlace.NODE.warnings("--label", labels.keySet()).forEach(invocation.console()::warn);
         if (labels.containsKey("")) {
             throw new CommandFailure("invalid --label: expected KEY=VALUE");
         }

@@ -30,6 +30,7 @@ import dev.muster.cli.task.TaskTable;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.Route;
 import dev.muster.cli.value.Pairs;
+import dev.muster.stack.label.LabelPlace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -239,6 +240,10 @@ public final class NodeCommands {
                         ControlCalls.updateNode(), changed(invocation, NodeNames.get(invocation, name))))
                 .getNode();
         invocation.print(name);
+        LabelPlace.NODE
+                .warnings(
+                        "node " + name, Pairs.map(invocation.list("label-add")).keySet())
+                .forEach(invocation.console()::warn);
         if (drains) {
             DrainedVolumes.warn(invocation, node, name);
         }

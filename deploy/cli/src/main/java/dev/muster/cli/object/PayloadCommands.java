@@ -19,6 +19,7 @@ import dev.muster.cli.output.Row;
 import dev.muster.cli.progress.StackProgress;
 import dev.muster.cli.transport.Route;
 import dev.muster.cli.value.Pairs;
+import dev.muster.stack.label.LabelPlace;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -98,6 +99,7 @@ public final class PayloadCommands {
                 .filter(name -> !name.isEmpty())
                 .map(name -> Driver.newBuilder().setName(name).build());
         invocation.print(kind.create(invocation, annotations.build(), templating));
+        warnOfLabels(invocation, annotations.getName(), "label");
         return 0;
     }
 
@@ -187,6 +189,7 @@ public final class PayloadCommands {
             var updated = kind.update(invocation, before, annotations.build(), data);
             invocation.print(
                     (updated.meta().equals(before.meta()) ? "Unchanged " : "Updating ") + kind.word() + " " + name);
+            warnOfLabels(invocation, name, "label-add");
             return new TreeMap<>(updated.services());
         });
         services.values().stream().sorted().forEach(service -> invocation.print("Updating service " + service));
@@ -206,5 +209,13 @@ public final class PayloadCommands {
             throw invocation.failure("nothing to change: name a file, or - for standard input");
         }
         return ByteString.EMPTY;
+    }
+
+    private void warnOfLabels(Invocation invocation, String name, String flag) {
+        (secret ? LabelPlace.SECRET : LabelPlace.CONFIG)
+                .warnings(
+                        kind.word() + " " + name,
+                        Pairs.map(invocation.list(flag)).keySet())
+                .forEach(invocation.console()::warn);
     }
 }

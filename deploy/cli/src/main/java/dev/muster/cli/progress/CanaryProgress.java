@@ -9,6 +9,7 @@ import dev.muster.api.TaskStates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The progress of a service whose canaries are on trial. It has not converged, whatever runs. Pure. */
@@ -39,8 +40,10 @@ final class CanaryProgress {
         return new View(
                 lines,
                 false,
-                Optional.of(new View.End.Held(
-                        name + " is not updated yet: its canaries wait for promotion.\n" + ReleaseText.choices(name))));
+                Optional.of(new View.End.Held(name + " is not updated yet: its canaries wait for promotion.\n"
+                        + ReleaseText.traffic(service).stream()
+                                .map(line -> line + "\n")
+                                .collect(Collectors.joining()) + ReleaseText.choices(name))));
     }
 
     /** A stable task that fails or has no node is not waited for: the canaries may be its fix. */

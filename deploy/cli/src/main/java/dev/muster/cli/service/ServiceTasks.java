@@ -55,20 +55,10 @@ final class ServiceTasks {
         String name = service.getSpec().getAnnotations().getName();
         List<String> notes = new ArrayList<>();
         notes.add(name + ": " + service.getUpdateStatus().getMessage());
-        if (service.getCanary().hasCounts()) {
-            var counts = service.getCanary().getCounts();
-            notes.add(traffic("canary", service.getRevision(), counts.getRequests(), counts.getErrors()));
-            notes.add(traffic(
-                    "stable", service.getPreviousRevision(), counts.getStableRequests(), counts.getStableErrors()));
-        }
+        notes.addAll(ReleaseText.traffic(service));
         if (service.getCanary().getWaitsForPerson()) {
             notes.add(ReleaseText.choices(name));
         }
         return notes;
-    }
-
-    private static String traffic(String side, long revision, long requests, long errors) {
-        return "  " + side + ", revision " + revision + ": requests " + requests + ", errors "
-                + ReleaseText.errors(errors, requests);
     }
 }

@@ -46,13 +46,14 @@ final class DataCommands {
                         "move",
                         "[OPTIONS] VOLUME [NODE]",
                         "Move a volume and its tasks to another node",
-                        DataCommands::waiting,
+                        () -> waiting()
+                                .bool("force", 'f', "Leave behind directories inside the volume that cannot be copied"),
                         DataCommands::move),
                 Command.of(
                         "promote",
                         "[OPTIONS] VOLUME",
                         "Use the standby copy of a volume whose node is lost",
-                        DataCommands::waiting,
+                        () -> waiting().bool("force", 'f', "Use it although a backup is newer"),
                         DataCommands::promote),
                 Command.of(
                         "restore",
@@ -88,13 +89,15 @@ final class DataCommands {
         var operands = invocation.operands();
         var request = MoveVolumeRequest.newBuilder()
                 .setName(operands.getFirst())
+                .setForce(invocation.is("force"))
                 .setNode(operands.size() > 1 ? operands.getLast() : "");
         return await(invocation, invocation.call(StorageCalls.moveVolume(), request.build()));
     }
 
     private static int promote(Invocation invocation) {
-        var request =
-                PromoteVolumeRequest.newBuilder().setName(invocation.arguments().first());
+        var request = PromoteVolumeRequest.newBuilder()
+                .setName(invocation.arguments().first())
+                .setForce(invocation.is("force"));
         return await(invocation, invocation.call(StorageCalls.promoteVolume(), request.build()));
     }
 
@@ -102,7 +105,7 @@ final class DataCommands {
         return waiting()
                 .text("as", "Restore into a new volume of this name")
                 .text("at", "The newest backup up to this time: 2026-01-02T03:00:00Z, or 2h for two hours ago")
-                .bool("missing", "Restore all volumes whose node is down or removed")
+                .bool("missing", "Bring back all volumes whose node is down or removed, each from its newest copy")
                 .text("node", "The node that gets the data");
     }
 
@@ -140,8 +143,11 @@ final class DataCommands {
     private static int forget(Invocation invocation) {
         return EachOf.echo(
                 invocation,
-                name -> invocation.call(
-                        StorageCalls.forgetVolume(),
-                        ForgetVolumeRequest.newBuilder().setName(name).build()));
+                name -> invocation
+                        .call(
+                                StorageCalls.forgetVolume(),
+                                ForgetVolumeRequest.newBuilder().setName(name).build())
+                        .getWarningsList()
+                        .forEach(invocation.console()::warn));
     }
 }

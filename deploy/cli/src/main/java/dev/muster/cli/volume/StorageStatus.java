@@ -95,6 +95,13 @@ final class StorageStatus {
         if (volume.hasStandbyFailure()) {
             problems.add("standby copy failed: " + volume.getStandbyFailure().getMessage());
         }
+        if (storage.containsGaps(volume.getId())) {
+            problems.add(storage.getGapsOrThrow(volume.getId()));
+        }
+        if (volume.getBackupsCount() > 0
+                && !volume.getBackupsList().getLast().getWarning().isEmpty()) {
+            problems.add(volume.getBackupsList().getLast().getWarning());
+        }
         return problems;
     }
 }

@@ -14,6 +14,7 @@ import dev.muster.cli.output.Prune;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.transport.Route;
 import dev.muster.cli.value.Pairs;
+import dev.muster.stack.label.LabelPlace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -95,13 +96,11 @@ public final class VolumeCommands {
         volume.put("Labels", Pairs.map(flags.list("label")));
         ClusterCommands.spec(invocation).ifPresent(spec -> volume.put("ClusterVolumeSpec", spec));
         String created = invocation.daemon().json("POST", VOLUMES.part("create"), Json.compact(volume));
-        if (flags.list("label").stream()
-                .anyMatch(label -> label.startsWith("muster.backup") || label.startsWith("muster.standby"))) {
-            invocation
-                    .console()
-                    .warn("The labels for backups and standby copies have an effect only in the mount of a service.");
-        }
-        invocation.print(JsonValue.parse(created).text("Name"));
+        var name = JsonValue.parse(created).text("Name");
+        LabelPlace.VOLUME
+                .warnings("volume " + name, Pairs.map(flags.list("label")).keySet())
+                .forEach(invocation.console()::warn);
+        invocation.print(name);
         return 0;
     }
 

@@ -21,6 +21,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
+import dev.muster.stack.label.LabelPlace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +97,7 @@ record NetworkCalls(NodeNetworks here, Supplier<Calls> manager) {
         return CreateNetworkResponse.newBuilder()
                 .setNetwork(network)
                 .addAllWarnings(LocalNetworkCheck.warnings(network.getSpec()))
+                .addAllWarnings(LabelPlace.NETWORK.warnings(network.getSpec().getAnnotations()))
                 .build();
     }
 

@@ -12,7 +12,9 @@ import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.docker.form.ClusterForms;
+import dev.muster.docker.request.WarningLog;
 import dev.muster.rpc.Rule;
+import dev.muster.stack.label.LabelPlace;
 
 /** Secrets and configs. */
 final class PayloadRoutes {
@@ -43,6 +45,7 @@ final class PayloadRoutes {
                     var message = CreateSecretRequest.newBuilder().setSpec(request.body(ClusterForms.SECRET));
                     var secret = calls.call(ControlCalls.createSecret(), message.build())
                             .getSecret();
+                    WarningLog.write(LabelPlace.SECRET.warnings(secret.getSpec().getAnnotations()));
                     return Json.object().put("ID", secret.getId()).node();
                 });
         routes.withoutBody(
@@ -87,6 +90,7 @@ final class PayloadRoutes {
                     var message = CreateConfigRequest.newBuilder().setSpec(request.body(ClusterForms.CONFIG));
                     var config = calls.call(ControlCalls.createConfig(), message.build())
                             .getConfig();
+                    WarningLog.write(LabelPlace.CONFIG.warnings(config.getSpec().getAnnotations()));
                     return Json.object().put("ID", config.getId()).node();
                 });
         routes.withoutBody(

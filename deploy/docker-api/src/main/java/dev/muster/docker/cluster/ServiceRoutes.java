@@ -20,6 +20,7 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceRequest.AuthFrom;
 import dev.muster.docker.form.ServiceForms;
 import dev.muster.docker.request.DockerRequest;
+import dev.muster.docker.request.WarningLog;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.Rule;
@@ -95,6 +96,8 @@ final class ServiceRoutes {
                         .setRegistryAuth(request.registryAuth())
                         .setResolveImage(request.isOlderThan(CLIENTS_RESOLVE))
                         .build());
+        // `docker stack deploy` prints only those of updates.
+        WarningLog.write(response.getWarningsList());
         return warnings(Json.object().put("ID", response.getService().getId()), response.getWarningsList());
     }
 

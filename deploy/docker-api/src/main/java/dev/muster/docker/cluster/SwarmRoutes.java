@@ -9,7 +9,9 @@ import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.docker.form.ClusterForms;
+import dev.muster.docker.request.WarningLog;
 import dev.muster.rpc.UserRole;
+import dev.muster.stack.label.LabelPlace;
 
 /** The routes that managers serve for the cluster itself and for its nodes. */
 final class SwarmRoutes {
@@ -57,17 +59,16 @@ final class SwarmRoutes {
                     .node();
         });
         routes.withoutBody(
-                "POST",
-                "/nodes/{id}/update",
-                ControlCalls.updateNode().rule(),
-                200,
-                (calls, request) -> calls.call(
-                        ControlCalls.updateNode(),
-                        UpdateNodeRequest.newBuilder()
-                                .setId(request.id())
-                                .setVersion(request.version("node"))
-                                .setSpec(request.body(ClusterForms.NODE))
-                                .build()));
+                "POST", "/nodes/{id}/update", ControlCalls.updateNode().rule(), 200, (calls, request) -> {
+                    var message = UpdateNodeRequest.newBuilder()
+                            .setId(request.id())
+                            .setVersion(request.version("node"))
+                            .setSpec(request.body(ClusterForms.NODE));
+                    calls.call(ControlCalls.updateNode(), message.build());
+                    WarningLog.write(LabelPlace.NODE.warnings(
+                            "node " + request.id(),
+                            message.getSpec().getAnnotations().getLabelsMap().keySet()));
+                });
         routes.withoutBody(
                 "DELETE",
                 "/nodes/{id}",

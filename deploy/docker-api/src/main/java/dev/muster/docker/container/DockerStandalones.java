@@ -1,6 +1,7 @@
 package dev.muster.docker.container;
 
 import dev.muster.api.Architectures;
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.GetNetworkRequest;
@@ -26,6 +27,7 @@ import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
+import dev.muster.stack.label.LabelPlace;
 import dev.muster.worker.container.ContainerFailure;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.StandaloneChanges;
@@ -74,7 +76,12 @@ record DockerStandalones(
         checkPlatform(spec.getPlatform(), Architectures.ofThisMachine());
         var made = containers.create(spec);
         record.accept(made.getId(), "CreateContainer");
-        return made;
+        var answer = made.toBuilder()
+                .addAllWarnings(LabelPlace.CONTAINER.warnings(
+                        "container " + ContainerIds.shortId(made.getId()),
+                        spec.getContainer().getLabelsMap().keySet()));
+        spec.getContainer().getMountsList().forEach(mount -> answer.addAllWarnings(LabelPlace.VOLUME.warnings(mount)));
+        return answer.build();
     }
 
     private CreateContainerResponse createByCall(StandaloneSpec spec) {

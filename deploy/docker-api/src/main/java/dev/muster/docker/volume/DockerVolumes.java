@@ -13,6 +13,7 @@ import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.DockerRouter;
 import dev.muster.docker.request.Pruning;
+import dev.muster.docker.request.WarningLog;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
@@ -23,6 +24,7 @@ import dev.muster.rpc.Recorded;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
+import dev.muster.stack.label.LabelPlace;
 import dev.muster.worker.volume.NodeVolumes;
 import dev.muster.worker.volume.Volume;
 import dev.muster.worker.volume.VolumeFailure;
@@ -49,10 +51,6 @@ import java.util.random.RandomGenerator;
  */
 public record DockerVolumes(
         NodeVolumes volumes, InstantSource clock, RandomGenerator random, Supplier<Control> control) {
-
-    private static final System.Logger LOG = System.getLogger(DockerVolumes.class.getName());
-    private static final String ONLY_IN_MOUNTS =
-            "labels for backups and standby copies have an effect only in the mount of a service";
 
     /** In older API versions, pruning removes named volumes too. */
     private static final String ONLY_ANONYMOUS_SINCE = "1.42";
@@ -157,6 +155,7 @@ public record DockerVolumes(
                             CreateClusterVolumeRequest.newBuilder()
                                     .setSpec(spec)
                                     .build());
+            WarningLog.write(LabelPlace.CLUSTER_VOLUME.warnings(spec.getAnnotations()));
             request.respond(201, ClusterVolumeJson.of(created.getVolume()));
             return;
         }
@@ -167,11 +166,10 @@ public record DockerVolumes(
         Volume volume = volumes.create(
                 new VolumeRequest(name, body.path("Driver").asText(""), texts(body, "DriverOpts"), labels, false));
         var json = VolumeJson.of(volume);
-        if (labels.keySet().stream()
-                .anyMatch(key -> key.startsWith("muster.backup") || key.startsWith("muster.standby"))) {
-            // Docker's answer has no field for warnings, and its command prints only the name.
-            LOG.log(System.Logger.Level.WARNING, "volume {0}: {1}", name, ONLY_IN_MOUNTS);
-            json.putObject("Status").put("Warning", ONLY_IN_MOUNTS);
+        var warnings = LabelPlace.VOLUME.warnings("volume " + name, labels.keySet());
+        if (!warnings.isEmpty()) {
+            WarningLog.write(warnings);
+            json.putObject("Status").put("Warning", String.join("; ", warnings));
         }
         request.respond(201, json);
     }

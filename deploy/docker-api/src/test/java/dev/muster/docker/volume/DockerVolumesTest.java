@@ -89,7 +89,7 @@ class DockerVolumesTest {
         var made = api.ask("POST", "/volumes/create", "{\"Name\":\"db\",\"Labels\":{\"muster.backup\":\"@daily\"}}");
 
         assertThat(made.status()).isEqualTo(201);
-        assertThat(made.body()).contains("\"Status\":{\"Warning\":", "only in the mount of a service");
+        assertThat(made.body()).contains("\"Status\":{\"Warning\":", "outside the mount of a service");
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package dev.muster.node.api;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.BackupResponse;
+import dev.muster.api.Cluster;
 import dev.muster.api.RestoreRequest;
 import dev.muster.api.RestoreResponse;
 import dev.muster.api.TimeAndRandomness;
@@ -9,6 +10,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerLocked;
 import dev.muster.manager.assembly.ManagerNode;
+import dev.muster.manager.control.backup.TargetAddress;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.recovery.ManagerBackup;
 import dev.muster.manager.state.ImageHealth;
@@ -25,6 +27,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Sends backups from the daemon, and reads backups for a restore. */
 final class ClusterBackups {
@@ -61,15 +64,35 @@ final class ClusterBackups {
     }
 
     /** The response after this node has become the manager of a restored cluster. */
-    static RestoreResponse restored(ManagerBackup backup, NodeIdentity manager, Optional<String> warning) {
+    static RestoreResponse restored(
+            RestoreRequest request, ManagerBackup backup, NodeIdentity manager, Optional<String> warning) {
         return RestoreResponse.newBuilder()
                 .setNodeId(manager.nodeId())
                 .setClusterId(manager.clusterId())
                 .setCreatedAt(backup.header().getCreatedAt())
                 .setNodes(backup.state().nodes().size())
                 .setServices(backup.state().services().size())
-                .addAllWarnings(warning.stream().toList())
+                .addAllWarnings(Stream.concat(warning.stream(), otherTarget(request, backup).stream())
+                        .toList())
                 .build();
+    }
+
+    /** The restored state has the address to which it was sent, which a copy of the target does not have. */
+    private static Optional<String> otherTarget(RestoreRequest request, ManagerBackup backup) {
+        var from = request.getFrom();
+        return backup.state()
+                .cluster()
+                .filter(cluster -> request.hasFrom() && cluster.hasBackupTarget())
+                .map(Cluster::getBackupTarget)
+                .filter(target -> !new TargetAddress(from.getAddress()).isOf(target))
+                .map(target -> "The cluster's backup target is still " + target.getAddress()
+                        + ": volumes are restored from there, and backups go there."
+                        + " To use the copy instead:\n"
+                        + (from.getCredentials().isEmpty()
+                                ? ""
+                                : "    muster secret create target_keys FILE-WITH-THE-CREDENTIALS\n")
+                        + "    muster backup target " + from.getAddress()
+                        + (from.getCredentials().isEmpty() ? "" : " --credentials target_keys"));
     }
 
     /** Running out of memory would end the daemon, and the user would get no error message. */

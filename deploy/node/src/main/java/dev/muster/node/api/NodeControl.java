@@ -215,7 +215,7 @@ final class NodeControl {
                     membership(request.getListenAddress(), request.getAdvertiseAddress(), request.getDataPathAddress());
             var warning = ClusterBackups.restoreImages(request, backup, host.options().dataDir);
             Member restored = part.enter(members -> members.restore(membership, backup));
-            return ClusterBackups.restored(backup, restored.identity(), warning);
+            return ClusterBackups.restored(request, backup, restored.identity(), warning);
         });
     }
 

@@ -35,7 +35,7 @@ record ImageBackups(Restic restic, Path directory, String clusterId) {
     private static final String SERIES = "images-";
 
     /** More than the retention keeps. A target that only appends has far more. */
-    private static final int MAX_SEARCHED = 30;
+    private static final int MAX_SEARCHED = 100;
 
     /** As many as fit on a command line. For more, the whole snapshot is fetched. */
     private static final int MAX_NAMED = 1000;
@@ -64,7 +64,7 @@ record ImageBackups(Restic restic, Path directory, String clusterId) {
                 }
             }
             if (!saved.isEmpty()) {
-                restic.backup(staging, List.of("."), new Restic.Snapshot("", at, SERIES + clusterId, manager));
+                restic.backup(staging, List.of("."), new Restic.Snapshot("", at, SERIES + clusterId, manager), true);
             }
         } finally {
             FileTrees.delete(staging(directory));

@@ -24,9 +24,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Lets the manager reach a backup target with the worker's restic. */
-public record ResticRepositories(Path dataDir) implements Repositories {
+public record ResticRepositories(Path dataDir, String nodeId) implements Repositories {
+    /** For uses that take no locks. */
+    public ResticRepositories(Path dataDir) {
+        this(dataDir, "");
+    }
+
     private static final System.Logger LOG = System.getLogger(ResticRepositories.class.getName());
-    private static final Map<String, Integer> KEEP = Map.of("last", 8, "daily", 7, "weekly", 4, "monthly", 6);
+    private static final Map<String, Integer> KEEP =
+            Map.of("last", 8, "hourly", 24, "daily", 7, "weekly", 4, "monthly", 6);
 
     private interface Use<T> {
         T with(Restic restic) throws InterruptedException;
@@ -56,32 +62,41 @@ public record ResticRepositories(Path dataDir) implements Repositories {
     }
 
     /**
-     * Adds a state's file and its shared images to the repository, and applies the retention to the snapshots of its
-     * cluster. Returns what is wrong with the images.
+     * Adds a state's file and its shared images to the repository, and returns what is wrong with the images.
+     *
+     * @param prune whether to apply the retention to the snapshots of its cluster
      */
-    Optional<String> send(Repository repository, Path file, ClusterState state, String manager, Instant at) {
+    Optional<String> send(
+            Repository repository, Path file, ClusterState state, String manager, Instant at, boolean prune) {
         var clusterId = state.cluster().orElseThrow().getId();
         return use(repository, restic -> {
             restic.open();
             restic.backup(
                     file.resolveSibling("."),
                     List.of(file.getFileName().toString()),
-                    new Restic.Snapshot("", at, clusterId, manager));
-            var images = new ImageBackups(restic, store(), clusterId);
-            var problem = sendImages(images, state, manager, at);
-            try {
-                restic.forget(List.of(clusterId), KEEP);
-                // Else an old snapshot may have the last copy of an image.
-                if (problem.isEmpty()) {
-                    images.forget();
-                }
-                restic.prune();
-            } catch (WorkFailure e) {
-                // The state has arrived. Trying again would add a snapshot each time to a target that only appends.
-                LOG.log(System.Logger.Level.WARNING, "old states stay at the backup target: {0}", e.getMessage());
+                    new Restic.Snapshot("", at, clusterId, manager),
+                    false);
+            var problem = sendImages(new ImageBackups(restic, store(), clusterId), state, manager, at);
+            if (prune) {
+                // The lock of a leader that has died would keep the next states waiting.
+                prune(restic.withoutWaiting(), clusterId, problem.isEmpty());
             }
             return problem;
         });
+    }
+
+    /** @param images false if an old snapshot may have the last copy of an image */
+    private void prune(Restic restic, String clusterId, boolean images) throws InterruptedException {
+        try {
+            restic.forget(List.of(clusterId), KEEP);
+            if (images) {
+                new ImageBackups(restic, store(), clusterId).forget();
+            }
+            restic.prune();
+        } catch (WorkFailure e) {
+            // The state has arrived. Trying again would add a snapshot each time to a target that only appends.
+            LOG.log(System.Logger.Level.WARNING, "old states stay at the backup target: {0}", e.getMessage());
+        }
     }
 
     private static Optional<String> sendImages(ImageBackups to, ClusterState state, String manager, Instant at)
@@ -169,7 +184,7 @@ public record ResticRepositories(Path dataDir) implements Repositories {
     /** Failures become {@link ControlFailure}. */
     private <T> T use(Repository repository, Use<T> use) {
         try {
-            return use.with(new Restic(repository, dataDir));
+            return use.with(new Restic(repository, dataDir, nodeId));
         } catch (WorkFailure e) {
             throw ControlFailure.precondition(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {

@@ -45,7 +45,7 @@ public final class StateSaver implements AutoCloseable {
                 new StateSaves(
                         manager.saved(),
                         manager.control().stateRecords(),
-                        new ResticRepositories(host.options().dataDir)::send,
+                        new ResticRepositories(host.options().dataDir, nodeId)::send,
                         nodeId,
                         host.facts().hostname(),
                         host.sources().clock()));
@@ -70,7 +70,7 @@ public final class StateSaver implements AutoCloseable {
     private Duration pass() {
         try {
             if (!closed && manager.leaderless().isEmpty()) {
-                manager.states().current().cluster().ifPresent(cluster -> saves.pass(cluster, manager.leads()));
+                saves.pass(manager.states().current(), manager.leads());
             }
             return POLL_INTERVAL;
         } catch (RuntimeException e) {

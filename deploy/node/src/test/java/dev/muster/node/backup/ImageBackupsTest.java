@@ -116,7 +116,7 @@ class ImageBackupsTest {
 
     private Optional<String> send(ClusterState state, int second) throws IOException {
         var file = Files.writeString(root.resolve(second + ".backup"), "state " + second);
-        return on("old").send(repository, file, state, "m1", START.plusSeconds(second));
+        return on("old").send(repository, file, state, "m1", START.plusSeconds(second), true);
     }
 
     private long layersAtTarget() throws IOException {
@@ -139,7 +139,7 @@ class ImageBackupsTest {
         assertThat(send(second, 1)).isEmpty();
         assertThat(layersAtTarget()).isEqualTo(3);
 
-        new Restic(repository, root).forget(List.of("c1"), Map.of("last", 1));
+        new Restic(repository, root, "").forget(List.of("c1"), Map.of("last", 1));
         assertThat(send(second, 2)).isEmpty();
         assertThat(layersAtTarget()).isEqualTo(2);
 
