@@ -1,10 +1,12 @@
 #!/bin/bash
 # Tests a cluster's life. Three managers and a worker run a few small services while ordinary events follow each other:
 # crashes, updates, rollbacks, drains, restarts of daemons, power cuts. After an event, the containers must reach their
-# neighbours, ports, data and secrets, and what Muster says must be true. At the end nothing may be left.
-#   life.sh [--seed N] [--events N] [--no-build]
+# neighbours, ports, data and secrets, and what Muster says must be true. At the end nothing may be left. A database
+# under numbered writes is renamed, moved, restored and promoted meanwhile, and may lose only what a command has said.
+#   life.sh [--seed N] [--events N] [--ledger] [--no-build]
 #   --seed N     default: random. The same seed gives the same events, but not the same timing
 #   --events N   default: 50. An event takes about 15 seconds
+#   --ledger     only the database and its events, which are quicker to check
 #   --no-build   use the classes of the last build
 # Prints "right: seed N", or the ends of the daemons' logs, "WRONG: seed N" with the broken promise and the events, and
 # exits with 1. With MUSTER_KEEP_CLUSTER=1 the cluster stays.
@@ -20,11 +22,12 @@ usage() {
     exit 2
 }
 
-seed=$((RANDOM * 32768 + RANDOM)) events=50 build=yes
+seed=$((RANDOM * 32768 + RANDOM)) events=50 build=yes only=()
 while [ $# -gt 0 ]; do
     case $1 in
     --seed) number --seed "${2:-}"; seed=$2; shift ;;
     --events) number --events "${2:-}"; events=$2; shift ;;
+    --ledger) only=(ledger) ;;
     --no-build) build=no ;;
     *) usage ;;
     esac
@@ -40,4 +43,4 @@ cd "$deploy/../integration-tests"
 [ -f target/test.classpath ] || die "there is no build to take: run it without --no-build"
 step "life: $events events from seed $seed"
 exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx512m -cp "target/test-classes:$(cat target/test.classpath)" \
-    dev.muster.life.LifeMain "$seed" "$events"
+    dev.muster.life.LifeMain "$seed" "$events" "${only[@]}"

@@ -1,5 +1,6 @@
 package dev.muster.cluster;
 
+import java.util.Optional;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
@@ -11,10 +12,17 @@ public final class CondaPackage {
 
     /** A file of a package. Skips the test if the package is not installed. */
     public static Path file(String name, String path) {
-        Path prefix = Path.of("/opt/muster-tests", name);
+        var found = find(name, path);
         assumeTrue(
-                Files.isDirectory(prefix),
+                found.isPresent(),
                 name + " is not installed: deploy/host-setup.sh --all-tests installs it if there is micromamba");
-        return prefix.resolve(path);
+        return found.orElseThrow();
+    }
+
+    /** The same; empty if the package is not installed. */
+    static Optional<Path> find(String name, String path) {
+        return Optional.of(Path.of("/opt/muster-tests", name))
+                .filter(Files::isDirectory)
+                .map(prefix -> prefix.resolve(path));
     }
 }

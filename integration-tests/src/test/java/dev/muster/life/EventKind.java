@@ -19,6 +19,6 @@ enum EventKind {
     LEADER_CHANGES,
     POWER_CUT,
     ROUTE_IS_RENAMED,
-    VOLUME_MOVES,
-    VOLUME_IS_RESTORED
+    /** One of the {@link LedgerEvents}. A round has as many as there are. */
+    LEDGER
 }

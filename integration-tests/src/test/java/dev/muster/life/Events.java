@@ -22,8 +22,9 @@ final class Events {
     private static final int OVERLAPS = 6;
 
     /** They begin with all hosts up and settled, so they end a round, and meet what the other events have left. */
-    private static final Set<EventKind> LAST_OF_ROUND =
-            EnumSet.of(EventKind.ROUTE_IS_RENAMED, EventKind.VOLUME_MOVES, EventKind.VOLUME_IS_RESTORED);
+    private static final Set<EventKind> LAST_OF_ROUND = EnumSet.of(EventKind.ROUTE_IS_RENAMED, EventKind.LEDGER);
+
+    static final int ROUND = EventKind.values().length - 1 + LedgerEvents.Kind.values().length;
 
     private final Life life;
     private final Model model;
@@ -55,6 +56,7 @@ final class Events {
         deployStack();
         runAlone();
         life.releases.create();
+        life.ledger.create();
         life.project.up();
         life.routes.trustRoot();
         settle();
@@ -67,7 +69,8 @@ final class Events {
             Collections.shuffle(round, seeds);
             overlapping = EnumSet.copyOf(round.subList(0, OVERLAPS));
             Collections.shuffle(round, seeds);
-            round.addAll(0, LAST_OF_ROUND);
+            round.addFirst(EventKind.ROUTE_IS_RENAMED);
+            round.addAll(0, Collections.nCopies(LedgerEvents.Kind.values().length, EventKind.LEDGER));
         }
         EventKind kind = round.removeLast();
         boolean overlaps = overlapping.contains(kind);
@@ -79,7 +82,7 @@ final class Events {
         waits = settled && !overlaps;
         apply(kind);
         settled = false;
-        if (!overlaps) {
+        if (!overlaps && (kind != EventKind.LEDGER || round.isEmpty())) {
             settle();
         }
     }
@@ -109,8 +112,10 @@ final class Events {
                 restartDaemon(pick(List.of("stop", "kill")), life.reported().leader());
             case POWER_CUT -> cutPower();
             case ROUTE_IS_RENAMED -> renameRoute();
-            case VOLUME_MOVES -> new Volumes(life).move(cache(), random);
-            case VOLUME_IS_RESTORED -> new Volumes(life).restore(cache());
+            case LEDGER -> {
+                touched.addAll(List.of(Service.values()));
+                life.ledgerEvents.next();
+            }
         }
     }
 
@@ -332,15 +337,6 @@ final class Events {
                 Service.OF_STACK);
     }
 
-    /** The container whose volume an event is about. */
-    private Container cache() {
-        if (!settled || !model.allHostsActive()) {
-            restoreHosts();
-        }
-        touched.add(Service.SHOP_CACHE);
-        return life.census().of(Service.SHOP_CACHE).getFirst();
-    }
-
     // Hosts
 
     private void drain() {
@@ -360,14 +356,14 @@ final class Events {
         touchAll();
         model.off = pick(Model.HOSTS);
         life.host("poweroff", model.off);
-        awaitLeader();
+        life.awaitLeader();
     }
 
     private void bringHostsBack() {
         if (model.off != Model.NO_HOST) {
             life.host("start", model.off);
             model.off = Model.NO_HOST;
-            awaitLeader();
+            life.awaitLeader();
         }
         if (model.drained != Model.NO_HOST) {
             life.type("muster node update --availability active node-" + model.drained)
@@ -387,11 +383,6 @@ final class Events {
         }
         life.host(how, host);
         life.startDaemon(host);
-        awaitLeader();
-    }
-
-    /** Commands need a leader, and the worker needs its session to put a container into a network. */
-    private void awaitLeader() {
-        life.await(() -> assertThat(life.reported().leader()).isIn(model.poweredHosts()));
+        life.awaitLeader();
     }
 }

@@ -1,5 +1,7 @@
 package dev.muster.life;
 
+import dev.muster.cluster.BackupServer;
+import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.Eventually;
@@ -48,6 +50,10 @@ final class Life {
     final Project project = new Project(this);
     final Routes routes = new Routes(this);
     final Releases releases = new Releases(this);
+    final Ledger ledger;
+    final LedgerEvents ledgerEvents;
+    private final BackupServer backups;
+    private final long seed;
     private final LongSupplier nanos;
     private final Consumer<String> progress;
     private final List<String> journal = new ArrayList<>();
@@ -55,32 +61,58 @@ final class Life {
     private final Probe outside;
     private int daemonStarts;
 
-    Life(TestCluster cluster, LongSupplier nanos, Consumer<String> progress) {
+    Life(TestCluster cluster, long seed, LongSupplier nanos, Consumer<String> progress) {
         this.cluster = cluster;
+        this.seed = seed;
+        this.backups = new BackupServer(cluster);
+        this.ledger = new Ledger(this, backups);
+        this.ledgerEvents = new LedgerEvents(this, backups, new SplittableRandom(~seed));
         this.nanos = nanos;
         this.progress = progress;
         this.outside = new Probe("outside", cluster.dir().resolve("outside/probe.sock"));
     }
 
-    /** Throws at the first broken promise, with the seed and the events so far. */
-    void run(long seed, int count) {
-        String origin = "seed %1$d (deploy/life.sh --seed %1$d --events %2$d)".formatted(seed, count);
-        progress.accept(origin);
-        try (var _ = cluster.outsideInBackground("exec python3 " + Probe.PROGRAM + " " + outside.socket())) {
-            openDashboard();
-            var empty = Model.HOSTS.stream()
-                    .map(host -> HostContents.of(cluster, host))
-                    .toList();
-            cluster.type(1, SET_UP.replace("$PROBE", "" + Probe.PROGRAM).replace("$SECRET", model.secret))
-                    .ok();
-            var events = new Events(this, new SplittableRandom(seed));
-            events.createAll();
-            for (int number = 1; number <= count; number++) {
-                events.next(number);
+    /** A life with all services and events. */
+    void run(int count) {
+        live("", count, () -> {
+            try (var _ = cluster.outsideInBackground("exec python3 " + Probe.PROGRAM + " " + outside.socket())) {
+                openDashboard();
+                var empty = Model.HOSTS.stream()
+                        .map(host -> HostContents.of(cluster, host))
+                        .toList();
+                cluster.type(1, SET_UP.replace("$PROBE", "" + Probe.PROGRAM).replace("$SECRET", model.secret))
+                        .ok();
+                var events = new Events(this, new SplittableRandom(seed));
+                events.createAll();
+                for (int number = 1; number <= count; number++) {
+                    events.next(number);
+                }
+                events.restoreHosts();
+                await(releases::checkDueTimes);
+                removeAll(empty);
             }
-            events.restoreHosts();
-            await(releases::checkDueTimes);
-            removeAll(empty);
+        });
+    }
+
+    /** A life of the ledger alone. */
+    void runLedger(int count) {
+        live(" --ledger", count, () -> {
+            ledger.create();
+            ledgerEvents.settle();
+            for (int number = 1; number <= count; number++) {
+                note(number + ". " + EventKind.LEDGER);
+                ledgerEvents.next();
+            }
+        });
+    }
+
+    /** Throws at the first broken promise, with the seed and the events so far. */
+    private void live(String options, int count, Runnable events) {
+        String origin = "seed %1$d (deploy/life.sh%3$s --seed %1$d --events %2$d)".formatted(seed, count, options);
+        progress.accept(origin);
+        try (backups) {
+            events.run();
+            progress.accept("the ledger: " + ledger.counts());
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
                     origin + ": " + e.getMessage() + "\nthe events:\n" + String.join("\n", journal), e);
@@ -151,26 +183,42 @@ final class Life {
     /** Waits until all promises hold at once, and returns the containers of that moment. */
     List<Container> settle() {
         var containers = new ArrayList<Container>();
-        for (int resumed = 0; !awaitPromisesOrResume(containers); resumed++) {
-            assertThat(resumed).as("how often updates were resumed").isLessThan(MAX_RESUMES);
-        }
+        settleLedger();
+        ledger.payOwedBackup();
+        awaitPromises(
+                this::resumes, reported -> containers.addAll(check(reported).containers()));
         model.updating.clear();
         checkLogs();
         return containers;
     }
 
-    /** Adds the containers and returns true if all promises hold. Returns false if it has resumed an update instead. */
-    private boolean awaitPromisesOrResume(List<Container> containers) {
-        var resumes = new ArrayList<Runnable>();
-        await(() -> {
-            var reported = reported();
-            resumes.addAll(resumes(reported));
+    void settleLedger() {
+        awaitPromises(reported -> ledger.resume(reported).stream().toList(), ledger::check);
+        checkLogs();
+    }
+
+    /** Waits until the promises hold, and meanwhile resumes what an operator would. */
+    private void awaitPromises(Function<Reported, List<Runnable>> toResume, Consumer<Reported> promises) {
+        for (int resumed = 0; ; resumed++) {
+            assertThat(resumed).as("how often updates were resumed").isLessThan(MAX_RESUMES);
+            var resumes = new ArrayList<Runnable>();
+            await(() -> {
+                var reported = reported();
+                resumes.addAll(toResume.apply(reported));
+                if (resumes.isEmpty()) {
+                    promises.accept(reported);
+                }
+            });
             if (resumes.isEmpty()) {
-                containers.addAll(check(reported).containers());
+                return;
             }
-        });
-        resumes.forEach(Runnable::run);
-        return resumes.isEmpty();
+            resumes.forEach(Runnable::run);
+        }
+    }
+
+    /** Commands need a leader, and the worker needs its session to put a container into a network. */
+    void awaitLeader() {
+        await(() -> assertThat(reported().leader()).isIn(model.poweredHosts()));
     }
 
     /** Unlike {@link Eventually}, counts the time of the checks, and reports what it is still waiting for. */
@@ -210,7 +258,7 @@ final class Life {
         routes.check(census);
         statements.checkLists(reported);
         statements.checkNodeCalls();
-        statements.checkHeadline(releases.onTrial());
+        statements.checkHeadline(releases.onTrial(), ledger.canRun());
         assertThat(census()).as("the containers after the checks").isEqualTo(census);
         return census;
     }
@@ -224,6 +272,7 @@ final class Life {
             }
         }
         releases.resume(reported).ifPresent(resumes::add);
+        ledger.resume(reported).ifPresent(resumes::add);
         return resumes;
     }
 
@@ -242,7 +291,7 @@ final class Life {
         note("the end: remove everything");
         type(Model.WORKER, "muster rm -f alone").ok();
         project.down();
-        type("muster stack rm shop && muster service rm $(muster service ls -q)")
+        type("muster stack rm shop books &&  muster service rm $(muster service ls -q)")
                 .ok();
         await(() -> assertThat(census().containers()).isEmpty());
         type("muster network rm front back && muster secret rm token && muster config rm probe")

@@ -11,6 +11,6 @@ class LifeIT {
     @Test
     void everyPromiseHoldsAfterEveryEvent(TestCluster cluster) {
         long seed = Long.getLong("muster.seed", new SplittableRandom().nextInt(Integer.MAX_VALUE));
-        new Life(cluster, System::nanoTime, System.out::println).run(seed, EventKind.values().length);
+        new Life(cluster, seed, System::nanoTime, System.out::println).run(Events.ROUND);
     }
 }

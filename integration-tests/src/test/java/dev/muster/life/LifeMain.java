@@ -3,7 +3,7 @@ package dev.muster.life;
 import dev.muster.cluster.TestCluster;
 import java.util.Locale;
 
-/** Entry point of {@code deploy/life.sh}: {@code LifeMain SEED EVENTS}. Exits with 1 if a promise is broken. */
+/** Entry point of {@code deploy/life.sh}: {@code LifeMain SEED EVENTS [ledger]}. Exits with 1 if a promise is broken. */
 public final class LifeMain {
     private LifeMain() {}
 
@@ -15,12 +15,16 @@ public final class LifeMain {
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::remove));
         System.err.println("the cluster is in " + cluster.dir());
         try {
-            new Life(
-                            cluster,
-                            System::nanoTime,
-                            line -> System.err.printf(
-                                    Locale.ROOT, "[%4.0f s] %s%n", (System.nanoTime() - start) / 1e9, line))
-                    .run(seed, events);
+            var life = new Life(
+                    cluster,
+                    seed,
+                    System::nanoTime,
+                    line -> System.err.printf(Locale.ROOT, "[%4.0f s] %s%n", (System.nanoTime() - start) / 1e9, line));
+            if (args.length > 2) {
+                life.runLedger(events);
+            } else {
+                life.run(events);
+            }
         } catch (AssertionError broken) {
             System.out.println(cluster.logs());
             System.out.println("WRONG: " + broken.getMessage());

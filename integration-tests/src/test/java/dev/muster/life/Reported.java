@@ -42,7 +42,18 @@ record Reported(JsonNode services, JsonNode tasks, JsonNode nodes) {
     }
 
     List<JsonNode> tasks(Service service) {
-        var id = service(service.toString()).path("ID");
+        return tasks(service.toString());
+    }
+
+    /** Whether the task's node counts as down. */
+    boolean isLost(JsonNode task) {
+        return nodes.valueStream()
+                .anyMatch(node -> node.path("ID").equals(task.path("NodeID"))
+                        && node.at("/Status/State").asText().equals("down"));
+    }
+
+    List<JsonNode> tasks(String service) {
+        var id = service(service).path("ID");
         return tasks.valueStream()
                 .filter(task -> task.path("ServiceID").equals(id))
                 .toList();

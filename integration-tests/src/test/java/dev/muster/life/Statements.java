@@ -1,5 +1,6 @@
 package dev.muster.life;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.TestCluster;
@@ -34,9 +35,8 @@ record Statements(TestCluster cluster, Model model, Census census) {
         for (Service service : SERVICES) {
             var said = reported.tasks(service).stream()
                     .filter(task -> task.at("/Status/State").asText().equals("running"))
-                    // As in swarm, a task on a lost host keeps its last state, and is meant to end.
-                    .filter(task -> model.off == Model.NO_HOST
-                            || task.path("DesiredState").asText().equals("running"))
+                    // As in swarm, a task on a lost host keeps its last state.
+                    .filter(task -> !reported.isLost(task))
                     .map(Reported::container);
             assertThat(said)
                     .as("the containers of the running tasks of %s", service)
@@ -59,7 +59,8 @@ record Statements(TestCluster cluster, Model model, Census census) {
         assertThat(cluster.type(model.manager(), "muster service ls --format '{{.Name}} {{.Replicas}}'")
                         .lines())
                 .as("service ls")
-                .filteredOn(line -> !line.startsWith(Releases.BLOG) && !line.startsWith(Releases.JOB))
+                .filteredOn(line ->
+                        Stream.of(Releases.BLOG, Releases.JOB, Ledger.STACK).noneMatch(line::startsWith))
                 .map(line -> line.replace("update waiting", "updating").replace("rollback waiting", "rolling back"))
                 .containsExactlyInAnyOrderElementsOf(services);
         assertThat(cluster.type(
@@ -89,7 +90,7 @@ record Statements(TestCluster cluster, Model model, Census census) {
         }
     }
 
-    void checkHeadline(boolean onTrial) {
+    void checkHeadline(boolean onTrial, boolean ledgerRuns) {
         String page = cluster.type(model.manager(), OVERVIEW).ok();
         var headline = assertThat(HEADLINE.matcher(page)
                         .results()
@@ -97,8 +98,8 @@ record Statements(TestCluster cluster, Model model, Census census) {
                         .findFirst()
                         .orElse(page))
                 .as("the dashboard's headline");
-        boolean complete =
-                SERVICES.stream().allMatch(service -> census.of(service).size() == model.desired(service));
+        boolean complete = ledgerRuns
+                && SERVICES.stream().allMatch(service -> census.of(service).size() == model.desired(service));
         if (!complete || !model.failedUpdates.isEmpty()) {
             headline.doesNotContain(HEALTHY, Releases.BLOG + " is ");
         } else if (model.off == Model.NO_HOST) {

@@ -48,7 +48,7 @@ class ReleasedBackupsTest {
     @Test
     void aVolumeIsRestored() throws Exception {
         var repository = new TargetAddress(target).volumes(ReleasedStates.VOLUMES_PASSWORD, Map.of());
-        var restic = new Restic(repository, directory.resolve("host"));
+        var restic = new Restic(repository, directory.resolve("host"), "");
         var volumes = directory.resolve("host/volumes");
 
         var snapshots = restic.snapshots();

@@ -1,5 +1,6 @@
 package dev.muster.storage;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.Eventually;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two databases under writes are moved, backed up, restored and promoted, and outlive all their hosts. */
 @OnCluster(managers = 1, workers = 2)
+@Tag("group.faults")
 class StorageIT {
     private static final String BACKUPS = "muster.backup: '0 0 29 2 *'";
 

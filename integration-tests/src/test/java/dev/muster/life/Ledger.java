@@ -1,0 +1,250 @@
+package dev.muster.life;
+
+import dev.muster.cluster.BackupServer;
+import java.time.temporal.ChronoUnit;
+import java.nio.file.Files;
+import java.util.HashSet;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.muster.cluster.Run;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+import java.io.UncheckedIOException;
+import static org.assertj.core.api.Assertions.assertThat;
+/**
+ * A stack with PostgreSQL under numbered writes, with backups and a standby copy, and writers that have a migration and
+ * canaries. A write's number is its time in microseconds, and is noted outside the cluster once it is acknowledged. The
+ * promise: the database has each of them unless a command has said otherwise, and never has two tasks. Not thread-safe.
+ */
+final class Ledger {
+    static final String STACK = "books";
+    static final String VOLUME = "books_data";
+    static final String WRITER = "books_writer";
+    static final List<String> POLICIES = List.of(
+            "muster.backup: '@yearly', muster.standby: 10s",
+            "muster.backup: '* * * * *', muster.standby: 15s",
+            "muster.backup: '@daily', muster.backup.keep: last=2, muster.standby: 20s");
+
+    /** The image has a VOLUME of its own inside this one. */
+    private static final String FILE = """
+        x-out: &out {type: bind, source: $OUT, target: /out}
+        services:
+          $NAME:
+            image: postgres:15-alpine
+            entrypoint: [sh, /out/database.sh]
+            environment: {POSTGRES_HOST_AUTH_METHOD: trust, POSTGRES_INITDB_ARGS: --wal-segsize=1 --no-sync}
+            volumes: [data:/var/lib/postgresql, *out]
+            networks: {default: {aliases: [db]}}
+            deploy: {restart_policy: {delay: 1s}}
+          writer:
+            image: postgres:15-alpine
+            entrypoint: [sh, /out/write.sh]
+            environment: {VERSION: "$VERSION"}
+            volumes: [*out]
+            stop_signal: SIGKILL
+            pre_start: [{command: sh /out/migrate.sh}]
+            deploy: {labels: {muster.canary: "tasks=1,promote=10s"}, update_config: {monitor: 1s}}
+        volumes:
+          data: {labels: {$POLICY}}
+        """;
+
+    /** Keeps the volume for two seconds after the database has ended, as one that takes time to stop would. */
+    private static final String DATABASE = """
+        owner=/var/lib/postgresql/owner
+        hostname >$owner
+        check() { [ "$(cat $owner)" = "$(hostname)" ] || echo "$(cat $owner) has started beside $(hostname)" >>/out/overlaps; }
+        docker-entrypoint.sh postgres &
+        trap "stopping=yes" INT TERM
+        while kill -0 $! 2>/dev/null; do
+            check
+            [ -z "$stopping" ] || kill -INT $!
+            sleep 1
+        done
+        sleep 2
+        check
+        """;
+
+    /** Without keepalives, a query that a host has received before its power loss would be awaited for hours. */
+    private static final String PSQL =
+            "psql -qAt -v ON_ERROR_STOP=1 'host=db user=postgres connect_timeout=2 tcp_user_timeout=3000 keepalives_idle=1 keepalives_interval=1'";
+
+    private static final String MIGRATE =
+            "until $PSQL -c 'create table if not exists writes (n bigint primary key)'; do sleep 1; done";
+    private static final String WRITE = """
+        while :; do
+            while echo 'insert into writes values (extract(epoch from clock_timestamp()) * 1000000) returning n;'; do sleep 0.2; done |
+                $PSQL >>/out/acknowledged
+            sleep 1
+        done
+        """;
+
+    private final Life life;
+    private final Path out;
+    private final BackupServer server;
+
+    /** The acknowledged writes whose loss a command has announced. */
+    private final Set<Long> excused = new HashSet<>();
+
+    int name;
+    int version;
+    String policy = POLICIES.getFirst();
+
+    Ledger(Life life, BackupServer server) {
+        this.life = life;
+        this.out = life.cluster.dir().resolve("outside/ledger");
+        this.server = server;
+    }
+
+    void create() {
+        try {
+            Files.createDirectories(out);
+            for (var file : Map.of(
+                            "database.sh",
+                            DATABASE,
+                            "migrate.sh",
+                            MIGRATE,
+                            "write.sh",
+                            WRITE,
+                            "acknowledged",
+                            "",
+                            "overlaps",
+                            "")
+                    .entrySet()) {
+                Files.writeString(out.resolve(file.getKey()), file.getValue().replace("$PSQL", PSQL));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        server.start();
+        life.type(server.setTarget()).ok();
+        deploy("").ok();
+    }
+
+    Run deploy(String options) {
+        var file = FILE.replace("$OUT", "" + out)
+                .replace("$NAME", "db" + name)
+                .replace("$VERSION", "" + version)
+                .replace("$POLICY", policy);
+        return life.type("muster stack deploy -d " + options + " -c - " + STACK + " <<'END'\n" + file + "END");
+    }
+
+    String service() {
+        return STACK + "_db" + name;
+    }
+
+    /** The task that should run the database; empty while it has no container. */
+    Optional<JsonNode> task(Reported reported) {
+        return reported.tasks(service()).stream()
+                .filter(task -> task.path("DesiredState").asText().equals("running")
+                        && task.at("/Status/State").asText().equals("running"))
+                .findFirst();
+    }
+
+    JsonNode task() {
+        return task(life.reported()).orElseThrow(() -> new AssertionError("the database has no running task"));
+    }
+
+    /** The host that has the volume where a task can use it. */
+    int home() {
+        var homes = Model.HOSTS.stream()
+                .filter(host -> Files.exists(
+                        life.cluster.dir().resolve("node-" + host + "/volumes/" + VOLUME + "/_data/owner")))
+                .toList();
+        assertThat(homes).as("the hosts with the volume " + VOLUME).hasSize(1);
+        return homes.getFirst();
+    }
+
+    boolean canRun() {
+        return life.model.activeHosts().contains(home());
+    }
+
+    /** A command has said that the writes from that time until now are lost. */
+    void excuse(Instant since) {
+        long first = ChronoUnit.MICROS.between(Instant.EPOCH, since);
+        acknowledged().stream().filter(write -> write >= first).forEach(excused::add);
+    }
+
+    List<Long> acknowledged() {
+        return read("acknowledged").stream()
+                .filter(line -> line.matches("[0-9]{16}"))
+                .map(Long::valueOf)
+                .toList();
+    }
+
+    private List<String> read(String file) {
+        try {
+            return Files.readAllLines(out.resolve(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Waits until the database has acknowledged more writes. */
+    void awaitWrites() {
+        int before = acknowledged().size();
+        life.await(() ->
+                assertThat(acknowledged().size()).as("the acknowledged writes").isGreaterThan(before + 2));
+    }
+
+    /** Passes once the database takes writes. A loss cannot heal, so it ends the life at once. */
+    void check(Reported reported) {
+        require(read("overlaps").isEmpty(), "two tasks have used the database: " + read("overlaps"));
+        if (!canRun()) {
+            return;
+        }
+        var promised = new TreeSet<>(acknowledged());
+        promised.removeAll(excused);
+        var task = task(reported).orElseThrow(() -> new AssertionError("the database has no running task"));
+        var rows = life.cluster
+                .type(
+                        home(),
+                        "docker exec " + Reported.container(task) + " psql -qAt -U postgres -c 'select n from writes'")
+                .lines();
+        rows.stream().filter(row -> !row.isEmpty()).map(Long::valueOf).forEach(promised::remove);
+        require(
+                promised.isEmpty(),
+                promised.size() + " acknowledged writes are lost, from "
+                        + promised.stream().findFirst().map(write -> Instant.EPOCH.plus(write, ChronoUnit.MICROS)));
+        assertThat(Instant.EPOCH.plus(acknowledged().stream().reduce(0L, Math::max), ChronoUnit.MICROS))
+                .as("the last acknowledged write")
+                .isAfter(InstantSource.system().instant().minusSeconds(2));
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalStateException(otherwise);
+        }
+    }
+
+    /** What an operator does when a lost host has failed a migration or an update. */
+    Optional<Runnable> resume(Reported reported) {
+        boolean stuck = Stream.of(WRITER, service())
+                        .anyMatch(service -> reported.updateState(service).endsWith("paused"))
+                || reported.tasks(WRITER).stream()
+                        .anyMatch(task -> task.path("DesiredState").asText().equals("running")
+                                && task.at("/Status/Err").asText().contains("which has failed"));
+        return Optional.<Runnable>of(() -> deploy("--prune").ok()).filter(_ -> stuck);
+    }
+
+    /** A backup that has failed is tried again later than the promises are awaited. */
+    void payOwedBackup() {
+        if (canRun()
+                && life.cluster
+                        .type(life.model.manager(), "muster backup status")
+                        .out()
+                        .contains("backup failed")) {
+            life.type("muster volume backup " + VOLUME).ok();
+        }
+    }
+
+    String counts() {
+        return acknowledged().size() + " acknowledged writes, of which commands have given up " + excused.size();
+    }
+}

@@ -1,0 +1,281 @@
+package dev.muster.life;
+
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import dev.muster.cluster.BackupServer;
+import java.util.Collections;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.random.RandomGenerator;
+import java.util.Set;
+import java.util.SplittableRandom;
+import static org.assertj.core.api.Assertions.assertThat;
+/**
+ * The events of the {@link Ledger}, in shuffled rounds. Each begins with all hosts up. For half of them, something else
+ * happens before they have ended: a command may then be refused or fail, but no write may be lost. Not thread-safe.
+ */
+final class LedgerEvents {
+    /** What happens to the database. */
+    enum Kind {
+        RENAME,
+        DEPLOY_ANEW,
+        MOVE,
+        RESTORE,
+        HOME_IS_LOST,
+        POLICY,
+        RELEASE,
+        REGISTRY_IS_AWAY,
+        TARGET_IS_AWAY,
+        DAEMON_IS_AWAY
+    }
+
+    private enum Disturbance {
+        RENAME,
+        DEPLOY_ANEW,
+        POLICY,
+        RELEASE,
+        MOVE,
+        BACKUP,
+        DAEMON_IS_KILLED,
+        POWER_CUT
+    }
+
+    private static final Pattern LOSS =
+            Pattern.compile("gets [^,]*?(\\S+Z)[^,]*, and loses what was written after that");
+
+    /** More than the longest pause between standby copies, with the time that a busy machine needs for two. */
+    private static final Duration MAX_STANDBY_AGE = Duration.ofMinutes(2);
+
+    private final Life life;
+    private final Ledger ledger;
+    private final BackupServer server;
+    private final SplittableRandom seeds;
+    private final List<Kind> round = new ArrayList<>();
+
+    /** The operations that were not waited for, by id, with the time after which they have said that writes are lost. */
+    private final Map<String, Optional<Instant>> begun = new LinkedHashMap<>();
+
+    private RandomGenerator random;
+    private boolean disturbed;
+
+    LedgerEvents(Life life, BackupServer server, SplittableRandom seeds) {
+        this.life = life;
+        this.ledger = life.ledger;
+        this.server = server;
+        this.seeds = seeds;
+        this.random = seeds.split();
+    }
+
+    void next() {
+        random = seeds.split();
+        if (round.isEmpty()) {
+            round.addAll(List.of(Kind.values()));
+            Collections.shuffle(round, seeds);
+        }
+        var kind = round.removeLast();
+        disturbed = random.nextBoolean();
+        life.note("    the ledger: " + kind + (disturbed ? ", and more at once" : ""));
+        var task = ledger.task().path("ID").asText();
+        switch (kind) {
+            case RENAME -> rename();
+            case DEPLOY_ANEW -> deployAnew();
+            case MOVE -> operate("move " + Ledger.VOLUME + " node-" + otherHost());
+            case RESTORE -> restore();
+            case HOME_IS_LOST -> loseHome();
+            case POLICY -> changePolicy();
+            case RELEASE -> release();
+            case REGISTRY_IS_AWAY -> moveWithoutRegistry(task);
+            case TARGET_IS_AWAY -> backUpWithoutTarget();
+            case DAEMON_IS_AWAY -> awaitDaemon();
+        }
+        if (disturbed) {
+            disturb(pick(List.of(Disturbance.values())));
+        }
+        settle();
+        if (!disturbed
+                && Set.of(Kind.POLICY, Kind.RELEASE, Kind.TARGET_IS_AWAY, Kind.DAEMON_IS_AWAY)
+                        .contains(kind)) {
+            assertThat(ledger.task().path("ID").asText())
+                    .as("the database's task after " + kind)
+                    .isEqualTo(task);
+        }
+    }
+
+    private void disturb(Disturbance disturbance) {
+        LockSupport.parkNanos(Duration.ofMillis(random.nextInt(3000)).toNanos());
+        int host = pick(Model.HOSTS);
+        switch (disturbance) {
+            case RENAME -> rename();
+            case DEPLOY_ANEW -> deployAnew();
+            case POLICY -> changePolicy();
+            case RELEASE -> release();
+            case MOVE -> operate("move " + Ledger.VOLUME + " node-" + host);
+            case BACKUP -> operate("backup " + Ledger.VOLUME);
+            case DAEMON_IS_KILLED, POWER_CUT -> {
+                if (life.model.off == Model.NO_HOST) {
+                    takeAway(disturbance == Disturbance.POWER_CUT ? "poweroff" : "kill", host);
+                }
+                bringBack();
+            }
+        }
+    }
+
+    /** Waits for the operations and the promise, and leaves no backup owed. */
+    void settle() {
+        begun.forEach(this::awaitEnd);
+        begun.clear();
+        bringBack();
+        life.settleLedger();
+        ledger.payOwedBackup();
+    }
+
+    private void awaitEnd(String id, Optional<Instant> lostSince) {
+        var status = new AtomicReference<>("");
+        life.await(() -> {
+            status.set(life.cluster
+                    .type(life.model.manager(), "muster volume status | grep " + id)
+                    .ok());
+            assertThat(status.get()).containsPattern(" (done|failed)");
+        });
+        life.note("    " + status.get().replaceAll(" +", " "));
+        if (!status.get().contains("failed") || status.get().contains("the data is in place")) {
+            lostSince.ifPresent(ledger::excuse);
+        }
+    }
+
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    private int otherHost() {
+        int home = ledger.home();
+        return pick(Model.HOSTS.stream().filter(host -> host != home).toList());
+    }
+
+    /** Runs {@code muster volume …}. If nothing disturbs it, it must succeed, and the database must run when it returns. */
+    private Optional<Instant> operate(String arguments) {
+        var run = life.type("muster volume " + arguments + (disturbed ? " -d" : ""));
+        var lostSince = LOSS.matcher(run.err())
+                .results()
+                .map(found -> Instant.parse(found.group(1)))
+                .findFirst();
+        if (!disturbed) {
+            run.ok();
+            lostSince.ifPresent(ledger::excuse);
+            ledger.task();
+        } else if (run.exit() == 0) {
+            begun.put(run.ok(), lostSince);
+        } else {
+            life.note("    refused: " + run.err().strip());
+        }
+        return lostSince;
+    }
+
+    private void rename() {
+        ledger.name++;
+        assertThat(ledger.deploy("").err()).as("a rename without --prune").contains("under a new name");
+        ledger.deploy("--prune").ok();
+    }
+
+    private void deployAnew() {
+        life.type("muster stack rm " + Ledger.STACK).ok();
+        ledger.deploy("").ok();
+    }
+
+    private void changePolicy() {
+        ledger.policy = pick(Ledger.POLICIES.stream()
+                .filter(policy -> !policy.equals(ledger.policy))
+                .toList());
+        ledger.deploy("").ok();
+    }
+
+    private void release() {
+        ledger.version++;
+        ledger.deploy("").ok();
+    }
+
+    private void restore() {
+        life.type("muster volume backup " + Ledger.VOLUME).ok();
+        ledger.awaitWrites();
+        operate("restore " + Ledger.VOLUME);
+    }
+
+    /** Either command must bring back recent data, whichever copy is the newest. */
+    private void loseHome() {
+        life.await(() -> assertThat(life.cluster
+                        .type(life.model.manager(), "muster volume status --format '{{.Standby}}'")
+                        .ok())
+                .contains("second"));
+        var cutAt = InstantSource.system().instant();
+        takeAway("poweroff", ledger.home());
+        var advice = awaitAdvice();
+        var lostSince = operate(
+                advice.contains("volume promote") && random.nextBoolean()
+                        ? "promote " + Ledger.VOLUME
+                        : "restore --missing");
+        assertThat(lostSince)
+                .as("the time of the data that came back")
+                .hasValueSatisfying(time -> assertThat(time).isAfter(cutAt.minus(MAX_STANDBY_AGE)));
+    }
+
+    /** Waits until the managers count the home as down. */
+    private String awaitAdvice() {
+        life.await(() -> assertThat(ledger.task().at("/Status/Err").asText()).contains("which is down"));
+        return ledger.task().at("/Status/Err").asText();
+    }
+
+    private void moveWithoutRegistry(String task) {
+        int to = otherHost();
+        life.type(to, "docker rmi -f $(docker images -q postgres)");
+        life.note("    cluster.sh partition " + to + " outside");
+        life.cluster.host("partition", to, "outside");
+        var move = life.type("muster volume move " + Ledger.VOLUME + " node-" + to);
+        life.note("    exit code " + move.exit() + " " + move.err().strip());
+        // The host keeps the image if a writer runs there.
+        assertThat(ledger.task().path("ID").asText().equals(task))
+                .as("whether the task is the same after %s", move)
+                .isEqualTo(move.exit() != 0);
+        life.cluster.heal();
+    }
+
+    private void backUpWithoutTarget() {
+        life.note("    the backup target stops");
+        server.close();
+        assertThat(life.type("muster volume backup " + Ledger.VOLUME).exit()).isOne();
+        assertThat(life.type("muster backup status").exit()).isOne();
+        server.start();
+    }
+
+    /** The database serves on, also after its node counts as down. */
+    private void awaitDaemon() {
+        takeAway("kill", ledger.home());
+        awaitAdvice();
+        ledger.awaitWrites();
+        if (!disturbed) {
+            bringBack();
+        }
+    }
+
+    private void takeAway(String how, int host) {
+        life.releases.mayLoseTasks();
+        life.model.off = host;
+        life.host(how, host);
+        life.awaitLeader();
+    }
+
+    private void bringBack() {
+        if (life.model.off != Model.NO_HOST) {
+            life.host("start", life.model.off);
+            life.model.off = Model.NO_HOST;
+            life.await(() -> assertThat(life.reported().nodes().findValuesAsText("State"))
+                    .containsOnly("ready"));
+        }
+    }
+}
