@@ -78,6 +78,7 @@
   fields = view.actions().fields(),
   content = @`
     <p>Its tasks start elsewhere. What is in its volumes stays on its disk. To come back, it has to join again.</p>
+    <p>A task whose volume is there starts with an empty one, or waits if that volume has a recorded home.</p>
     @if(!view.actions().down())
       <label class="check"><input type="checkbox" name="force" value="1"> Remove it although it runs</label>
     @endif

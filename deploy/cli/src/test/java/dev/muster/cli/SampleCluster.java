@@ -1,6 +1,5 @@
 package dev.muster.cli;
 
-import dev.muster.api.GetBackupStatusResponse;
 import static dev.muster.cli.Messages.message;
 
 import com.google.protobuf.ByteString;
@@ -16,6 +15,7 @@ import dev.muster.api.CreateServiceResponse;
 import dev.muster.api.CreateUserResponse;
 import dev.muster.api.FollowCalls;
 import dev.muster.api.FollowStackResponse;
+import dev.muster.api.GetBackupStatusResponse;
 import dev.muster.api.GetBackupTargetResponse;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.GetConfigResponse;
@@ -282,7 +282,7 @@ final class SampleCluster {
         daemon.on(ClusterVolumeCalls.update(), ClusterVolumeResponse.getDefaultInstance())
                 .on(ClusterVolumeCalls.detach(), ClusterVolumeResponse.getDefaultInstance());
         daemon.on(StorageCalls.getBackupStatus(), GetBackupStatusResponse.getDefaultInstance());
-daemon.on(
+        daemon.on(
                 StorageCalls.listStorage(),
                 message("volumes { id: 'v' backups {} } operations { id: 'o' step: DONE }", ListStorageResponse.class));
         daemon.on(ControlCalls.createUser(), CreateUserResponse.getDefaultInstance())

@@ -17,6 +17,7 @@ import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.NodeRole;
 import dev.muster.api.RemoveNodeRequest;
+import dev.muster.api.RemoveNodeResponse;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
 import dev.muster.api.UpdateNodeRequest;
@@ -263,6 +264,15 @@ class SwarmAndNodeTest {
                         : FakeDaemon.ok("application/proto", new byte[0]));
         assertThat(daemon.run("node rm --force a bad b"))
                 .isEqualTo(new Run(1, "a\nb\n", "Error response from daemon: node bad not found\n"));
+    }
+
+    @Test
+    void nodeRemoveNamesTheVolumesThatStayBehind() {
+        var node = GetNodeResponse.newBuilder();
+        node.getNodeBuilder().getDescriptionBuilder().addVolumes("shop_db");
+        daemon.on(ControlCalls.getNode(), node.build())
+                .on(ControlCalls.removeNode(), RemoveNodeResponse.getDefaultInstance());
+        assertThat(daemon.run("node rm a").err()).contains("a has data in the volumes shop_db", "with empty ones");
     }
 
     @Test

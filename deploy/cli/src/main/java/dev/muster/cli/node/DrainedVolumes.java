@@ -2,13 +2,14 @@ package dev.muster.cli.node;
 
 import dev.muster.api.MoveNodeVolumesRequest;
 import dev.muster.api.Node;
+import dev.muster.api.ShownText;
 import dev.muster.api.StorageCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.progress.StorageProgress;
 import dev.muster.cli.transport.DaemonFailure;
 
-/** The volumes of a node that is drained. */
+/** The volumes of a node that is drained or removed. */
 final class DrainedVolumes {
     private DrainedVolumes() {}
 
@@ -47,6 +48,22 @@ final class DrainedVolumes {
         } catch (DaemonFailure _) {
             // A manager of an earlier version does not know the call.
             invocation.console().warn("The volumes on " + name + " stay there, and tasks that use them may wait.");
+        }
+    }
+
+    static void warnOfRemoval(Invocation invocation, String name) {
+        try {
+            var volumes = NodeNames.get(invocation, name).getDescription().getVolumesList();
+            if (!volumes.isEmpty()) {
+                invocation
+                        .console()
+                        .warn(
+                                ShownText.line(
+                                        name + " has data in the volumes " + String.join(", ", volumes)
+                                                + ". Without that node, their tasks start elsewhere with empty ones, or wait if muster volume status lists them"));
+            }
+        } catch (DaemonFailure _) {
+            // The removal fails in the same way, and says so.
         }
     }
 }

@@ -203,6 +203,7 @@ public final class NodeCommands {
 
     private static int remove(Invocation invocation) {
         return EachOf.echo(invocation, name -> {
+            DrainedVolumes.warnOfRemoval(invocation, name);
             var request = RemoveNodeRequest.newBuilder()
                     .setId(name)
                     .setForce(invocation.is("force"))
