@@ -1,8 +1,9 @@
 package dev.muster.cluster;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.nio.file.Path;
+
 /** A backup target outside the cluster: S3, or restic's own protocol if only Debian's rclone is there. Not thread-safe. */
 public final class BackupServer implements AutoCloseable {
     private static final String PORT = "8333";

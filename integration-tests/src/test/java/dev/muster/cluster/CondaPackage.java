@@ -1,10 +1,10 @@
 package dev.muster.cluster;
 
-import java.util.Optional;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The programs that {@code deploy/host-setup.sh} takes from conda-forge. */
 public final class CondaPackage {

@@ -1,23 +1,25 @@
 package dev.muster.life;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.BackupServer;
-import java.time.temporal.ChronoUnit;
-import java.nio.file.Files;
-import java.util.HashSet;
+import dev.muster.cluster.Run;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.muster.cluster.Run;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeSet;
-import java.io.UncheckedIOException;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.Stream;
+
 /**
  * A stack with PostgreSQL under numbered writes, with backups and a standby copy, and writers that have a migration and
  * canaries. A write's number is its time in microseconds, and is noted outside the cluster once it is acknowledged. The
@@ -45,11 +47,12 @@ final class Ledger {
             deploy: {restart_policy: {delay: 1s}}
           writer:
             image: postgres:15-alpine
-            entrypoint: [sh, /out/write.sh]
+            entrypoint: [sh]
+            command: [/out/write.sh]
             environment: {VERSION: "$VERSION"}
             volumes: [*out]
             stop_signal: SIGKILL
-            pre_start: [{command: sh /out/migrate.sh}]
+            pre_start: [{command: /out/migrate.sh}]
             deploy: {labels: {muster.canary: "tasks=1,promote=10s"}, update_config: {monitor: 1s}}
         volumes:
           data: {labels: {$POLICY}}

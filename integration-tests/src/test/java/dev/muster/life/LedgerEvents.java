@@ -1,22 +1,24 @@
 package dev.muster.life;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicReference;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.muster.cluster.BackupServer;
-import java.util.Collections;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.random.RandomGenerator;
 import java.util.Set;
 import java.util.SplittableRandom;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+
 /**
  * The events of the {@link Ledger}, in shuffled rounds. Each begins with all hosts up. For half of them, something else
  * happens before they have ended: a command may then be refused or fail, but no write may be lost. Not thread-safe.

@@ -1,9 +1,8 @@
 package dev.muster.life;
 
-import dev.muster.cluster.BackupServer;
-import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.cluster.BackupServer;
 import dev.muster.cluster.Eventually;
 import dev.muster.cluster.HostContents;
 import dev.muster.cluster.ReadOnly;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Runs one life on a new cluster of three managers and a worker, and checks the promises. Not thread-safe. */

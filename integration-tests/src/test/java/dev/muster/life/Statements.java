@@ -1,6 +1,5 @@
 package dev.muster.life;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.TestCluster;
@@ -10,6 +9,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What Muster says is true: tasks, update states, the lists of services and nodes, and the dashboard's headline. */
 record Statements(TestCluster cluster, Model model, Census census) {

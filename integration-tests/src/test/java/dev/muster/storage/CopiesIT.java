@@ -1,18 +1,20 @@
 package dev.muster.storage;
 
-import org.junit.jupiter.api.AfterAll;
-import dev.muster.cluster.BackupServer;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import dev.muster.cluster.Eventually;
-import java.util.List;
-import dev.muster.cluster.OnCluster;
-import org.junit.jupiter.api.Order;
-import java.util.SplittableRandom;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import dev.muster.cluster.TestCluster;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.cluster.BackupServer;
+import dev.muster.cluster.Eventually;
+import dev.muster.cluster.OnCluster;
+import dev.muster.cluster.TestCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
 /**
  * A container changes its volume in ways drawn from a seed. After each move, restore and promotion, the next container
  * must see what the last one saw. The volume has another one mounted inside it, and the VOLUME of its image.

@@ -61,7 +61,7 @@ public enum LabelPlace {
         return keys().contains(key) || (this == SERVICE && RouteLabels.isKey(key));
     }
 
-    /** @param owner such as "service web" */
+    /** The owner is named as in "service web". */
     public List<String> warnings(String owner, Collection<String> labels) {
         return labels.stream()
                 .filter(key -> LetterCase.lower(key).startsWith("muster.") && !has(key) && !key.equals(IMAGE_ID))

@@ -1,7 +1,5 @@
 package dev.muster.worker.backup;
 
-import java.nio.file.attribute.FileTime;
-import dev.muster.worker.storage.Program;
 import static dev.muster.worker.backup.BackupLab.START;
 import static dev.muster.worker.backup.BackupLab.volume;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,10 +12,12 @@ import dev.muster.api.ExecOutput;
 import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeBackup;
 import dev.muster.worker.backup.ResticWatch.Limits;
+import dev.muster.worker.storage.Program;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

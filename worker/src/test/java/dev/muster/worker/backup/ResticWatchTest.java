@@ -1,13 +1,14 @@
 package dev.muster.worker.backup;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.muster.api.Repository;
 import java.time.Duration;
 import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.muster.api.Repository;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 /** The lines are those of restic 0.18. */
 class ResticWatchTest {

@@ -125,7 +125,8 @@ record ClusterFindings(ClusterState state, Instant now) {
         var problems = ImageHealth.problems(state);
         if (problems.stream()
                 .anyMatch(one -> one.isLost()
-                        && one.image().getAwaitedList().stream().anyMatch(state.managers()::containsKey))) {
+                        && one.image().getAwaitedList().stream()
+                                .anyMatch(id -> state.managers().containsKey(id)))) {
             return Finding.UNDECIDED;
         }
         var attempt = problems.stream().anyMatch(ImageHealth::isUnavailable) ? "unavailable" : "";

@@ -1,6 +1,5 @@
 package dev.muster.manager.placement;
 
-import dev.muster.api.VolumeLabels;
 import dev.muster.api.Availability;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
@@ -8,6 +7,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.VolumeLabels;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.NodeName;

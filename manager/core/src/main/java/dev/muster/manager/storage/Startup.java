@@ -30,7 +30,7 @@ sealed interface Startup {
     /** A task may fail because a service that moved with it is not up yet. */
     int MAX_FAILURES = 3;
 
-    /** @param warning empty unless tasks wait for volumes that the operation was not about */
+    /** The warning is empty unless tasks wait for volumes that the operation was not about. */
     record Running(String warning) implements Startup {}
 
     record Pending() implements Startup {}

@@ -1,6 +1,5 @@
 package dev.muster.manager.dispatcher;
 
-import java.util.List;
 import static dev.muster.manager.dispatcher.Cluster3.BACK;
 import static dev.muster.manager.dispatcher.Cluster3.FRONT;
 import static dev.muster.manager.dispatcher.Cluster3.INGRESS;
@@ -18,6 +17,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.PortConfig;
 import dev.muster.api.TaskState;
 import dev.muster.manager.state.ClusterStateBuilder;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;

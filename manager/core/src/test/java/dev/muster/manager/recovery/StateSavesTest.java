@@ -1,10 +1,9 @@
 package dev.muster.manager.recovery;
 
-import dev.muster.api.Actor;
-import dev.muster.manager.write.CurrentActor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.muster.api.Actor;
 import dev.muster.api.BackupTarget;
 import dev.muster.api.Cluster;
 import dev.muster.api.SavedState;
@@ -12,6 +11,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.backup.TargetAddress;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.write.CurrentActor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.muster.manager.simulation;
 
-import java.util.function.BiPredicate;
 import dev.muster.api.Hooks;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * The agents of all nodes that are up. A task is prepared immediately, runs after its start time, and stops after its
@@ -51,7 +51,7 @@ public final class ToyAgents {
         return this;
     }
 
-    /** @param lacking whether a node, by id, cannot get an image */
+    /** Decides whether a node, by id, cannot get an image. */
     public ToyAgents lacking(BiPredicate<String, String> lacking) {
         this.lacking = lacking;
         return this;

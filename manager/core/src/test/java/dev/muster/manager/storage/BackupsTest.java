@@ -1,6 +1,5 @@
 package dev.muster.manager.storage;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static dev.muster.manager.simulation.Specs.replicated;
 import static dev.muster.manager.storage.StorageCluster.mounting;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,6 +28,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupsTest {
     private static final Map<String, String> HOURLY = Map.of("muster.backup", "@hourly");

@@ -1,44 +1,45 @@
 package dev.muster.manager.storage;
 
-import dev.muster.api.ApplyStackRequest.ResolveImage;
+import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.muster.api.ApplyStackRequest;
-import java.util.ArrayList;
+import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.Blob;
-import dev.muster.manager.control.Control;
-import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.loop.ControlLoop;
-import dev.muster.manager.state.Counts;
-import dev.muster.manager.revision.Dirtiness;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.api.NodeState;
-import java.util.Optional;
 import dev.muster.api.PromoteServiceRequest;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.SharedImage;
-import dev.muster.manager.simulation.Simulation;
-import dev.muster.manager.simulation.Specs;
-import java.util.SplittableRandom;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageResponse;
-import java.util.stream.Stream;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import dev.muster.manager.simulation.ToyAgents;
-import java.util.function.UnaryOperator;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
 import dev.muster.api.VolumeLabels;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
+import dev.muster.manager.control.Control;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.loop.ControlLoop;
+import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.revision.Dirtiness;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.simulation.ToyAgents;
+import dev.muster.manager.state.Counts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * One seeded life of a stack with a database and an application, through the real control API and loops. Users rename,

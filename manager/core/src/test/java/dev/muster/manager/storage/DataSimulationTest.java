@@ -1,28 +1,30 @@
 package dev.muster.manager.storage;
 
-import dev.muster.api.Change;
-import dev.muster.api.ChangeSet;
-import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ClusterStateBuilder;
-import java.util.function.Consumer;
-import dev.muster.manager.loop.ControlLoop;
-import dev.muster.manager.loop.Decision;
-import java.time.Instant;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.provider.MethodSource;
-import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.random.RandomGenerator;
-import java.util.SplittableRandom;
-import dev.muster.api.StorageOperation;
-import org.junit.jupiter.api.Tag;
-import dev.muster.api.TaskState;
-import dev.muster.api.TaskStatus;
-import org.junit.jupiter.api.Test;
-import dev.muster.manager.state.Touched;
-import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.muster.api.Change;
+import dev.muster.api.ChangeSet;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStatus;
+import dev.muster.manager.loop.ControlLoop;
+import dev.muster.manager.loop.Decision;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ClusterStateBuilder;
+import dev.muster.manager.state.Touched;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
 /** The rules for data hold in seeded lives, and a bug in each of three rules is found. {@code -Dmuster.seeds=N} runs more. */
 @Tag("slow")
 class DataSimulationTest {

@@ -1,25 +1,26 @@
 package dev.muster.manager.storage;
 
+import static dev.muster.manager.simulation.Specs.replicated;
+import static dev.muster.manager.storage.StorageCluster.mounting;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.muster.api.BackupVolumeRequest;
-import java.util.function.Consumer;
 import dev.muster.api.CopyStatus;
-import java.time.Duration;
-import java.util.Map;
 import dev.muster.api.NodeSpec;
 import dev.muster.api.NodeState;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
-import java.util.Set;
-import dev.muster.manager.simulation.Specs;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.simulation.Specs;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static dev.muster.manager.simulation.Specs.replicated;
-import static dev.muster.manager.storage.StorageCluster.mounting;
 
 /** What happens while the node of a volume is down, and what users are told. */
 class LostHomeTest {

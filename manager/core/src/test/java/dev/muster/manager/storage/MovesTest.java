@@ -1,18 +1,17 @@
 package dev.muster.manager.storage;
 
-import dev.muster.api.BackupVolumeRequest;
-import dev.muster.api.PublishMode;
-import dev.muster.manager.simulation.ToyAgents;
 import static dev.muster.manager.simulation.Specs.replicated;
 import static dev.muster.manager.storage.StorageCluster.mounting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.CancelStorageOperationRequest;
 import dev.muster.api.MoveNodeVolumesRequest;
 import dev.muster.api.NodeState;
 import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.PublishMode;
 import dev.muster.api.ReceiveWork;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.StorageOperations;
@@ -23,6 +22,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateConfig;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.simulation.ToyAgents;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;

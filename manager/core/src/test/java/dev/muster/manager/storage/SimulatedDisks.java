@@ -1,19 +1,10 @@
 package dev.muster.manager.storage;
 
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.HashMap;
-import java.util.HashSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.muster.api.Hooks;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import dev.muster.api.ReceiveWork;
 import dev.muster.api.RetireWork;
-import java.util.Set;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageResponse;
@@ -22,9 +13,20 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import java.util.TreeMap;
 import dev.muster.manager.placement.VolumeRecords;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
 /**
  * What the nodes of a simulation have of one volume, and the rules that must hold for it. Data is the set of the numbered
  * writes that it has. A node that is down keeps its containers, as if only its daemon were away.

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 public final class NewSharers {
     private NewSharers() {}
 
-    /** @param theirs the mount of the other service */
+    /** Two services, each with its mount of the volume. */
     public record Sharer(ServiceSpec spec, Mount own, ServiceSpec other, Mount theirs) {
         /** Whether the two look like the same service under two names. */
         public boolean isTwin() {
@@ -38,7 +38,7 @@ public final class NewSharers {
                     && imageName(spec).equals(imageName(other));
         }
 
-        /** @param advice how to remove the other service */
+        /** The advice says how to remove the other service. */
         public ControlFailure refusal(String advice) {
             return ControlFailure.precondition("service " + name(spec) + " looks like " + name(other)
                     + " under a new name: both would write to volume " + own.getSource() + " at " + own.getTarget()
@@ -53,7 +53,7 @@ public final class NewSharers {
         }
     }
 
-    /** @param after the spec of an existing service after the change; empty if it is removed */
+    /** {@code after} gives the spec of an existing service after the change; empty if it is removed. */
     public static List<Sharer> of(
             ClusterState state, ServiceSpec spec, Function<Service, Optional<ServiceSpec>> after) {
         var had = state.serviceNamed(name(spec)).map(Service::getSpec).orElse(ServiceSpec.getDefaultInstance());

@@ -1,20 +1,21 @@
 package dev.muster.manager.control.stack;
 
-import dev.muster.api.ApplyStackRequest.ResolveImage;
-import dev.muster.api.ApplyStackRequest;
-import dev.muster.manager.control.ControlFixture;
-import dev.muster.api.CreateServiceRequest;
-import java.util.List;
-import dev.muster.api.Mount;
-import dev.muster.manager.orchestrator.slot.NewTasks;
-import dev.muster.api.ServiceSpec;
-import java.util.SplittableRandom;
-import java.util.stream.Stream;
-import dev.muster.api.TaskState;
-import org.junit.jupiter.api.Test;
+import static dev.muster.manager.control.ControlFixture.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static dev.muster.manager.control.ControlFixture.spec;
+
+import dev.muster.api.ApplyStackRequest;
+import dev.muster.api.ApplyStackRequest.ResolveImage;
+import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.Mount;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.TaskState;
+import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.orchestrator.slot.NewTasks;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** A service under a new name must not write to a volume beside the old one. */
 class RenameTest {
@@ -22,6 +23,7 @@ class RenameTest {
 
     private static ServiceSpec.Builder service(String name, String image, String target) {
         var spec = spec(name, image);
+        spec.getReplicatedBuilder().setReplicas(1);
         spec.getAnnotationsBuilder().putLabels("com.docker.stack.namespace", "shop");
         spec.getTaskBuilder()
                 .getContainerBuilder()

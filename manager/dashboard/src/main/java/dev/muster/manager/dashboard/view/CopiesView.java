@@ -12,7 +12,7 @@ public record CopiesView(Row state, List<Row> volumes) {
 
     private static final int MAX_ROWS = 500;
 
-    /** @param link empty unless the data has a page */
+    /** The link is empty unless the data has a page. */
     public record Row(
             String name,
             String link,
