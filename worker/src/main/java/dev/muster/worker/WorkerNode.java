@@ -53,6 +53,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The worker half of a node. {@link #start} adopts everything that an earlier process left, before any manager is
@@ -120,13 +121,10 @@ public final class WorkerNode implements AutoCloseable {
         storage.transfers().serve(images.cache());
         services.proxy().watch(standalones::hostPorts);
         this.agent = newAgent();
+        Supplier<String> nodeId =
+                () -> tls.map(current -> current.identity().nodeId()).orElse("");
         BackupWorks.addTo(
-                storage,
-                order -> agent.exec(order),
-                config.dataDir(),
-                () -> tls.map(current -> current.identity().nodeId()).orElse(""),
-                host.getHostname(),
-                sources.clock());
+                storage, order -> agent.exec(order), config.dataDir(), nodeId, host.getHostname(), sources.clock());
         this.housekeeping =
                 ImageHousekeeping.start(images, containers, () -> controllers().tasks());
         this.userImages = images.forUsers(config.dataDir().resolve("uploads"), housekeeping::inUse);

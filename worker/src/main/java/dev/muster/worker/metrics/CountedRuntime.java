@@ -142,6 +142,11 @@ public final class CountedRuntime implements ContainerRuntime {
     }
 
     @Override
+    public void freeze(String containerId) {
+        runtime.freeze(containerId);
+    }
+
+    @Override
     public void resume(String containerId) {
         runtime.resume(containerId);
     }

@@ -100,7 +100,7 @@ final class Freezer {
     /** False if the container has ended meanwhile. */
     private boolean pause(String id) {
         try {
-            runtime.pause(id);
+            runtime.freeze(id);
             return true;
         } catch (RuntimeFailure e) {
             if (is(id, Phase.RUNNING)) {
@@ -135,13 +135,15 @@ final class Freezer {
         }
     }
 
+    /** Without a look at it first: a container whose state cannot be read counts as running. */
     private boolean resume(String id) {
         try {
-            if (is(id, Phase.PAUSED)) {
-                runtime.resume(id);
-            }
+            runtime.resume(id);
             return true;
         } catch (RuntimeFailure e) {
+            if (!e.temporary() && !is(id, Phase.PAUSED)) {
+                return true;
+            }
             LOG.log(Level.WARNING, "container {0} stays paused after a clone, for now: {1}", id, e.getMessage());
             return false;
         }

@@ -345,7 +345,13 @@ public final class FakeRuntime implements ContainerRuntime {
 
     @Override
     public void resume(String containerId) {
-        locked(() -> known(containerId).phase = Phase.RUNNING);
+        locked(() -> {
+            var container = known(containerId);
+            if (container.phase != Phase.PAUSED) {
+                throw new RuntimeFailure(RuntimeFailure.Kind.INVALID, "container " + containerId + " is not paused");
+            }
+            return container.phase = Phase.RUNNING;
+        });
     }
 
     @Override

@@ -35,6 +35,8 @@ final class CommandRunner {
     /** A command may leave children that keep the pipe open; the shim closes it soon after the command's end. */
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(3);
 
+    final CommandStarts commandStarts = new CommandStarts();
+
     private final ContainerdClient client;
     private final ExitWatch exits;
     private final Path pipes;
@@ -70,7 +72,8 @@ final class CommandRunner {
     ExecResult run(String containerId, byte[] process, ExecPlan plan) throws InterruptedException {
         String execId = newId();
         ExecProcess command = new ExecProcess(client, nanos, containerId, execId);
-        try (CpuLimiter.Permit permit = starts.acquire();
+        try (var starting = commandStarts.enter(containerId);
+                CpuLimiter.Permit permit = starts.acquire();
                 NamedPipe pipe = NamedPipe.open(pipes.resolve(execId), plan.outputLimitBytes());
                 ExitWatch.Waiter waiter = exits.register(containerId, execId)) {
             String path = pipe.path().toString();
@@ -78,6 +81,7 @@ final class CommandRunner {
             try {
                 command.start(plan.args().getFirst());
                 permit.release();
+                starting.close();
                 return follow(command, plan, pipe, waiter);
             } catch (RuntimeFailure e) {
                 if (e.kind() != Kind.INVALID) {
@@ -113,7 +117,8 @@ final class CommandRunner {
             throws InterruptedException {
         String execId = newId();
         ExecProcess running = new ExecProcess(client, nanos, containerId, execId);
-        try (CpuLimiter.Permit _ = starts.acquire()) {
+        try (var _ = commandStarts.enter(containerId);
+                CpuLimiter.Permit _ = starts.acquire()) {
             var streams = new CommandPipes(
                     pipes.resolve(execId), withInput, command.terminal().isPresent(), running, nanos);
             var waiter = exits.register(containerId, execId);

@@ -362,12 +362,26 @@ public final class ContainerdRuntime implements ContainerRuntime {
 
     @Override
     public void pause(String containerId) {
+        try {
+            freeze(containerId);
+        } finally {
+            commands.commandStarts.open(containerId);
+        }
+    }
+
+    @Override
+    public void freeze(String containerId) {
+        commands.commandStarts.close(containerId);
         tasks.pause(containerId);
     }
 
     @Override
     public void resume(String containerId) {
-        tasks.resume(containerId);
+        try {
+            tasks.resume(containerId);
+        } finally {
+            commands.commandStarts.open(containerId);
+        }
     }
 
     private static Instant instant(Timestamp timestamp) {
