@@ -16,7 +16,9 @@
     <tbody>
       @for(var row : copies.rows())
         <tr>
-          <th scope="row">@if(row.link().isEmpty())${row.name()}@else<a href="${row.link()}">${row.name()}</a>@endif</th>
+          <th scope="row">
+            @if(row.link().isEmpty())${row.name()}@else<a href="${row.link()}">${row.name()}</a>@endif
+          </th>
           <td data-label="Node">${row.node()}</td>
           <td data-label="On another host">
             @if(row.otherNode().isEmpty())

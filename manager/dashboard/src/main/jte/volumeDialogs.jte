@@ -104,6 +104,7 @@
       command = "muster volume cancel " + operation.id(),
       button = "End the operation",
       fields = Map.of("id", operation.id()),
-      content = @`<p>The volume keeps the data and the node that it has now. Tasks that were stopped for it start again.</p>`)
+      content = @`<p>The volume keeps the data and the node that it has now.
+        Tasks that were stopped for it start again.</p>`)
   @endif
 @endfor

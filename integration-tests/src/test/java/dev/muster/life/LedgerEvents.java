@@ -234,13 +234,20 @@ final class LedgerEvents {
     }
 
     private void moveWithoutRegistry(String task) {
-        int to = otherHost();
+        int home = ledger.home();
+        int to = pick(Model.HOSTS.stream()
+                .filter(host -> host != home
+                        && life.cluster
+                                .type(host, "docker ps -qf name=" + Ledger.WRITER)
+                                .ok()
+                                .isEmpty())
+                .toList());
         life.type(to, "docker rmi -f $(docker images -q postgres)");
         life.note("    cluster.sh partition " + to + " outside");
         life.cluster.host("partition", to, "outside");
         var move = life.type("muster volume move " + Ledger.VOLUME + " node-" + to);
         life.note("    exit code " + move.exit() + " " + move.err().strip());
-        // The host keeps the image if a writer runs there.
+        // The host keeps the image if a writer has come to it meanwhile.
         assertThat(ledger.task().path("ID").asText().equals(task))
                 .as("whether the task is the same after %s", move)
                 .isEqualTo(move.exit() != 0);

@@ -40,8 +40,8 @@ class CopiesIT {
           inner:
         END""";
     private static final String DESCRIBE = """
-        find . -exec stat -c '%N %F %a %u:%g' {} + | sort
-        find . -type f -exec stat -c '%n %h %Y' {} + -exec md5sum {} + | sort""";
+        find . -exec stat -c '%N %F %a %u:%g' {} + | sort | tr '\\351' e
+        find . -type f -exec stat -c '%n %h %Y' {} + -exec md5sum {} + | sort | tr '\\351' e""";
 
     private final long seed = Long.getLong("muster.seed", new SplittableRandom().nextInt(Integer.MAX_VALUE));
     private final SplittableRandom random = new SplittableRandom(seed);

@@ -179,6 +179,7 @@ final class SimulatedDisks {
             case RETIRE -> retire(node, work.getRetire());
             case SEND, PRUNE, KIND_NOT_SET -> {}
         }
+        cluster.report(node, VOLUME, directories.containsKey(node));
         cluster.finish(node, work, error);
     }
 
