@@ -38,7 +38,9 @@ final class SimulatedDisks {
     static final String REPLACEMENT =
             "rule 4: nothing stops before its replacement can start, and done means that it runs";
 
-    private static final Pattern LOSS = Pattern.compile("gets .*?(\\S+Z).*loses what was written after");
+    /** Without a time if the record lists no backup yet. */
+    private static final Pattern LOSS = Pattern.compile("gets (?:a backup,|.*?(\\S+Z)).*loses what was written after");
+
 
     private final StorageCluster cluster;
     private final List<Instant> writes = new ArrayList<>();
@@ -80,7 +82,7 @@ final class SimulatedDisks {
     Optional<Instant> announce(StorageResponse response) {
         var since = response.getWarningsList().stream()
                 .flatMap(warning -> LOSS.matcher(warning).results())
-                .map(found -> Instant.parse(found.group(1)))
+                .map(found -> found.group(1) == null ? Instant.EPOCH : Instant.parse(found.group(1)))
                 .findFirst();
         since.ifPresent(time -> response.getOperationsList().forEach(one -> announced.put(one.getId(), time)));
         return since;
