@@ -119,7 +119,11 @@ final class Installer {
             } catch (IOException | RuntimeException e) {
                 if (!logged.equals(WorkFailure.message(e))) {
                     logged = WorkFailure.message(e);
-                    LOG.log(Level.WARNING, "an outdated copy of a volume stays for now: {0}", logged);
+                    // The usual cause is a task that is just being stopped.
+                    LOG.log(
+                            e instanceof WorkFailure && e.getCause() == null ? Level.INFO : Level.WARNING,
+                            "an outdated copy of a volume stays for now: {0}",
+                            logged);
                 }
             }
             var _ = new CountDownLatch(1).await(RETRY_PAUSE.toNanos(), TimeUnit.NANOSECONDS);

@@ -1,6 +1,8 @@
 package dev.muster.worker.storage;
 
 import dev.muster.api.ContainerIds;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.runtime.ContainerSummary;
@@ -39,7 +41,11 @@ record VolumeUsers(Containers containers) {
         for (var name : names) {
             for (var user : of(List.of(name))) {
                 var known = containers.exact(user.id());
-                if (!onlyStandalone || known.flatMap(TaskContainer::standalone).isPresent()) {
+                // A task that has ended before its start keeps its container until the node has time to delete it.
+                boolean neverStarts = user.phase() == ContainerSummary.Phase.CREATED
+                        && known.filter(one -> !TaskStates.before(one.status().getState(), TaskState.TASK_COMPLETE))
+                                .isPresent();
+                if (known.flatMap(TaskContainer::standalone).isPresent() || !(onlyStandalone || neverStarts)) {
                     throw new WorkFailure(
                             "container " + known.map(TaskContainer::name).orElse(user.id()) + " on "
                                     + containers.node().facts().hostname() + " uses volume " + name
