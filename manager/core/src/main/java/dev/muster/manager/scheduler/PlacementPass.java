@@ -160,6 +160,9 @@ final class PlacementPass {
             var others = sharers.of(group.revision(), task.getSlot(), homes.exclusive());
             var place = moveTarget(task, filters)
                     .or(() -> beside(others, filters, former))
+                    .or(() -> homes.mayGetData()
+                            .flatMap(home -> candidates.of(home.getId()))
+                            .filter(home -> passes(filters, home, former.filter(before -> isOn(before, home)))))
                     .or(() -> homes.preferred()
                             .flatMap(home -> candidates.of(home.getId()))
                             .filter(home -> home.activeOf(group.serviceId()) == 0 && !tree.avoids(home))

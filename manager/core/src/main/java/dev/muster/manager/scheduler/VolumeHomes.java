@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -95,6 +96,18 @@ final class VolumeHomes {
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Node::getId))
                 .toList();
+    }
+
+    /**
+     * The node of the slot's last task, although its own volumes are empty there: a program may write only when it stops.
+     * After a failure, another node may be better.
+     */
+    Optional<Node> mayGetData() {
+        return exclusive.isEmpty()
+                ? Optional.empty()
+                : last().filter(former -> !Set.of(TaskState.TASK_FAILED, TaskState.TASK_REJECTED)
+                                .contains(former.getStatus().getState()))
+                        .flatMap(former -> state.node(former.getNodeId()));
     }
 
     /** For a service with several tasks: the node on which the task's slot left data that the task can reuse. */

@@ -77,6 +77,23 @@ class VolumeScenarioTest {
     }
 
     @Test
+    void anUpdateStaysWithAVolumeThatIsStillEmpty() {
+        cluster.nodes(3);
+        cluster.create(database(1));
+        cluster.run(LONG);
+        var home = running().getFirst();
+        tells(home);
+        var ballast = Specs.replicated("ballast", 3);
+        ballast.getTaskBuilder().getPlacementBuilder().addConstraints("node.id==" + home);
+        cluster.create(ballast);
+        cluster.run(LONG);
+        cluster.update("db", spec -> Specs.image(spec, "db:2"));
+        cluster.run(LONG);
+        assertThat(running()).containsExactly(home);
+        assertThat(cluster.tasks("db")).hasSize(2);
+    }
+
+    @Test
     void aDatabaseWaitsForTheNodeWithItsVolumeAndComesBackThere() {
         cluster.nodes(3);
         cluster.create(database(1));
