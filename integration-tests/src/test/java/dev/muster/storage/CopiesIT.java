@@ -33,6 +33,7 @@ class CopiesIT {
             image: postgres:15-alpine
             entrypoint: [sleep, "9999"]
             stop_signal: SIGKILL
+            healthcheck: {test: [CMD, "true"], interval: 2s}
             volumes: [outer:/var/lib/postgresql, inner:/var/lib/postgresql/inner]
             deploy: {placement: {constraints: [node.role==worker]}, update_config: {monitor: 1s}}
         volumes:
@@ -117,11 +118,11 @@ class CopiesIT {
     private void awaitStandbyCopy() {
         var marker = "marker" + random.nextInt();
         inside("touch " + marker);
-        var copies = cluster.dir() + "/node-" + (5 - home()) + "/volumes/.storage/standby/s_outer/*/_data/" + marker;
+        int other = 5 - home();
+        var copies = cluster.dir() + "/node-" + other + "/volumes/.storage/standby/s_outer/*/_data/" + marker;
         Eventually.within(
                 SOON,
-                () -> assertThat(cluster.outside("sh", "-c", "ls " + copies).lines())
-                        .hasSize(2));
+                () -> assertThat(cluster.type(other, "ls " + copies).lines()).hasSize(2));
     }
 
     @Test

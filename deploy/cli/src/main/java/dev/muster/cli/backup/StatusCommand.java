@@ -56,7 +56,8 @@ final class StatusCommand {
                 .distinct()
                 .toList();
         if (!late.isEmpty()) {
-            throw new CommandFailure("copies that were asked for are late or incomplete: " + String.join(", ", late));
+            throw new CommandFailure(
+                    "copies that were asked for have failed, or are late or incomplete: " + String.join(", ", late));
         }
         return 0;
     }

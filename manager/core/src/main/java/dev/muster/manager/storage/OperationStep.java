@@ -231,7 +231,7 @@ public final class OperationStep {
      */
     private void fail(String error, String nodeId) {
         var node = Operations.hostname(state, nodeId.isEmpty() ? operation.getFrom() : nodeId);
-        var text = nodeId.isEmpty() ? error : node + ": " + error;
+        var text = nodeId.isEmpty() || error.startsWith(node + " ") ? error : node + ": " + error;
         if (operation.getStep() == Step.STARTING) {
             text = "the data is in place on " + Operations.hostname(state, operation.getTo()) + ", but " + error;
         } else {

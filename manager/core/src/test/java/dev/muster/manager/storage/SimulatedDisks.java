@@ -41,7 +41,6 @@ final class SimulatedDisks {
     /** Without a time if the record lists no backup yet. */
     private static final Pattern LOSS = Pattern.compile("gets (?:a backup,|.*?(\\S+Z)).*loses what was written after");
 
-
     private final StorageCluster cluster;
     private final List<Instant> writes = new ArrayList<>();
 

@@ -128,7 +128,7 @@ record RecoveryRequests(NewOperations begun) {
                     ? "has no backup, and the node of its standby copy is lost too"
                     : "has no backup";
             if (!group.uses().isEmpty()) {
-                throw refusal(volume, reason);
+                throw refusal(volume, reason + ". To start without its data: muster volume forget " + volume.getName());
             }
             begun.response.addWarnings("volume " + volume.getId() + " " + reason + ", and no service uses it");
             return;
