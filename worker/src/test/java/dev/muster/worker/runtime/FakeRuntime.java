@@ -350,7 +350,8 @@ public final class FakeRuntime implements ContainerRuntime {
             if (container.phase != Phase.PAUSED) {
                 throw new RuntimeFailure(RuntimeFailure.Kind.INVALID, "container " + containerId + " is not paused");
             }
-            return container.phase = Phase.RUNNING;
+            container.phase = Phase.RUNNING;
+            return null;
         });
     }
 

@@ -72,8 +72,8 @@ final class CommandRunner {
     ExecResult run(String containerId, byte[] process, ExecPlan plan) throws InterruptedException {
         String execId = newId();
         ExecProcess command = new ExecProcess(client, nanos, containerId, execId);
-        try (var starting = commandStarts.enter(containerId);
-                CpuLimiter.Permit permit = starts.acquire();
+        var starting = commandStarts.enter(containerId);
+        try (CpuLimiter.Permit permit = starts.acquire();
                 NamedPipe pipe = NamedPipe.open(pipes.resolve(execId), plan.outputLimitBytes());
                 ExitWatch.Waiter waiter = exits.register(containerId, execId)) {
             String path = pipe.path().toString();
@@ -91,6 +91,8 @@ final class CommandRunner {
             } finally {
                 command.remove();
             }
+        } finally {
+            starting.close();
         }
     }
 
