@@ -6,6 +6,7 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.worker.runtime.ContainerMount;
 import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ContainerRuntimeContract;
+import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.RunningCommand;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
@@ -101,5 +103,25 @@ interface CommandContract {
             assertThat(writer.join(Duration.ofMillis(300))).isFalse();
         }
         assertThat(writer.join(ContainerRuntimeContract.TIMEOUT)).isTrue();
+    }
+
+    @Test
+    default void commandsThatMeetAFreezeWaitForItsEnd() throws InterruptedException, ExecutionException {
+        String id = started(ContainerSpec.getDefaultInstance());
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var commands = threads.submit(() -> {
+                for (int count = 0; count < 10; count++) {
+                    assertThat(output(id, "echo ran")).contains("ran");
+                }
+                return null;
+            });
+            while (!commands.isDone()) {
+                runtime().freeze(id);
+                assertThat(runtime().find(id).orElseThrow().phase()).isEqualTo(ContainerSummary.Phase.PAUSED);
+                runtime().resume(id);
+                assertThat(runtime().find(id).orElseThrow().phase()).isEqualTo(ContainerSummary.Phase.RUNNING);
+            }
+            commands.get();
+        }
     }
 }

@@ -34,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.awaitility.Awaitility;
@@ -392,29 +391,6 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
             assertThat(exit.get().orElseThrow().exitCode())
                     .as("only the kill ended it")
                     .isEqualTo(137);
-        }
-    }
-
-    @Test
-    void commandsThatMeetAFreezeWaitForItsEnd() throws InterruptedException, ExecutionException {
-        var plan = plan();
-        runtime().create(plan);
-        runtime().start(plan.id());
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var commands = threads.submit(() -> {
-                for (int count = 0; count < 10; count++) {
-                    assertThat(runtime().exec(plan.id(), ExecPlan.of(List.of("true"), TIMEOUT)))
-                            .isEqualTo(new ExecResult.Ended(0, ""));
-                }
-                return null;
-            });
-            while (!commands.isDone()) {
-                runtime().freeze(plan.id());
-                assertThat(runtime().find(plan.id()).orElseThrow().phase()).isEqualTo(Phase.PAUSED);
-                runtime().resume(plan.id());
-                assertThat(runtime().find(plan.id()).orElseThrow().phase()).isEqualTo(Phase.RUNNING);
-            }
-            commands.get();
         }
     }
 }
