@@ -49,7 +49,7 @@ final class ResticWatch implements BiConsumer<ProcessHandle, String> {
     /** The time after which the last failed request must have succeeded, if nothing more is heard of it. */
     private Duration open = Duration.ZERO;
 
-    /** @param permanent whether no retry can mend these errors */
+    /** @param permanent whether these errors stay, however often restic tries again */
     ResticWatch(Limits limits, Predicate<String> permanent) {
         this.limits = limits;
         this.permanent = permanent;

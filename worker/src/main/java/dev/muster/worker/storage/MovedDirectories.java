@@ -64,7 +64,7 @@ final class MovedDirectories {
                 .filter(_ -> forgotten.isBefore(since));
     }
 
-    /** A directory that was deleted meanwhile is no error. */
+    /** A directory may be deleted during the search: that is not an error. */
     private long[] look(ObjLongConsumer<String> each) throws InterruptedException {
         var found = LongStream.builder();
         var hash = new CRC32C();
