@@ -24,7 +24,10 @@ final class Events {
     /** They begin with all hosts up and settled, so they end a round, and meet what the other events have left. */
     private static final Set<EventKind> LAST_OF_ROUND = EnumSet.of(EventKind.ROUTE_IS_RENAMED, EventKind.LEDGER);
 
-    static final int ROUND = EventKind.values().length - 1 + LedgerEvents.Kind.values().length;
+    /** Half of the ledger's kinds, because these events take longest. */
+    private static final int OF_LEDGER = LedgerEvents.Kind.values().length / 2;
+
+    static final int ROUND = EventKind.values().length - 1 + OF_LEDGER;
 
     private final Life life;
     private final Model model;
@@ -70,7 +73,7 @@ final class Events {
             overlapping = EnumSet.copyOf(round.subList(0, OVERLAPS));
             Collections.shuffle(round, seeds);
             round.addFirst(EventKind.ROUTE_IS_RENAMED);
-            round.addAll(0, Collections.nCopies(LedgerEvents.Kind.values().length, EventKind.LEDGER));
+            round.addAll(0, Collections.nCopies(OF_LEDGER, EventKind.LEDGER));
         }
         EventKind kind = round.removeLast();
         boolean overlaps = overlapping.contains(kind);

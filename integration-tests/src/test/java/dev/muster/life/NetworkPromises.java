@@ -77,7 +77,9 @@ final class NetworkPromises {
                         .getOrDefault(server, List.of())
                         .forEach(address -> questions.add(new Question("try " + address, servers, false)));
             }
-            if (server != Service.ALONE) {
+            // A task that has its data on a silent host may still run, so it is named while there is no other.
+            boolean kept = shared && servers.isEmpty() && server.hasVolume() && model.off != Model.NO_HOST;
+            if (server != Service.ALONE && !kept) {
                 questions.add(new Question("tcp tasks." + server + " 8000", servers, true));
             }
             if (!servers.isEmpty() && (server == Service.ECHO || server == Service.DB)) {
