@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.node.host.DaemonKeys.Setting;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.SourceText;
+import dev.muster.stack.label.LabelPlace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
@@ -33,6 +35,7 @@ public final class DaemonFile {
         Path file = given.configFile;
         if (!parsed.hasMatchedOption("--config-file") && Files.notExists(file)) {
             given.check();
+            given.notes = labelNotes(given);
             return given;
         }
         var settings = settings(file);
@@ -52,11 +55,17 @@ public final class DaemonFile {
         var joined = new DaemonOptions();
         parser(joined).parseArgs(all.toArray(String[]::new));
         joined.check();
-        joined.notes = settings.stream()
-                .flatMap(setting -> setting.notes().stream())
-                .map(note -> file + ": " + note)
+        joined.notes = Stream.concat(
+                        settings.stream()
+                                .flatMap(setting -> setting.notes().stream())
+                                .map(note -> file + ": " + note),
+                        labelNotes(joined).stream())
                 .toList();
         return joined;
+    }
+
+    private static List<String> labelNotes(DaemonOptions options) {
+        return LabelPlace.NODE.warnings("--label", options.labels.keySet());
     }
 
     private static List<Setting> settings(Path file) {

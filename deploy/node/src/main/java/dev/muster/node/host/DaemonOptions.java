@@ -264,7 +264,7 @@ public final class DaemonOptions {
             description = "Print this help and exit.")
     public boolean help;
 
-    /** What the operator should know about the config file, such as keys that have no effect. */
+    /** What the operator should know about the settings, such as keys that have no effect. */
     public List<String> notes = List.of();
 
     /** Throws {@link IllegalArgumentException} for the first value that no host could use. */

@@ -138,6 +138,13 @@ class DaemonFileTest {
     }
 
     @Test
+    void aLabelWithoutEffectIsReported() throws IOException {
+        assertThat(read("{\"labels\": [\"muster.ingress=false\", \"muster.ingres=false\", \"zone=a\"]}").notes)
+                .containsExactly(
+                        "--label: the label muster.ingres has no effect on a node: did you mean muster.ingress?");
+    }
+
+    @Test
     void containersGetTheDnsSettings() throws IOException {
         var dns = read("""
             {"dns": ["10.0.0.53", "fd00::53"], "dns-search": ["corp.example"], "dns-opts": ["ndots:2"]}""").containers.defaults().dns();
