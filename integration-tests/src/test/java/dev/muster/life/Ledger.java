@@ -78,8 +78,13 @@ final class Ledger {
     private static final String PSQL =
             "psql -qAt -v ON_ERROR_STOP=1 'host=db user=postgres connect_timeout=2 tcp_user_timeout=3000 keepalives_idle=1 keepalives_interval=1'";
 
-    private static final String MIGRATE =
-            "until $PSQL -c 'create table if not exists writes (n bigint primary key)'; do sleep 1; done";
+    /** Without the templates, a copy has a third of the size. */
+    private static final String MIGRATE = """
+        until $PSQL -c 'update pg_database set datistemplate = false' \\
+            -c 'drop database if exists template0' -c 'drop database if exists template1' \\
+            -c 'create table if not exists writes (n bigint primary key)'; do sleep 1; done
+        """;
+
     private static final String WRITE = """
         while :; do
             while echo 'insert into writes values (extract(epoch from clock_timestamp()) * 1000000) returning n;'; do sleep 0.2; done |
