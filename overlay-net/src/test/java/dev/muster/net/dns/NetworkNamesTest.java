@@ -82,6 +82,21 @@ class NetworkNamesTest {
                 .containsEntry("queue", List.of(SECOND));
     }
 
+    @Test
+    void aTaskOnANodeThatIsDownIsNamedOnlyWhileItsServiceHasNoOther() {
+        var kept = task("t1", FIRST, true, "a").toBuilder()
+                .setLastResort(true)
+                .setNodeDown(true)
+                .build();
+        assertThat(addresses("", kept))
+                .containsEntry("queue", List.of(FIRST))
+                .containsEntry("tasks.queue", List.of(FIRST));
+        assertThat(addresses("", kept, task("t2", SECOND, true, "b")))
+                .containsEntry("queue", List.of(SECOND))
+                .containsEntry("tasks.queue", List.of(SECOND))
+                .containsEntry("a", List.of(FIRST));
+    }
+
     private static NetworkEndpoint starting(String id, Ipv4 address, String hostname) {
         return task(id, address, false, hostname).toBuilder().setStarting(true).build();
     }

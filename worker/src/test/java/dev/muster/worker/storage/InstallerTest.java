@@ -10,6 +10,9 @@ import dev.muster.api.InstallWork;
 import dev.muster.api.RetireWork;
 import dev.muster.api.StorageWork;
 import dev.muster.api.TaskState;
+import dev.muster.worker.runtime.ContainerSummary;
+import dev.muster.worker.runtime.RuntimeFailure;
+import dev.muster.worker.task.TaskLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +76,21 @@ class InstallerTest {
 
         assertThat(node.run(INSTALL.toBuilder())).contains("uses volume log");
         assertThat(contents()).isEqualTo("old old /");
+    }
+
+    @Test
+    void aTaskThatHasFailedBeforeItsStartDoesNotUseItsVolume() throws Exception {
+        node.tasks.runtime.failAll("start", new RuntimeFailure(RuntimeFailure.Kind.INVALID, "no such program"));
+        node.tasks.runtime.failAll("delete", new RuntimeFailure(RuntimeFailure.Kind.TIMEOUT, "busy"));
+        var container = node.assignTask(1, "log", TaskState.TASK_RUNNING);
+        await().atMost(DEADLINE)
+                .until(() -> node.controllers
+                        .status(TaskLab.id(1))
+                        .filter(status -> status.getState() == TaskState.TASK_FAILED)
+                        .isPresent());
+        assertThat(node.phase(container)).isEqualTo(ContainerSummary.Phase.CREATED);
+        assertThat(node.run(INSTALL.toBuilder())).isEmpty();
+        assertThat(contents()).isEqualTo("new new / old old");
     }
 
     @Test

@@ -20,6 +20,7 @@ import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UnfollowStackRequest;
+import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.ControlFixture;
@@ -183,6 +184,20 @@ class FollowingTest {
         server.commit();
         after(60);
         assertThat(container().getImage()).startsWith("web:2@sha256:bbb");
+    }
+
+    @Test
+    void aNewValueOfAnExternalSecretIsNoDrift() throws IOException {
+        var secret = cluster.secret("key");
+        server.commit(FILE, "{services: {web: {image: web, secrets: [key]}}, secrets: {key: {external: true}}}");
+        follow(source());
+        var request = UpdateSecretRequest.newBuilder()
+                .setId("key")
+                .setVersion(secret.getMeta().getVersion());
+        request.setReplace(true).setSpec(secret.getSpec()).getSpecBuilder().setData(ByteString.copyFromUtf8("new"));
+        cluster.control.secrets().update(request.build());
+        assertThat(container().getSecrets(0).getSecretId()).isNotEqualTo(secret.getId());
+        assertThat(listed(UserRole.VIEWER).getDriftList()).isEmpty();
     }
 
     private static ImageResolver answering(String digit) {

@@ -283,7 +283,10 @@ class StacksTest {
         assertThat(response.getActionsList())
                 .extracting(StackAction::getAction)
                 .containsOnly(StackAction.Action.UNCHANGED);
-        assertThat(response.getWarningsList()).hasSize(2);
+        assertThat(response.getWarningsList())
+                .hasSize(2)
+                .allMatch(warning ->
+                        warning.contains("keep the digest that they have") && !warning.contains("independently"));
     }
 
     @Test
