@@ -86,7 +86,10 @@ public interface ContainerRuntime extends AutoCloseable {
     /** Freezes all processes of a running container. */
     void pause(String containerId);
 
-    /** A pause of a few seconds, for whose end new commands wait. {@link #resume} must follow, also if this fails. */
+    /**
+     * A pause of a few seconds, for whose end new commands wait, and which ends if this process does. {@link #resume} must
+     * follow, also if this fails.
+     */
     default void freeze(String containerId) {
         pause(containerId);
     }

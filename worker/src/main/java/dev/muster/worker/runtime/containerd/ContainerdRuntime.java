@@ -61,6 +61,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
     private final ImageRoots roots;
     private final ImageUsers users = new ImageUsers();
     private final CommandRunner commands;
+    private final Pauses pauses;
     private final ContainerDisks disks;
     private final InputPipes inputs;
     private final LongSupplier nanos;
@@ -87,6 +88,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
         this.exits = new ExitWatch(client, tasks, nanos);
         this.roots = new ImageRoots(config.runDir().resolve("image-roots"));
         this.commands = new CommandRunner(client, exits, config.runDir().resolve("exec"), nanos, random);
+        this.pauses = new Pauses(tasks, commands.commandStarts, config);
         this.disks = new ContainerDisks(client, clock);
         this.inputs = new InputPipes(InputPipes.directory(config));
         this.nanos = nanos;
@@ -362,26 +364,17 @@ public final class ContainerdRuntime implements ContainerRuntime {
 
     @Override
     public void pause(String containerId) {
-        try {
-            freeze(containerId);
-        } finally {
-            commands.commandStarts.open(containerId);
-        }
+        pauses.pause(containerId);
     }
 
     @Override
     public void freeze(String containerId) {
-        commands.commandStarts.close(containerId);
-        tasks.pause(containerId);
+        pauses.freeze(containerId);
     }
 
     @Override
     public void resume(String containerId) {
-        try {
-            tasks.resume(containerId);
-        } finally {
-            commands.commandStarts.open(containerId);
-        }
+        pauses.resume(containerId);
     }
 
     private static Instant instant(Timestamp timestamp) {
@@ -390,6 +383,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
 
     @Override
     public void close() {
+        pauses.close();
         exits.close();
         client.close();
     }

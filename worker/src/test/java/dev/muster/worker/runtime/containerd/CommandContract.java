@@ -17,11 +17,15 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** What a command in a container does with its streams, on real containers. */
 interface CommandContract {
     ContainerRuntime runtime();
+
+    /** As another process has it. */
+    ContainerRuntime reopened();
 
     /** The id of a container that runs. */
     String started(ContainerSpec spec, ContainerMount... mounts);
@@ -103,6 +107,24 @@ interface CommandContract {
             assertThat(writer.join(Duration.ofMillis(300))).isFalse();
         }
         assertThat(writer.join(ContainerRuntimeContract.TIMEOUT)).isTrue();
+    }
+
+    @Test
+    default void aFreezeEndsWithItsProcessAndAPauseDoesNot() throws InterruptedException {
+        String frozen = started(ContainerSpec.getDefaultInstance());
+        String paused = started(ContainerSpec.getDefaultInstance());
+        try (var ending = reopened()) {
+            ending.freeze(paused);
+            ending.resume(paused);
+            ending.pause(paused);
+            ending.freeze(frozen);
+        }
+        Awaitility.await()
+                .atMost(ContainerRuntimeContract.TIMEOUT)
+                .until(() -> runtime().find(frozen).orElseThrow().phase() == ContainerSummary.Phase.RUNNING);
+        assertThat(output(frozen, "sleep 1; echo ran")).isEqualTo("ran");
+        assertThat(runtime().find(paused).orElseThrow().phase()).isEqualTo(ContainerSummary.Phase.PAUSED);
+        runtime().resume(paused);
     }
 
     @Test

@@ -1,0 +1,73 @@
+package dev.muster.worker.runtime.containerd;
+
+import dev.muster.worker.runtime.RuntimeFailure;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Pauses and resumes containers. A freeze must end also if this process dies or hangs, so a small process waits beside
+ * each one, and then resumes the container with containerd's own command. Thread-safe.
+ */
+final class Pauses implements AutoCloseable {
+    /** Its input ends with this process. A pause that was under way gets a second to take effect. */
+    private static final String GUARD =
+            "timeout 30 cat; sleep 1; exec ctr --address \"$0\" --namespace \"$1\" tasks resume \"$2\"";
+
+    private final ContainerTasks tasks;
+    private final CommandStarts commands;
+    private final ContainerdConfig config;
+    private final Map<String, Process> guards = new ConcurrentHashMap<>();
+
+    Pauses(ContainerTasks tasks, CommandStarts commands, ContainerdConfig config) {
+        this.tasks = tasks;
+        this.commands = commands;
+        this.config = config;
+    }
+
+    void pause(String containerId) {
+        try {
+            commands.close(containerId);
+            tasks.pause(containerId);
+        } finally {
+            commands.open(containerId);
+        }
+    }
+
+    void freeze(String containerId) {
+        commands.close(containerId);
+        var guard = new ProcessBuilder(
+                        "setsid", "sh", "-c", GUARD, config.socket().toString(), config.namespace(), containerId)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        try {
+            guards.put(containerId, guard.start());
+        } catch (IOException e) {
+            throw new RuntimeFailure(
+                    RuntimeFailure.Kind.INTERNAL, "cannot pause container " + containerId + ": " + e.getMessage(), e);
+        }
+        tasks.pause(containerId);
+    }
+
+    void resume(String containerId) {
+        try {
+            tasks.resume(containerId);
+        } finally {
+            Optional.ofNullable(guards.remove(containerId)).ifPresent(Process::destroyForcibly);
+            commands.open(containerId);
+        }
+    }
+
+    /** Containers that are still frozen go on in a moment. */
+    @Override
+    public void close() {
+        for (var guard : guards.values()) {
+            try {
+                guard.getOutputStream().close();
+            } catch (IOException _) {
+                // It has ended already.
+            }
+        }
+    }
+}
