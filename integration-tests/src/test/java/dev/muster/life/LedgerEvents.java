@@ -262,9 +262,18 @@ final class LedgerEvents {
         server.start();
     }
 
-    /** The database serves on, also after its node counts as down. */
+    /** The database serves on, also after its node counts as down, and if the daemon has died while it made a copy. */
     private void awaitDaemon() {
-        takeAway("kill", ledger.home());
+        int home = ledger.home();
+        if (random.nextBoolean()) {
+            // During the next standby copy, if that comes in time.
+            life.type(
+                    home,
+                    "timeout 25 sh -c 'until [ -s /run/muster/frozen ]; do sleep 0.05; done' && sleep 0.2"
+                            + " && kill -STOP $(cat "
+                            + life.cluster.dir().resolve("hosts/node-" + home + "/musterd.pid") + ")");
+        }
+        takeAway("kill", home);
         awaitAdvice();
         ledger.awaitWrites();
         if (!disturbed) {
