@@ -78,7 +78,7 @@ final class Ledger {
     private static final String PSQL =
             "psql -qAt -v ON_ERROR_STOP=1 'host=db user=postgres connect_timeout=2 tcp_user_timeout=3000 keepalives_idle=1 keepalives_interval=1'";
 
-    /** Without the templates, a copy has a third of the size. */
+    /** Drops the template databases, so that copies are smaller. */
     private static final String MIGRATE = """
         until $PSQL -c 'update pg_database set datistemplate = false' \\
             -c 'drop database if exists template0' -c 'drop database if exists template1' \\

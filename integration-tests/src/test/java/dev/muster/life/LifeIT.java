@@ -5,7 +5,10 @@ import dev.muster.cluster.TestCluster;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** A short life, with each kind of event once, in the order that the seed gives. {@code deploy/life.sh} runs longer ones. */
+/**
+ * A short life, with each kind of event once and half of the ledger's kinds, in the order that the seed gives.
+ * {@code deploy/life.sh} runs longer ones.
+ */
 @OnCluster(managers = Model.MANAGERS, workers = 1, daemons = Life.DAEMON_OPTIONS)
 class LifeIT {
     @Test

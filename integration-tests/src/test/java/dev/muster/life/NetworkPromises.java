@@ -77,7 +77,7 @@ final class NetworkPromises {
                         .getOrDefault(server, List.of())
                         .forEach(address -> questions.add(new Question("try " + address, servers, false)));
             }
-            // A task that has its data on a silent host may still run, so it is named while there is no other.
+            // A task with its data on a lost host may still run, so DNS keeps it while there is no other.
             boolean kept = shared && servers.isEmpty() && server.hasVolume() && model.off != Model.NO_HOST;
             if (server != Service.ALONE && !kept) {
                 questions.add(new Question("tcp tasks." + server + " 8000", servers, true));

@@ -87,8 +87,8 @@ public interface ContainerRuntime extends AutoCloseable {
     void pause(String containerId);
 
     /**
-     * A pause of a few seconds, for whose end new commands wait, and which ends if this process does. {@link #resume} must
-     * follow, also if this fails.
+     * Pauses a container for a few seconds. New commands wait meanwhile. The pause ends if this process ends.
+     * {@link #resume} must follow, also if this call fails.
      */
     default void freeze(String containerId) {
         pause(containerId);
