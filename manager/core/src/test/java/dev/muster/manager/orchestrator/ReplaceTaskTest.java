@@ -69,4 +69,27 @@ class ReplaceTaskTest {
     void replacesTheTaskOfAGlobalServiceOnItsNode() {
         replacesOnlyOneOfTwo(Specs.global("web"), 1, 2);
     }
+
+    @Test
+    void aTaskThatReplacesAWaitingOneWaitsForTheSameTask() {
+        cluster.nodes(1);
+        cluster.agents().times(Duration.ZERO, Duration.ofSeconds(30));
+        cluster.create(Specs.replicated("web", 1));
+        cluster.run(Duration.ofSeconds(5));
+        Task stopping = active().getFirst();
+        cluster.update("web", spec -> Specs.image(spec, "web:2"));
+        cluster.run(Duration.ofSeconds(3));
+        Task waiting = active().getFirst();
+        assertThat(waiting.getReplaces()).isEqualTo(stopping.getId());
+
+        cluster.replace(waiting.toBuilder().setReplaceRequested(true).build());
+        cluster.run(Duration.ofSeconds(3));
+
+        assertThat(active()).singleElement().satisfies(next -> {
+            assertThat(next.getId()).isNotEqualTo(waiting.getId());
+            assertThat(next.getReplaces()).isEqualTo(stopping.getId());
+        });
+        cluster.run(Duration.ofMinutes(1));
+        assertThat(active()).singleElement().matches(TaskStates::up);
+    }
 }

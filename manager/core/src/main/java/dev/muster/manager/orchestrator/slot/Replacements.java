@@ -54,9 +54,18 @@ public final class Replacements {
 
     /** The same task, to start at this time or later: after the slot's old task if that still runs, else after this one. */
     public Task.Builder after(Service service, Task earlier, Instant notBefore) {
-        var leaving =
-                SlotTasks.around(state, service, earlier).waitingBeside(earlier).orElse(earlier);
+        var leaving = SlotTasks.around(state, service, earlier)
+                .waitingBeside(earlier)
+                .or(() -> awaitedBy(earlier))
+                .orElse(earlier);
         return NewTasks.after(of(service, earlier), leaving, notBefore);
+    }
+
+    /** The stopping task whose end this one waits for. It holds the slot's ports and devices longer than this one. */
+    private Optional<Task> awaitedBy(Task task) {
+        return state.task(task.getReplaces())
+                .filter(old -> task.getDesiredState() == TaskState.TASK_READY)
+                .filter(old -> TaskStates.holds(old) && !TaskStates.active(old));
     }
 
     /** Gives a new task the revision with which the earlier task's work goes on, and frees it from dependencies. */
