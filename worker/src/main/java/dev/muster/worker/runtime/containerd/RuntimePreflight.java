@@ -55,6 +55,14 @@ public final class RuntimePreflight {
                     "The kernel has AppArmor, and there is no program to load profiles, so containers run without one.",
                     "Install it: apt-get install apparmor."));
         }
+        if (Programs.find("ctr", path).isEmpty()) {
+            result.add(new PreflightFinding(
+                    Severity.WARNING,
+                    "ctr",
+                    "The program ctr is not installed. If this daemon dies while it copies a volume, the volume's"
+                            + " containers stay paused until it starts again.",
+                    "Install it: apt-get install containerd."));
+        }
         if (config.initBinary().isEmpty()) {
             result.add(new PreflightFinding(
                     Severity.WARNING,

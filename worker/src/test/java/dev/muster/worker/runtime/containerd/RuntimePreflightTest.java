@@ -63,4 +63,17 @@ class RuntimePreflightTest {
                 .extracting(PreflightFinding::check)
                 .doesNotContain("init");
     }
+
+    @Test
+    void missesCtrAlsoWithAnExternalContainerd() throws IOException {
+        var config = config(Optional.of(Path.of("/run/other.sock")), Optional.empty());
+        assertThat(RuntimePreflight.inDirectories(config, directory.toString()))
+                .extracting(PreflightFinding::check)
+                .contains("ctr");
+        Path ctr = Files.createFile(directory.resolve("ctr"));
+        Files.setPosixFilePermissions(ctr, PosixFilePermissions.fromString("rwx------"));
+        assertThat(RuntimePreflight.inDirectories(config, directory.toString()))
+                .extracting(PreflightFinding::check)
+                .doesNotContain("ctr");
+    }
 }
