@@ -152,6 +152,7 @@ public final class Agent implements AutoCloseable {
             if (connection != null) {
                 throw new IllegalStateException("the agent is already connected or connecting");
             }
+            var sessionFile = new SessionFile(node.journal());
             var parts = new ManagerConnection.Parts(
                     memory,
                     applier,
@@ -163,8 +164,8 @@ public final class Agent implements AutoCloseable {
                     node.csi(),
                     node.images().shared(),
                     node.proxy(),
-                    node.journal(),
-                    this::describe,
+                    sessionFile,
+                    () -> describe(sessionFile),
                     usage,
                     this::resend,
                     node.nanoClock(),
@@ -174,8 +175,8 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    private NodeDescription describe() {
-        var described = description.get().toBuilder().addAllProblems(applier.problems());
+    private NodeDescription describe(SessionFile sessionFile) {
+        var described = description.get().toBuilder().addAllProblems(applier.problems(sessionFile.retry()));
         node.proxy().status().ifPresent(described::setProxy);
         return described.build();
     }

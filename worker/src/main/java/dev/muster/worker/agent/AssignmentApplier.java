@@ -332,9 +332,10 @@ final class AssignmentApplier implements AutoCloseable {
         }
     }
 
-    /** What this node cannot apply at the moment, within the size that managers keep. Any thread. */
-    List<NodeProblem> problems() {
-        return Stream.of(lastFailure.problem().stream().toList(), networks.problems(), controllers.problems())
+    /** What this node cannot apply at the moment, and one other problem, within the size that managers keep. Any thread. */
+    List<NodeProblem> problems(Optional<NodeProblem> other) {
+        var own = Stream.concat(lastFailure.problem().stream(), other.stream()).toList();
+        return Stream.of(own, networks.problems(), controllers.problems())
                 .flatMap(List::stream)
                 .limit(MAX_PROBLEMS)
                 .map(problem -> problem.toBuilder()

@@ -11,7 +11,6 @@ import dev.muster.api.SessionRequest;
 import dev.muster.worker.agent.AssignmentApplier.NetworkSettings;
 import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.image.ClusterImages;
-import dev.muster.worker.journal.Journal;
 import dev.muster.worker.journal.JournalFailure;
 import dev.muster.worker.route.RouteProxy;
 import dev.muster.worker.storage.StorageExecutor;
@@ -54,7 +53,7 @@ final class ManagerConnection implements AgentSession.Owner {
             CsiNode csi,
             ClusterImages images,
             RouteProxy proxy,
-            Journal journal,
+            SessionFile sessionFile,
             Supplier<NodeDescription> description,
             Supplier<NodeUsage> usage,
             Consumer<AssignmentSet> resend,
@@ -211,7 +210,7 @@ final class ManagerConnection implements AgentSession.Owner {
         parts.applier().settings(settings(now), now.getDefaultLogDriver());
         parts.applier().closeToContainers(UserEndpoints.closed(now.getManagersList()));
         if (!now.equals(before)) {
-            parts.journal().saveSession(now);
+            parts.sessionFile().save(now);
         }
         notifyListener(before, now);
     }

@@ -16,6 +16,7 @@ import dev.muster.api.Durations;
 import dev.muster.api.Peer;
 import dev.muster.api.TrustRule;
 import io.grpc.Status;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -93,6 +94,25 @@ class AgentConnectionTest {
         node.restart();
 
         assertThat(node.agent.trustRules()).containsExactly(rule);
+    }
+
+    @Test
+    void staysConnectedAndSaysSoWhileTheSettingsCannotBeSaved() throws Exception {
+        Path obstacle = Files.createDirectories(directory.resolve("journal/session.new/obstacle"));
+        var manager = node.manager();
+        node.connect(manager.address());
+        await("the problem", () -> !manager.descriptions.isEmpty());
+        assertThat(manager.descriptions.getLast().getDescription().getProblemsList())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.getMessage()).contains("not saved", "could not write"));
+
+        Files.delete(obstacle);
+
+        await(
+                "no problem",
+                () -> manager.descriptions.getLast().getDescription().getProblemsCount() == 0);
+        assertThat(node.lab.journal.session()).isPresent();
+        assertThat(manager.sessions).hasSize(1);
     }
 
     @Test
