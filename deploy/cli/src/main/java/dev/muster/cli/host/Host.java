@@ -1,5 +1,6 @@
 package dev.muster.cli.host;
 
+import dev.muster.api.JoinRequest;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeInfoResponse;
@@ -8,6 +9,7 @@ import dev.muster.cli.command.Subprocess;
 import dev.muster.cli.host.Packages.Deb;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonAddress;
+import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -75,6 +78,23 @@ record Host(Optional<Target> target, LongSupplier nanos) {
 
     static NodeInfoResponse status(Daemon daemon) {
         return daemon.call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
+    }
+
+    /**
+     * Returns the id of the new node. A busy cluster may admit the host, and need longer for the rest than the daemon
+     * waits. The daemon continues then, so that is only a warning.
+     */
+    static String join(Daemon daemon, JoinRequest request, Consumer<String> warn) {
+        try {
+            return daemon.call(NodeCalls.join(), request).getNodeId();
+        } catch (DaemonFailure failure) {
+            String id = failure.code().equals("unavailable") ? status(daemon).getNodeId() : "";
+            if (id.isEmpty()) {
+                throw failure;
+            }
+            warn.accept(failure.daemonMessage());
+            return id;
+        }
     }
 
     private String run(String script, List<String> arguments, List<Path> input, Duration limit, String what) {

@@ -214,7 +214,7 @@ public final class NodeAdd {
                     .addRemoteAddresses(manager.getManagerStatus().getAddress())
                     .setToken(token)
                     .build();
-            return daemon.call(NodeCalls.join(), request).getNodeId();
+            return Host.join(daemon, request, warning -> report.warning(target.name(), warning));
         }
     }
 

@@ -3,13 +3,20 @@ package dev.muster.cli.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.JoinRequest;
+import dev.muster.api.NodeCalls;
+import dev.muster.api.NodeInfoResponse;
+import dev.muster.cli.FakeDaemon;
 import dev.muster.cli.Run;
 import dev.muster.cli.command.Subprocess;
 import dev.muster.cli.console.Console.Terminal;
+import dev.muster.cli.transport.Daemon;
+import dev.muster.cli.transport.DaemonAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,5 +101,27 @@ class HostTest {
         Run run = Run.of(List.of(("node " + line).split(" ")), "", environment, directory, Terminal.NONE);
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.err()).contains(message);
+    }
+
+    @Test
+    void aJoinThatContinuesAfterItsTimeLimitHasNotFailed() {
+        var request = JoinRequest.getDefaultInstance();
+        var warnings = new ArrayList<String>();
+        try (var host = FakeDaemon.start().refuse(NodeCalls.join(), 503, "unavailable", "Timeout was reached");
+                var daemon = new Daemon(
+                        () -> DaemonAddress.parse(host.host(), Optional.empty()),
+                        System::nanoTime,
+                        Duration.ofMinutes(1))) {
+            host.on(NodeCalls.nodeInfo(), NodeInfoResponse.getDefaultInstance());
+            assertThatThrownBy(() -> Host.join(daemon, request, warnings::add)).hasMessageContaining("Timeout");
+            assertThat(warnings).isEmpty();
+
+            host.on(
+                    NodeCalls.nodeInfo(),
+                    NodeInfoResponse.newBuilder().setNodeId("n2").build());
+
+            assertThat(Host.join(daemon, request, warnings::add)).isEqualTo("n2");
+            assertThat(warnings).containsExactly("Timeout was reached");
+        }
     }
 }
