@@ -11,6 +11,7 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import java.time.Duration;
 import java.util.List;
@@ -226,6 +227,42 @@ class GlobalAndJobScenarioTest {
         assertThat(cluster.tasks("job"))
                 .filteredOn(task -> task.getStatus().getState() == TaskState.TASK_COMPLETE)
                 .hasSize(1);
+    }
+
+    @Test
+    void aJobTaskThatCompletesWhileItIsMovedIsNotRunAgain() {
+        cluster.agents().times(Duration.ofSeconds(1), Duration.ofSeconds(8));
+        var first = firstOfTwoInTurn();
+        cluster.availability(first.getNodeId(), Availability.AVAILABILITY_DRAIN);
+        cluster.run(Duration.ofSeconds(1));
+        reportComplete(first);
+        cluster.run(LONG);
+        assertThat(complete()).hasSize(2);
+    }
+
+    @Test
+    void aReplacementCountsAsRunningAlsoIfTheLostTaskHasCompleted() {
+        var first = firstOfTwoInTurn();
+        cluster.nodeState(first.getNodeId(), NodeState.NODE_DOWN);
+        cluster.run(Duration.ofSeconds(2));
+        reportComplete(first);
+        cluster.run(LONG);
+        assertThat(complete()).hasSize(3);
+    }
+
+    /** Starts a job of two tasks that must run one after the other, and returns the first when it runs. */
+    private Task firstOfTwoInTurn() {
+        cluster.create(job(1, 2));
+        cluster.always(() ->
+                assertThat(cluster.tasks("job")).filteredOn(TaskStates::active).hasSizeLessThanOrEqualTo(1));
+        cluster.run(Duration.ofSeconds(2));
+        return cluster.tasks("job").getFirst();
+    }
+
+    private void reportComplete(Task task) {
+        var now = cluster.state().task(task.getId()).orElseThrow().toBuilder();
+        now.getStatusBuilder().setState(TaskState.TASK_COMPLETE);
+        cluster.replace(now.build());
     }
 
     @Test

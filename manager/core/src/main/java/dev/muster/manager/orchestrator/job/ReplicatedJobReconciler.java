@@ -89,7 +89,8 @@ public final class ReplicatedJobReconciler implements ControlLoop {
             } else if (slot.furthest().isPresent()) {
                 leaving.put(slot.slot().number(), slot);
             }
-            if (progress == JobSlot.ACTIVE) {
+            // Also in a complete slot: a lost node may report the completion while the replacement runs.
+            if (present.tasks().stream().anyMatch(JobSlot::isActive)) {
                 active++;
             }
         }

@@ -72,7 +72,14 @@ public final class StartReconciler implements ControlLoop {
                     || isOfEarlierIteration(service.get(), task)) {
                 continue;
             }
-            var old = SlotTasks.around(state, service.get(), task).waitingBeside(task);
+            var slot = SlotTasks.around(state, service.get(), task);
+            if (Mode.of(service.get()).job() && isDone(slot, task)) {
+                changeSets.add(new ChangeSetBuilder(now, name())
+                        .update(NewTasks.desire(task, TaskState.TASK_REMOVE))
+                        .build());
+                continue;
+            }
+            var old = slot.waitingBeside(task);
             if (old.isPresent() && !mayTakeOver(state, service.get(), task, old.get())) {
                 continue;
             }
@@ -114,6 +121,13 @@ public final class StartReconciler implements ControlLoop {
     private static boolean isOfEarlierIteration(Service service, Task task) {
         return Mode.of(service).job()
                 && task.getJobIteration() != service.getJobStatus().getIteration();
+    }
+
+    /** Whether the job's task is not needed any more: the task that it replaces has completed after all. */
+    private static boolean isDone(SlotTasks slot, Task task) {
+        return slot.tasks().stream()
+                .anyMatch(other -> other.getJobIteration() == task.getJobIteration()
+                        && other.getStatus().getState() == TaskState.TASK_COMPLETE);
     }
 
     /** The latest time at which the task starts, given the current state. */
