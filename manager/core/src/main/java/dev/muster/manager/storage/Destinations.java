@@ -1,5 +1,6 @@
 package dev.muster.manager.storage;
 
+import com.google.protobuf.Timestamp;
 import dev.muster.api.Node;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
@@ -31,7 +32,8 @@ import java.util.stream.Stream;
 
 /** Judges nodes as the home of volumes, and remembers what earlier choices will need there. One thread. */
 public final class Destinations {
-    private static final Duration LISTED_AFTER_MOVE = Duration.ofSeconds(30);
+    /** A node lists a volume that it has set aside until its next heartbeat. */
+    private static final Duration STILL_LISTED = Duration.ofSeconds(30);
 
     private final ClusterState state;
     private final Instant now;
@@ -99,16 +101,22 @@ public final class Destinations {
                                 + " of its own; if it is not needed, run muster volume rm " + name + " there"));
     }
 
-    /** A node lists a volume for a few seconds after it has set it aside. */
+    /** An outdated copy that the node sets aside, or has just set aside, does not count. The node checks again itself. */
     private boolean hasOwn(String name, String nodeId) {
-        var volume = state.volumes().getOrDefault(name, Volume.getDefaultInstance());
-        boolean justLeft =
-                Timestamps.instant(volume.getHomedAt()).plus(LISTED_AFTER_MOVE).isAfter(now)
-                        && state.operations().values().stream()
-                                .anyMatch(one -> one.getType() == StorageOperation.Type.MOVE
-                                        && one.getFrom().equals(nodeId)
-                                        && StorageOperations.names(one).contains(name));
-        return state.nodesWithVolume(name).contains(nodeId) && !justLeft;
+        var setAsideAt = state.volumes()
+                .getOrDefault(name, Volume.getDefaultInstance())
+                .getSetAsideAtOrDefault(nodeId, Timestamp.getDefaultInstance());
+        return state.nodesWithVolume(name).contains(nodeId)
+                && !mayStillBeListed(setAsideAt, now)
+                && state.operations().values().stream()
+                        .noneMatch(one -> one.getType() == StorageOperation.Type.RETIRE
+                                && !one.getRetire().getStandby()
+                                && one.getTo().equals(nodeId)
+                                && StorageOperations.names(one).contains(name));
+    }
+
+    static boolean mayStillBeListed(Timestamp setAsideAt, Instant now) {
+        return Timestamps.instant(setAsideAt).plus(STILL_LISTED).isAfter(now);
     }
 
     /** A port in host mode that a task or a process of the node has, or that an earlier choice needs there. */

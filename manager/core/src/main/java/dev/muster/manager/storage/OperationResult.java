@@ -14,6 +14,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -29,7 +30,8 @@ record OperationResult(
             case BACKUP -> records(this::backedUp);
             case STANDBY -> records(this::copied);
             case PRUNE -> pruned();
-            case RETIRE, UNRECOGNIZED -> {}
+            case RETIRE -> records(this::retired);
+            case UNRECOGNIZED -> {}
         }
     }
 
@@ -84,6 +86,16 @@ record OperationResult(
         });
         if (!operation.getFrom().equals(to)) {
             retire(operation.getVolumesList(), operation.getFrom(), RetireWork.newBuilder());
+        }
+    }
+
+    private void retired(Volume.Builder volume) {
+        if (!operation.getRetire().getStandby()) {
+            var times = new TreeMap<>(volume.getSetAsideAtMap());
+            times.values().removeIf(time -> !Destinations.mayStillBeListed(time, changes.at()));
+            volume.clearSetAsideAt()
+                    .putAllSetAsideAt(times)
+                    .putSetAsideAt(operation.getTo(), Timestamps.of(changes.at()));
         }
     }
 

@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens while the node of a volume is down, and what users are told. */
 class LostHomeTest {
@@ -66,6 +68,39 @@ class LostHomeTest {
         assertThat(stored(begun).getType()).isEqualTo(StorageOperation.Type.PROMOTE);
         assertThat(stored(begun).getStep()).isEqualTo(StorageOperation.Step.DONE);
         assertThat(cluster.task("db").getNodeId()).isEqualTo(standby);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aVolumeMayMoveBackWhileItsFormerHomeStillListsIt(boolean setAside) {
+        promoteAndReturn(setAside);
+
+        var move = cluster.move("data", home);
+        cluster.succeed();
+
+        assertThat(stored(move).getStep()).isEqualTo(StorageOperation.Step.DONE);
+        assertThat(cluster.task("db").getNodeId()).isEqualTo(home);
+    }
+
+    @Test
+    void aVolumeThatAFormerHomeListsMuchLaterIsItsOwn() {
+        promoteAndReturn(true);
+        cluster.run(Duration.ofMinutes(1));
+
+        assertThatThrownBy(() -> cluster.move("data", home)).hasMessageContaining("has a volume data of its own");
+    }
+
+    /** The former home comes back, and lists the volume. */
+    private void promoteAndReturn(boolean setAside) {
+        lose("10s");
+        cluster.calls.promote(PROMOTE);
+        cluster.succeed();
+        cluster.run(Duration.ofMinutes(1));
+        cluster.simulation.nodeState(home, NodeState.NODE_READY);
+        if (setAside) {
+            cluster.succeed();
+        }
+        cluster.report(home, "data", true);
     }
 
     @Test
