@@ -81,8 +81,8 @@ record Host(Optional<Target> target, LongSupplier nanos) {
     }
 
     /**
-     * Returns the id of the new node. A busy cluster may admit the host, and need longer for the rest than the daemon
-     * waits. The daemon continues then, so that is only a warning.
+     * Joins, and returns the id of the new node. If the cluster has admitted the host but the join is slow, the daemon
+     * reports a timeout and keeps trying. That is only a warning.
      */
     static String join(Daemon daemon, JoinRequest request, Consumer<String> warn) {
         try {

@@ -123,7 +123,7 @@ public final class StartReconciler implements ControlLoop {
                 && task.getJobIteration() != service.getJobStatus().getIteration();
     }
 
-    /** Whether the job's task is not needed any more: the task that it replaces has completed after all. */
+    /** Whether another task of the job's slot and iteration has completed, so that this task is not needed. */
     private static boolean isDone(SlotTasks slot, Task task) {
         return slot.tasks().stream()
                 .anyMatch(other -> other.getJobIteration() == task.getJobIteration()

@@ -52,7 +52,7 @@ public final class Replacements {
         return earlier.hasRestarts() ? task.setRestarts(earlier.getRestarts()) : task;
     }
 
-    /** The same task, to start at this time or later: after the slot's old task if that still runs, else after this one. */
+    /** The same task, to start at this time or later: after the slot's old task if it has not ended, else after this one. */
     public Task.Builder after(Service service, Task earlier, Instant notBefore) {
         var leaving = SlotTasks.around(state, service, earlier)
                 .waitingBeside(earlier)
