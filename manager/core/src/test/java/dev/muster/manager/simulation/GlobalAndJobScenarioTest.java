@@ -235,7 +235,7 @@ class GlobalAndJobScenarioTest {
         var first = firstOfTwoInTurn();
         cluster.availability(first.getNodeId(), Availability.AVAILABILITY_DRAIN);
         cluster.run(Duration.ofSeconds(1));
-        reportComplete(first);
+        report(first, TaskState.TASK_COMPLETE);
         cluster.run(LONG);
         assertThat(complete()).hasSize(2);
     }
@@ -245,7 +245,7 @@ class GlobalAndJobScenarioTest {
         var first = firstOfTwoInTurn();
         cluster.nodeState(first.getNodeId(), NodeState.NODE_DOWN);
         cluster.run(Duration.ofSeconds(2));
-        reportComplete(first);
+        report(first, TaskState.TASK_COMPLETE);
         cluster.run(LONG);
         assertThat(complete()).hasSize(3);
     }
@@ -259,9 +259,9 @@ class GlobalAndJobScenarioTest {
         return cluster.tasks("job").getFirst();
     }
 
-    private void reportComplete(Task task) {
+    private void report(Task task, TaskState state) {
         var now = cluster.state().task(task.getId()).orElseThrow().toBuilder();
-        now.getStatusBuilder().setState(TaskState.TASK_COMPLETE);
+        now.getStatusBuilder().setState(state);
         cluster.replace(now.build());
     }
 
@@ -277,6 +277,18 @@ class GlobalAndJobScenarioTest {
         assertThat(complete()).containsExactlyInAnyOrder("node1", "node2", "node3", "node4");
         cluster.changeLeader();
         cluster.run(LONG);
+        assertThat(cluster.tasks("job")).hasSize(4);
+    }
+
+    @Test
+    void aGlobalJobIsTriedAgainOnOneNodeAfterItHasCompletedOnTheOthers() {
+        cluster.create(Specs.image(Specs.service("job").setGlobalJob(GlobalJobMode.getDefaultInstance()), "batch"));
+        cluster.run(Duration.ofSeconds(2));
+        for (var task : List.copyOf(cluster.tasks("job"))) {
+            report(task, task.getNodeId().equals("node1") ? TaskState.TASK_FAILED : TaskState.TASK_COMPLETE);
+        }
+        cluster.run(LONG);
+        assertThat(complete()).containsExactlyInAnyOrder("node1", "node2", "node3");
         assertThat(cluster.tasks("job")).hasSize(4);
     }
 
