@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a command in a container does with its streams, on real containers. */
@@ -125,6 +126,19 @@ interface CommandContract {
         assertThat(output(frozen, "sleep 1; echo ran")).isEqualTo("ran");
         assertThat(runtime().find(paused).orElseThrow().phase()).isEqualTo(ContainerSummary.Phase.PAUSED);
         runtime().resume(paused);
+    }
+
+    @Test
+    @Tag("long")
+    default void aFreezeEndsWhileItsProcessHangs() {
+        String id = started(ContainerSpec.getDefaultInstance());
+        try (var hanging = reopened()) {
+            hanging.freeze(id);
+            assertThat(runtime().find(id).orElseThrow().phase()).isEqualTo(ContainerSummary.Phase.PAUSED);
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(2))
+                    .until(() -> runtime().find(id).orElseThrow().phase() == ContainerSummary.Phase.RUNNING);
+        }
     }
 
     @Test
