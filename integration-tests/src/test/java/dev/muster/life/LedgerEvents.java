@@ -215,6 +215,10 @@ final class LedgerEvents {
                         .type(life.model.manager(), "muster volume status --format '{{.Standby}}'")
                         .ok())
                 .contains("second"));
+        if (!disturbed && random.nextBoolean()) {
+            // What the move leaves behind may still be the newest copy.
+            operate("move " + Ledger.VOLUME + " node-" + otherHost());
+        }
         var cutAt = InstantSource.system().instant();
         takeAway("poweroff", ledger.home());
         var advice = awaitAdvice();

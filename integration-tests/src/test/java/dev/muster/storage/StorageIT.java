@@ -94,6 +94,25 @@ class StorageIT {
 
     @Test
     @Order(4)
+    void whatAMoveHasLeftBehindTakesOverIfTheNewHomeIsLost() {
+        var before = shop.acknowledged();
+        shop.type("muster volume move shop_db node-3").ok();
+        cluster.host("poweroff", 3);
+        Eventually.within(
+                Shop.SOON,
+                () -> assertThat(shop.type("docker service ps --no-trunc shop_db")
+                                .ok())
+                        .contains("is on node-3, which is down; node-2 has a copy from"));
+
+        assertThat(shop.type("muster volume restore --missing").err()).contains("gets the old copy of");
+        shop.requireWrites(2, before);
+        shop.forgetWrites();
+        cluster.host("start", 3);
+        shop.awaitOnlyCopy(2);
+    }
+
+    @Test
+    @Order(5)
     void aStandbyCopyTakesOverAndTheHostThatReturnsGivesUpItsData() {
         var before = shop.acknowledged();
         shop.deploy(BACKUPS + ", muster.standby: 10s", "1s");
@@ -122,7 +141,7 @@ class StorageIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void twoCommandsBringEverythingBackAfterAllHostsAreLost() {
         var before = shop.acknowledged();
         shop.type("docker pull busybox && docker tag busybox own:1 && muster image share --from node own:1")

@@ -134,14 +134,14 @@ final class Installer {
         var name = volume.getName();
         if (order.getStandby()) {
             if (order.getSetAside()) {
-                setAside(name, layout.standby(volume));
+                setAside(volume, layout.standby(volume));
             }
             Disk.delete(layout.standby(name));
         } else if (Files.exists(layout.volume(name))
                 && (order.getInstalledBy().isEmpty() || isInstalled(name, order.getInstalledBy()))) {
             // Checking first spares a running container's health checks the holds.
             users.requireNone(List.of(name), false);
-            whileUnused(new TreeSet<>(Set.of(name)), () -> setAside(name, layout.volume(name)));
+            whileUnused(new TreeSet<>(Set.of(name)), () -> setAside(volume, layout.volume(name)));
             node.events().volume("destroy", name);
         }
     }
@@ -163,6 +163,16 @@ final class Installer {
         renameAll(aside(name, directory));
     }
 
+    /** In the place that the managers have chosen, if that is free. */
+    private void setAside(WorkVolume volume, Path directory) throws IOException {
+        var name = volume.getName();
+        if (volume.getAside().isEmpty() || Files.exists(layout.aside(volume).resolve(name))) {
+            setAside(name, directory);
+        } else if (Files.exists(directory)) {
+            renameAll(aside(name, directory, StorageLayout.create(layout.aside(volume))));
+        }
+    }
+
     /** No rename if there is no such directory. */
     private List<Rename> aside(String name, Path directory) throws IOException {
         if (!Files.exists(directory)) {
@@ -170,6 +180,10 @@ final class Installer {
         }
         var place = Files.createTempDirectory(
                 StorageLayout.create(layout.aside()), node.clock().instant().getEpochSecond() + "-");
+        return aside(name, directory, place);
+    }
+
+    private static List<Rename> aside(String name, Path directory, Path place) {
         LOG.log(Level.INFO, "the old data of volume {0} stays in {1} for a day", name, place);
         return List.of(new Rename(directory, place.resolve(name)));
     }

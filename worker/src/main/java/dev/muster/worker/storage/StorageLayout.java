@@ -50,13 +50,15 @@ public record StorageLayout(Path volumes) {
         return standby(volume.getName()).resolve(Integer.toString(volume.getDirectory()));
     }
 
-    /** The work's standby or incoming directories, by the volume's name. */
+    /** The work's standby or incoming directories, or the old copies that it names, by the volume's name. */
     Map<String, Path> copies(StorageWork work, boolean standby) {
         var copies = new TreeMap<String, Path>();
         work.getVolumesList()
                 .forEach(volume -> copies.put(
                         volume.getName(),
-                        standby ? standby(volume) : incoming(work.getOperationId(), volume.getName())));
+                        !volume.getAside().isEmpty()
+                                ? child(aside(volume), volume.getName())
+                                : standby ? standby(volume) : incoming(work.getOperationId(), volume.getName())));
         return copies;
     }
 
@@ -73,6 +75,11 @@ public record StorageLayout(Path volumes) {
     /** Holds the volumes that were replaced or have moved. */
     Path aside() {
         return root().resolve("aside");
+    }
+
+    /** The directory that the managers have chosen for an old copy. */
+    Path aside(WorkVolume volume) {
+        return child(aside(), volume.getAside());
     }
 
     /** Creates a directory with its parents, for root only: copies hold programs that set their user. */
@@ -93,6 +100,9 @@ public record StorageLayout(Path volumes) {
         var claims = new HashSet<Path>();
         for (var volume : work.getVolumesList()) {
             claims.addAll(claims(work, volume));
+            if (!volume.getAside().isEmpty()) {
+                claims.add(aside(volume));
+            }
         }
         return claims;
     }

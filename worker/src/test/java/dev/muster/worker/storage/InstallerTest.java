@@ -121,6 +121,19 @@ class InstallerTest {
     }
 
     @Test
+    void aVolumeThatWasSetAsideUnderANameCanBeInstalledAgain() throws Exception {
+        var work = work("db");
+        work.getVolumesBuilder(0).setAside("999999999999-move");
+        assertThat(node.run(work.setRetire(RetireWork.getDefaultInstance()))).isEmpty();
+        assertThat(layout.volume("db")).doesNotExist();
+
+        assertThat(node.run(work.setInstall(InstallWork.newBuilder().setStandby(true))))
+                .isEmpty();
+
+        assertThat(contents()).isEqualTo("old old /");
+    }
+
+    @Test
     void copiesAreDeletedWhenTheirTimeIsUp() throws Exception {
         var executor = new StorageExecutor(layout);
         var sweeper = new Sweeper(layout, executor);

@@ -14,11 +14,12 @@ import dev.muster.manager.state.NodeName;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Compares the copies of a volume. Every command and every piece of advice for a lost home asks here. Pure.
  *
- * @param standby empty if there is none, or its node is removed
+ * @param standby the newer of the standby copy and the old copy; one on a node that is down only if there is no other
  * @param backup the newest one at the present target
  */
 public record NewestCopy(
@@ -29,8 +30,11 @@ public record NewestCopy(
         return new NewestCopy(
                 state,
                 volume,
-                Optional.of(volume.getStandby())
-                        .filter(copy -> state.node(copy.getNodeId()).isPresent()),
+                Stream.of(volume.getStandby(), volume.getOldCopy())
+                        .filter(copy -> state.node(copy.getNodeId()).isPresent())
+                        .max(Comparator.comparing((StandbyCopy copy) ->
+                                        !NodeEligibility.unreachable(state.node(copy.getNodeId())))
+                                .thenComparing(copy -> Timestamps.instant(copy.getAt()))),
                 volume.getBackupsList().stream()
                         .filter(_ -> target)
                         .max(Comparator.comparing(one -> Timestamps.instant(one.getAt()))));
@@ -46,14 +50,33 @@ public record NewestCopy(
 
     /** Whether the standby copy is the newest, and its node is not down. */
     public boolean isUsableStandby() {
-        return isStandby()
-                && !NodeEligibility.unreachable(state.node(volume.getStandby().getNodeId()));
+        return isStandby() && !NodeEligibility.unreachable(state.node(standbyNode()));
+    }
+
+    /** The id of the node that has {@link #standby}; empty if there is none. */
+    public String standbyNode() {
+        return standby.map(StandbyCopy::getNodeId).orElse("");
     }
 
     /** Such as "the standby copy of 2026-01-02T03:00:00Z on node-3". */
     public String standbyText() {
-        return "the standby copy of "
-                + StorageOperations.time(volume.getStandby().getAt()) + " on " + standbyHost();
+        return text(standby.orElseThrow());
+    }
+
+    /** The text of a copy that is newer than {@link #standby}, but on a node that is down. */
+    public Optional<String> unreachableText() {
+        return Stream.of(volume.getStandby(), volume.getOldCopy())
+                .filter(copy -> state.node(copy.getNodeId()).isPresent()
+                        && Timestamps.instant(copy.getAt())
+                                .isAfter(
+                                        Timestamps.instant(standby.orElseThrow().getAt())))
+                .findFirst()
+                .map(this::text);
+    }
+
+    private String text(StandbyCopy copy) {
+        return (copy.getAside().isEmpty() ? "the standby copy of " : "the old copy of ")
+                + StorageOperations.time(copy.getAt()) + " on " + NodeName.of(state, copy.getNodeId());
     }
 
     public String backupText() {
@@ -75,11 +98,11 @@ public record NewestCopy(
                 + (home.isPresent() ? "down" : "removed") + "; ";
         if (isUsableStandby()) {
             return Optional.of(where + standbyHost() + " has a copy from "
-                    + age(volume.getStandby().getAt()) + ": muster volume promote " + name);
+                    + age(standby.orElseThrow().getAt()) + ": muster volume promote " + name);
         }
         var away = isStandby()
                 ? standbyHost() + ", which is down too, has a copy from "
-                        + age(volume.getStandby().getAt())
+                        + age(standby.orElseThrow().getAt())
                 : "";
         if (backup.isPresent()) {
             return Optional.of(where + (away.isEmpty() ? "" : away + "; ") + "there is a backup from "

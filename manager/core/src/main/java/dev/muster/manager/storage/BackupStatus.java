@@ -170,7 +170,8 @@ public final class BackupStatus {
             row.addProblems("standby copy failed: " + volume.getStandbyFailure().getMessage());
         } else if (VolumePolicies.standbyLate(volume, now)) {
             row.addProblems("standby copy overdue");
-        } else if (volume.getPolicy().hasStandby() && newest.standby().isEmpty()) {
+        } else if (volume.getPolicy().hasStandby()
+                && state.node(volume.getStandby().getNodeId()).isEmpty()) {
             row.addNotes("the standby copy is not made yet");
         }
         if (volume.hasPolicy() && NodeEligibility.unreachable(state.node(volume.getHome()))) {

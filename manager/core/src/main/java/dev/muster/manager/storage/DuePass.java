@@ -72,6 +72,12 @@ final class DuePass {
                 });
         due(StorageOperation.Type.STANDBY, DuePass::standbyAt).forEach(this::standby);
         idle(StorageOperation.Type.STANDBY).filter(Volume::hasStandby).toList().forEach(this::dropStandby);
+        idle(StorageOperation.Type.STANDBY)
+                .filter(volume -> volume.hasOldCopy() && reached(OldCopies.usableUntil(volume.getOldCopy())))
+                .toList()
+                .forEach(volume -> changeSets.add(new ChangeSetBuilder(now, origin)
+                        .update(volume.toBuilder().clearOldCopy().build())
+                        .build()));
         return new Decision(changeSets, wakeup);
     }
 
@@ -218,6 +224,10 @@ final class DuePass {
                         .noneMatch(volume.getId()::equals)) {
             var changes = new ChangeSetBuilder(now, origin);
             var next = volume.toBuilder();
+            if (deleted) {
+                OldCopies.of(state, volume.getStandby(), now, random)
+                        .ifPresent(copy -> next.setStandby(copy).setOldCopy(copy));
+            }
             Operations.retireStandby(state, next, deleted, changes, random);
             changeSets.add(changes.update(next.build()).build());
         }

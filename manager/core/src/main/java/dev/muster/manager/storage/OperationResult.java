@@ -3,6 +3,7 @@ package dev.muster.manager.storage;
 import dev.muster.api.BackupTarget;
 import dev.muster.api.Cluster;
 import dev.muster.api.RetireWork;
+import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageFailure;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperation.Step;
@@ -13,6 +14,7 @@ import dev.muster.manager.schedule.Schedule;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -42,7 +44,9 @@ record OperationResult(
                 records(Volume.Builder::clearHeldBy);
                 if (operation.getStep() != Step.WAITING && !OperationStep.irreversible(operation)) {
                     retire(
-                            operation.getVolumesList(),
+                            operation.getVolumesList().stream()
+                                    .map(one -> one.toBuilder().clearAside().build())
+                                    .toList(),
                             operation.getTo(),
                             RetireWork.newBuilder().setInstalledBy(operation.getId()));
                 }
@@ -76,16 +80,32 @@ record OperationResult(
 
     private void switched() {
         var to = operation.getTo();
-        boolean restored = operation.getType() == StorageOperation.Type.RESTORE;
+        boolean older = operation.getType() == StorageOperation.Type.RESTORE
+                || operation.getVolumesList().stream()
+                        .anyMatch(one -> !one.getAside().isEmpty());
+        // What a move leaves behind is the newest copy, until the next one is made.
+        var left = Optional.of(StandbyCopy.newBuilder()
+                        .setNodeId(operation.getFrom())
+                        .setAt(Timestamps.of(changes.at()))
+                        .build())
+                .filter(_ -> operation.getType() == StorageOperation.Type.MOVE)
+                .flatMap(copy -> OldCopies.of(state, copy, changes.at(), random));
         records(volume -> {
             Operations.homed(state, volume, to, changes.at()).clearHeldBy().clearStandbyFailure();
-            // The next standby copy would overwrite what was written after the backup.
-            if (restored || volume.getStandby().getNodeId().equals(to)) {
-                Operations.retireStandby(state, volume, restored, changes, random);
+            left.ifPresentOrElse(volume::setOldCopy, volume::clearOldCopy);
+            // The next standby copy would overwrite what was written after the backup or the old copy.
+            if (older || volume.getStandby().getNodeId().equals(to)) {
+                Operations.retireStandby(state, volume, older, changes, random);
             }
         });
         if (!operation.getFrom().equals(to)) {
-            retire(operation.getVolumesList(), operation.getFrom(), RetireWork.newBuilder());
+            var aside = left.map(StandbyCopy::getAside).orElse("");
+            retire(
+                    operation.getVolumesList().stream()
+                            .map(one -> one.toBuilder().setAside(aside).build())
+                            .toList(),
+                    operation.getFrom(),
+                    RetireWork.newBuilder());
         }
     }
 

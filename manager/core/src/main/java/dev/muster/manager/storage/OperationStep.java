@@ -5,6 +5,7 @@ import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
+import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageFailure;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperation.Step;
@@ -15,6 +16,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
+import dev.muster.manager.placement.NewestCopy;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.placement.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -161,14 +163,15 @@ public final class OperationStep {
         if (operation.getType() == StorageOperation.Type.PROMOTE) {
             // A copy that was under way may have been completed since the request.
             for (var volume : next.getVolumesBuilderList()) {
-                var copy = state.volumes()
-                        .getOrDefault(volume.getId(), Volume.getDefaultInstance())
-                        .getStandby();
+                var copy = NewestCopy.of(
+                                state, state.volumes().getOrDefault(volume.getId(), Volume.getDefaultInstance()))
+                        .standby()
+                        .orElse(StandbyCopy.getDefaultInstance());
                 if (!copy.getNodeId().equals(operation.getTo())) {
                     fail("the standby copy of " + volume.getName() + " is no longer on that node", "");
                     return;
                 }
-                volume.setDirectory(copy.getDirectory());
+                volume.setDirectory(copy.getDirectory()).setAside(copy.getAside());
             }
         }
         result.records(volume -> volume.setHeldBy(operation.getId()));

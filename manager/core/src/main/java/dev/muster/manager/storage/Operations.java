@@ -125,7 +125,8 @@ public final class Operations {
         var copy = WorkVolume.newBuilder()
                 .setId(volume.getId())
                 .setName(volume.getName())
-                .setDirectory(volume.getStandby().getDirectory());
+                .setDirectory(volume.getStandby().getDirectory())
+                .setAside(volume.getStandby().getAside());
         retire(
                 state,
                 List.of(copy.build()),

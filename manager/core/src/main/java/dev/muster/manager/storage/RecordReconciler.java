@@ -74,7 +74,8 @@ final class RecordReconciler implements ControlLoop {
                     decision = decision.orWakeAt(reportedBy(volume));
                 } else if (reviewed.hasPolicy()
                         || reviewed.getBackupsCount() + reviewed.getElsewhereCount() > 0
-                        || reviewed.hasStandby()) {
+                        || reviewed.hasStandby()
+                        || reviewed.hasOldCopy()) {
                     next.put(volume.getId(), reviewed.toBuilder().clearHome().build());
                 } else {
                     decision = decision.with(

@@ -103,6 +103,86 @@ class LostHomeTest {
         cluster.report(home, "data", true);
     }
 
+    /** A backup, and then a move. Returns the new home. */
+    private String backUpAndMove() {
+        cluster.deploy(mounting(replicated("db", 1), "data", Map.of("muster.backup", "@yearly")));
+        home = cluster.task("db").getNodeId();
+        cluster.calls.backup(BackupVolumeRequest.newBuilder().setName("data").build());
+        cluster.succeed();
+        cluster.move("data", cluster.other(home));
+        cluster.succeed();
+        return cluster.task("db").getNodeId();
+    }
+
+    @Test
+    void whatAMoveHasLeftBehindIsTheNewestCopyIfTheNewHomeIsLost() {
+        cluster.simulation.nodeState(backUpAndMove(), NodeState.NODE_DOWN);
+        cluster.run(Duration.ofSeconds(1));
+        var aside = cluster.volume("data").getOldCopy().getAside();
+        assertThat(cluster.task("db").getStatus().getErr())
+                .contains(home + " has a copy", "muster volume promote data");
+
+        var begun = cluster.calls.restore(MISSING);
+        cluster.succeed();
+
+        assertThat(begun.getWarningsList()).singleElement().asString().contains("gets the old copy of");
+        assertThat(stored(begun).getVolumes(0).getAside()).isNotEmpty().isEqualTo(aside);
+        assertThat(cluster.task("db").getNodeId()).isEqualTo(home);
+        assertThat(cluster.volume("data").hasOldCopy()).isFalse();
+    }
+
+    @Test
+    void aNewerStandbyCopyOnANodeThatIsDownIsNamedAndSetAsideIfTheOldCopyIsPromoted() {
+        lose("10s");
+        cluster.simulation.nodeState(home, NodeState.NODE_READY);
+        var standby = cluster.volume("data").getStandby().getNodeId();
+        var newHome = cluster.other(home, standby);
+        cluster.move("data", newHome);
+        cluster.succeed();
+        cluster.succeed();
+        cluster.simulation.nodeState(newHome, NodeState.NODE_DOWN);
+        cluster.simulation.nodeState(standby, NodeState.NODE_DOWN);
+
+        var begun = cluster.calls.restore(MISSING);
+        cluster.succeed();
+
+        assertThat(begun.getWarningsList())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("gets the old copy of"),
+                        second -> assertThat(second).contains("does not get the standby copy of"));
+        assertThat(cluster.work(standby))
+                .singleElement()
+                .matches(work -> work.getRetire().getSetAside());
+    }
+
+    @Test
+    void anOldCopyIsNotAdvisedAfterItsNodeHasDeletedIt() {
+        var newHome = backUpAndMove();
+        cluster.run(Duration.ofDays(1));
+        cluster.simulation.nodeState(newHome, NodeState.NODE_DOWN);
+        cluster.run(Duration.ofSeconds(1));
+        assertThat(cluster.task("db").getStatus().getErr()).contains("muster volume restore data");
+    }
+
+    @Test
+    void theStandbyCopyOfADeletedVolumeCanBePromoted() {
+        lose("10s");
+        var standby = cluster.volume("data").getStandby().getNodeId();
+        cluster.simulation.nodeState(home, NodeState.NODE_READY);
+        cluster.simulation.remove("db");
+        cluster.run(Duration.ofMinutes(3));
+        cluster.report(home, "data", false);
+        cluster.succeed();
+        assertThatThrownBy(() -> cluster.calls.restore(
+                        RestoreVolumeRequest.newBuilder().setName("data").build()))
+                .hasMessageContainingAll("has the old copy of", "muster volume promote data");
+
+        cluster.calls.promote(PROMOTE);
+        cluster.succeed();
+
+        assertThat(cluster.volume("data").getHome()).isEqualTo(standby);
+    }
+
     @Test
     void aNewerBackupIsAdvisedAndKeepsAPromotionFromBeginning() {
         lose("1h");

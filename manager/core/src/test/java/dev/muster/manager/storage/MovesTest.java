@@ -17,6 +17,7 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageReport;
 import dev.muster.api.StorageWork;
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateConfig;

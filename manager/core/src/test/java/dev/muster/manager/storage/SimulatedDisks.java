@@ -13,6 +13,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.WorkVolume;
 import dev.muster.manager.placement.VolumeRecords;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -171,13 +172,8 @@ final class SimulatedDisks {
             }
             case RECEIVE -> receive(node, work);
             case INSTALL ->
-                install(
-                        node,
-                        work,
-                        work.getInstall().getStandby()
-                                ? standby(node, work.getVolumes(0).getDirectory())
-                                : incoming);
-            case RETIRE -> retire(node, work.getRetire());
+                install(node, work, work.getInstall().getStandby() ? promoted(node, work.getVolumes(0)) : incoming);
+            case RETIRE -> retire(node, work.getRetire(), work.getVolumes(0));
             case SEND, PRUNE, KIND_NOT_SET -> {}
         }
         cluster.report(node, VOLUME, directories.containsKey(node));
@@ -206,7 +202,11 @@ final class SimulatedDisks {
         directories.remove(copy);
     }
 
-    private void retire(String node, RetireWork work) {
+    private void retire(String node, RetireWork work, WorkVolume volume) {
+        if (!volume.getAside().isEmpty()) {
+            directories.put(
+                    promoted(node, volume), read(work.getStandby() ? standby(node, volume.getDirectory()) : node));
+        }
         if (work.getStandby()) {
             directories.keySet().removeAll(List.of(standby(node, 0), standby(node, 1)));
         } else if (work.getInstalledBy().isEmpty()) {
@@ -216,6 +216,10 @@ final class SimulatedDisks {
 
     private BitSet read(String directory) {
         return (BitSet) directories.getOrDefault(directory, new BitSet()).clone();
+    }
+
+    private static String promoted(String node, WorkVolume volume) {
+        return volume.getAside().isEmpty() ? standby(node, volume.getDirectory()) : node + "/" + volume.getAside();
     }
 
     private static String standby(String node, int directory) {

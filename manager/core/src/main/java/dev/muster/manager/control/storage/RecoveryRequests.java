@@ -143,14 +143,15 @@ record RecoveryRequests(NewOperations begun) {
                 .toList();
         var nodeId = placeOfOthers(group).orElse(begun.nodeId(request.getNode()));
         for (var one : promoted) {
-            if (!nodeId.isEmpty() && !nodeId.equals(one.getStandby().getNodeId())) {
+            var newest = NewestCopy.of(begun.state, one);
+            if (!nodeId.isEmpty() && !nodeId.equals(newest.standbyNode())) {
                 throw refusal(
                         one,
                         "is to go to " + Operations.hostname(begun.state, nodeId) + ", but its newest copy is "
-                                + NewestCopy.of(begun.state, one).standbyText()
+                                + newest.standbyText()
                                 + ": promote it and move it afterwards, or choose a backup with --at");
             }
-            nodeId = one.getStandby().getNodeId();
+            nodeId = newest.standbyNode();
         }
         if (!restored.isEmpty()) {
             begun.requireTarget();
@@ -215,20 +216,23 @@ record RecoveryRequests(NewOperations begun) {
 
     void promote(PromoteVolumeRequest request) {
         var volume = begun.finder.recorded(request.getName());
-        if (!volume.hasStandby()) {
+        var to = NewestCopy.of(begun.state, volume).standbyNode();
+        if (to.isEmpty()) {
             throw refusal(volume, "has no standby copy");
         }
         if (!NodeEligibility.unreachable(begun.state.node(volume.getHome()))) {
             throw refusal(
                     volume,
                     "is on " + volume.getHomeName()
-                            + ", which is not down. A promotion would lose the newest writes: use muster volume move");
+                            + ", which is not down. A promotion would lose the newest writes: use muster volume move"
+                            + (begun.state.nodesWithVolume(volume.getName()).contains(volume.getHome())
+                                    ? ""
+                                    : ". If the volume was just deleted there, try again in two minutes"));
         }
-        var to = volume.getStandby().getNodeId();
         var group = begun.finder.group(volume);
         var volumes = group.records(begun.state).stream()
                 .filter(other -> other.getHome().equals(volume.getHome())
-                        && other.getStandby().getNodeId().equals(to))
+                        && NewestCopy.of(begun.state, other).standbyNode().equals(to))
                 .toList();
         begun.destination(volume, group, volumes, to);
         for (var one : volumes) {
@@ -246,7 +250,10 @@ record RecoveryRequests(NewOperations begun) {
 
     private void promote(VolumeGroup group, List<Volume> volumes, String to) {
         var oldest = volumes.stream()
-                .map(volume -> volume.getStandby().getAt())
+                .map(volume -> NewestCopy.of(begun.state, volume)
+                        .standby()
+                        .orElseThrow()
+                        .getAt())
                 .min(Comparator.comparing(Timestamps::instant));
         begun.begin(begun.of(StorageOperation.Type.PROMOTE, volumes, to).setDataAt(oldest.orElseThrow()), volumes);
         volumes.forEach(
@@ -261,6 +268,11 @@ record RecoveryRequests(NewOperations begun) {
                         + (begun.isLost(volume) ? " after it returns" : "") + ", in volumes/.storage/aside";
         begun.response.addWarnings(
                 "volume " + volume.getName() + " gets " + copy + ", and loses what was written after that" + kept);
+        NewestCopy.of(begun.state, volume)
+                .unreachableText()
+                .filter(_ -> begun.isLost(volume))
+                .ifPresent(other -> begun.response.addWarnings(
+                        "volume " + volume.getName() + " does not get " + other + ", which is down"));
     }
 
     /** Where volumes of the group are that were brought back before. */

@@ -48,11 +48,11 @@ public record VolumeCopies(
 
     public record Standby(Age at, String node) {
         static Optional<Standby> of(PageModel model, Volume volume) {
-            var copy = volume.getStandby();
-            return Optional.of(copy)
-                    .filter(_ -> volume.hasStandby())
-                    .map(_ ->
-                            new Standby(model.age(copy.getAt()), Operations.hostname(model.state(), copy.getNodeId())));
+            var state = model.state();
+            return (NodeEligibility.unreachable(state.node(volume.getHome()))
+                            ? NewestCopy.of(state, volume).standby()
+                            : Optional.of(volume.getStandby()).filter(_ -> volume.hasStandby()))
+                    .map(copy -> new Standby(model.age(copy.getAt()), Operations.hostname(state, copy.getNodeId())));
         }
     }
 
@@ -96,7 +96,7 @@ public record VolumeCopies(
                                 && !destinations.isEmpty()
                                 && CopyGap.of(group, volume.getName()).stream()
                                         .allMatch(gap -> gap.kind() == CopyGap.Kind.EXTERNAL),
-                        lost && volume.hasStandby()),
+                        lost && Standby.of(model, volume).isPresent()),
                 UsedBy.of(group.uses().stream()
                         .map(use -> UsedBy.name(use.service()))
                         .toList()),
