@@ -84,7 +84,25 @@ public record NewestCopy(
     }
 
     private String standbyHost() {
-        return NodeName.of(state, volume.getStandby().getNodeId());
+        return NodeName.of(state, standbyNode());
+    }
+
+    /** The id of the home's host, if it counts as lost but has joined again as a new node that still has the volume. */
+    public Optional<String> rejoined() {
+        return state.nodesWithVolume(volume.getName()).stream()
+                .filter(_ -> volume.getId().equals(volume.getName())
+                        && !volume.getHome().isEmpty()
+                        && NodeEligibility.unreachable(state.node(volume.getHome())))
+                .filter(id -> !NodeEligibility.unreachable(state.node(id))
+                        && NodeName.of(state, id).equals(volume.getHomeName()))
+                .findFirst();
+    }
+
+    /** For a volume whose host has {@link #rejoined}. */
+    public String rejoinedAdvice() {
+        return "is on " + volume.getHomeName()
+                + ", which has joined again as a new node; to use its data there: muster volume forget "
+                + volume.getName();
     }
 
     /** Where the volume is, and how to get it back. Empty unless its home is lost and there is something to advise. */
@@ -94,6 +112,9 @@ public record NewestCopy(
             return Optional.empty();
         }
         var name = volume.getName();
+        if (rejoined().isPresent()) {
+            return Optional.of("volume " + name + " " + rejoinedAdvice());
+        }
         var where = "volume " + name + " is on " + volume.getHomeName() + ", which is "
                 + (home.isPresent() ? "down" : "removed") + "; ";
         if (isUsableStandby()) {

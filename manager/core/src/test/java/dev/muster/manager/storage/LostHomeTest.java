@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.CopyStatus;
+import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.NodeSpec;
 import dev.muster.api.NodeState;
 import dev.muster.api.PromoteVolumeRequest;
@@ -181,6 +182,32 @@ class LostHomeTest {
         cluster.succeed();
 
         assertThat(cluster.volume("data").getHome()).isEqualTo(standby);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHostThatHasJoinedAgainHasTheNewestData(boolean removed) {
+        lose("10s");
+        var again = Specs.node("again");
+        again.getDescriptionBuilder().setHostname(home).addVolumes("data");
+        if (removed) {
+            cluster.simulation.removeNode(home);
+        }
+        cluster.simulation.put(again.build());
+        cluster.run(Duration.ofSeconds(1));
+        var advice = "has joined again as a new node; to use its data there: muster volume forget data";
+        assertThat(cluster.task("db").getStatus().getErr()).contains(advice);
+        assertThat(cluster.calls.restore(MISSING).getRefusalsList())
+                .singleElement()
+                .asString()
+                .contains(advice);
+        assertThatThrownBy(() -> cluster.calls.promote(PROMOTE)).hasMessageContaining(advice);
+
+        cluster.calls.forget(ForgetVolumeRequest.newBuilder().setName("data").build());
+        cluster.run(Duration.ofSeconds(5));
+
+        assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
+        assertThat(cluster.volume("data")).matches(volume -> volume.hasStandby() && volume.getBackupsCount() == 1);
     }
 
     @Test

@@ -82,6 +82,7 @@ record RecoveryRequests(NewOperations begun) {
         var group = begun.finder.group(volume);
         var newest = NewestCopy.of(begun.state, volume);
         boolean homeLives = !NodeEligibility.unreachable(begun.state.node(volume.getHome()));
+        requireNotRejoined(volume, request.hasAt(), "--at");
         if (!homeLives && !request.hasAt() && newest.isUsableStandby()) {
             throw refusal(
                     volume,
@@ -123,6 +124,7 @@ record RecoveryRequests(NewOperations begun) {
     /** Brings back a volume whose home is lost, and those that its tasks use with it, each from its newest copy. */
     private void bringBack(RestoreVolumeRequest request, Volume volume) {
         var group = begun.finder.group(volume);
+        requireNotRejoined(volume, request.hasAt(), "--at");
         if (!isPromoted(request, volume) && !hasBackups(volume)) {
             var reason = volume.hasStandby() && !request.hasAt()
                     ? "has no backup, and the node of its standby copy is lost too"
@@ -168,6 +170,14 @@ record RecoveryRequests(NewOperations begun) {
             restore(request, group, restored, to);
         }
         warnOfEmpty(group, volume);
+    }
+
+    /** @param chosen whether the user has given the flag that asks for an older copy */
+    private void requireNotRejoined(Volume volume, boolean chosen, String flag) {
+        var newest = NewestCopy.of(begun.state, volume);
+        if (!chosen && newest.rejoined().isPresent()) {
+            throw refusal(volume, newest.rejoinedAdvice() + ". To take an older copy instead, add " + flag);
+        }
     }
 
     private boolean isPromoted(RestoreVolumeRequest request, Volume volume) {
@@ -216,6 +226,7 @@ record RecoveryRequests(NewOperations begun) {
 
     void promote(PromoteVolumeRequest request) {
         var volume = begun.finder.recorded(request.getName());
+        requireNotRejoined(volume, request.getForce(), "--force");
         var to = NewestCopy.of(begun.state, volume).standbyNode();
         if (to.isEmpty()) {
             throw refusal(volume, "has no standby copy");

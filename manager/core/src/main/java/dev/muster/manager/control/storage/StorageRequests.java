@@ -9,13 +9,16 @@ import dev.muster.api.MoveNodeVolumesRequest;
 import dev.muster.api.MoveVolumeRequest;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Volume;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.placement.NewestCopy;
+import dev.muster.manager.placement.VolumeRecords;
 import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.OperationStep;
 import dev.muster.manager.storage.Operations;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** The requests about volumes whose data is at hand: to back up, move and forget them, and to cancel an operation. One thread. */
@@ -84,13 +87,32 @@ record StorageRequests(NewOperations begun) {
                         one.getType() != StorageOperation.Type.RETIRE && one.getType() != StorageOperation.Type.PRUNE)
                 .forEach(one -> begun.requireUntouched(volume, one));
         var newest = NewestCopy.of(begun.state, volume);
-        if (newest.standby().isPresent() && (volume.getPolicy().hasStandby() || begun.isLost(volume))) {
+        if (newest.rejoined().isPresent()) {
+            // Only the lost node is forgotten: the copies remain those of this data.
+            VolumeRecords.users(begun.state, List.of(volume.getName()), volume.getHome()).stream()
+                    .filter(task -> !TaskStates.stopRequested(task))
+                    .forEach(task -> begun.changes.update(
+                            task.toBuilder().setReplaceRequested(true).build()));
+            begun.changes.update(Operations.homed(
+                            begun.state, volume.toBuilder(), newest.rejoined().get(), begun.changes.at())
+                    .build());
+            return;
+        }
+        if (begun.state.node(volume.getStandby().getNodeId()).isPresent()
+                && (volume.getPolicy().hasStandby() || begun.isLost(volume))) {
             throw refusal(
                     volume,
                     "has a standby copy on "
                             + Operations.hostname(
                                     begun.state, volume.getStandby().getNodeId())
-                            + ": promote it if the home is lost, else remove the label muster.standby");
+                            + (begun.isLost(volume)
+                                    ? ": muster volume promote " + volume.getName()
+                                            + ". If that node is lost too, remove it first"
+                                    : ": remove the label muster.standby first"));
+        }
+        if (newest.isStandby() && begun.isLost(volume)) {
+            begun.response.addWarnings("volume " + volume.getName() + " can no longer get " + newest.standbyText()
+                    + ", which stays there for up to a day, in volumes/.storage/aside");
         }
         if (newest.backup().isPresent() && begun.isLost(volume)) {
             begun.response.addWarnings(
