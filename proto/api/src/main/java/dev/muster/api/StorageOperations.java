@@ -42,9 +42,11 @@ public final class StorageOperations {
     }
 
     public static String status(StorageOperation operation) {
+        if (!operation.getWaitsFor().isEmpty()) {
+            return "waiting for the " + operation.getWaitsFor();
+        }
         return switch (operation.getStep()) {
-            case WAITING ->
-                operation.getWaitsFor().isEmpty() ? "waiting" : "waiting for the " + operation.getWaitsFor();
+            case WAITING -> "waiting";
             case PREPARING -> "checking that the tasks can start there";
             case COPYING -> switches(operation) ? "copying" : "running";
             case STOPPING -> "stopping the tasks";

@@ -3,6 +3,7 @@ package dev.muster.manager.storage;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
+import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
 import dev.muster.api.StandbyCopy;
@@ -75,9 +76,11 @@ public final class OperationStep {
         } else if (obstacle.isPresent()) {
             fail(obstacle.get(), "");
         } else if (operation.getStep() == Step.WAITING) {
-            awaited.ifPresentOrElse(this::await, () -> prepare(operation.toBuilder()));
+            awaited.map(other -> Operations.title(state, other))
+                    .or(this::runningPreStart)
+                    .ifPresentOrElse(this::await, () -> prepare(operation.toBuilder()));
         } else if (operation.getStep() == Step.STOPPING) {
-            stopTasks();
+            runningPreStart().ifPresentOrElse(this::await, this::stopTasks);
         } else if (operation.getStep() == Step.STARTING) {
             awaitTasks();
         }
@@ -117,8 +120,18 @@ public final class OperationStep {
                 .findFirst();
     }
 
-    private void await(StorageOperation other) {
-        var title = Operations.title(state, other);
+    /** The title of a step that uses the volumes. It is never interrupted, so the other tasks serve until it has ended. */
+    private Optional<String> runningPreStart() {
+        if (!StorageOperations.switches(operation) || NodeEligibility.unreachable(state.node(operation.getFrom()))) {
+            return Optional.empty();
+        }
+        return VolumeRecords.users(state, StorageOperations.names(operation), operation.getFrom()).stream()
+                .filter(Hooks::isPreStart)
+                .findFirst()
+                .map(task -> "pre_start step of " + task.getServiceName());
+    }
+
+    private void await(String title) {
         if (!title.equals(operation.getWaitsFor())) {
             changes.update(operation.toBuilder().setWaitsFor(title).build());
         }
@@ -186,6 +199,8 @@ public final class OperationStep {
                 .toList();
         if (tasks.isEmpty()) {
             step(operation.toBuilder(), Step.SWITCHING);
+        } else {
+            await("");
         }
         tasks.stream()
                 .filter(task -> !task.getReplaceRequested() && !TaskStates.stopRequested(task))

@@ -107,6 +107,46 @@ class MovesTest {
         assertThat(cluster.task("db")).isEqualTo(task);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theTaskServesWhileAMoveWaitsForAPreStartStep(boolean alreadyCopying) {
+        cluster.simulation
+                .agents()
+                .image("migrates", new ToyAgents.Behaviour.Ends(Duration.ofMinutes(2), TaskState.TASK_COMPLETE));
+        var to = cluster.other(database(Map.of()));
+        var task = cluster.task("db");
+        if (alreadyCopying) {
+            cluster.move("data", to);
+            cluster.run(Duration.ofSeconds(1));
+            assertThat(cluster.work(to)).singleElement().matches(StorageWork::hasReceive);
+        }
+        cluster.simulation.update("db", spec -> {
+            spec.getTaskBuilder()
+                    .getContainerBuilder()
+                    .getHooksBuilder()
+                    .addPreStartBuilder()
+                    .setImage("migrates");
+            return Specs.image(spec, "db:2");
+        });
+        cluster.run(Duration.ofSeconds(5));
+        if (!alreadyCopying) {
+            cluster.move("data", to);
+        }
+
+        cluster.succeed();
+        assertThat(cluster.state().task(task.getId())).hasValue(task);
+        assertThat(Operations.active(cluster.state()))
+                .map(StorageOperations::status)
+                .containsExactly("waiting for the pre_start step of db");
+
+        cluster.run(Duration.ofMinutes(2));
+        cluster.succeed();
+        assertThat(cluster.task("db"))
+                .matches(TaskStates::runs)
+                .extracting(Task::getNodeId)
+                .isEqualTo(to);
+    }
+
     @Test
     void aMoveIsRefusedIfAPortIsTakenThere() {
         var spec = mounting(replicated("db", 1), "data", Map.of());
