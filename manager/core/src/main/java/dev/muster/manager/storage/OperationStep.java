@@ -236,7 +236,7 @@ public final class OperationStep {
 
     private void awaitTasks() {
         switch (Startup.of(state, operation, changes.at())) {
-            case Startup.Running(var warning) -> end(operation.toBuilder().setWarning(warning), Step.DONE);
+            case Startup.Running _ -> end(operation.toBuilder(), Step.DONE);
             case Startup.Failed(var reason) -> fail(reason, "");
             case Startup.Pending _ -> {}
         }

@@ -7,6 +7,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.dependency.Dependencies;
+import dev.muster.manager.placement.NewestCopy;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,21 +31,20 @@ sealed interface Startup {
     /** A task may fail because a service that moved with it is not up yet. */
     int MAX_FAILURES = 3;
 
-    /** The warning is empty unless tasks wait for volumes that the operation was not about. */
-    record Running(String warning) implements Startup {}
+    record Running() implements Startup {}
 
     record Pending() implements Startup {}
 
     record Failed(String reason) implements Startup {}
 
     static Startup of(ClusterState state, StorageOperation operation, Instant now) {
-        Startup all = new Running("");
+        Startup all = new Running();
         for (var use : awaited(state, operation)) {
             var one = of(state, operation, use, now);
             if (one instanceof Failed) {
                 return one;
             }
-            if (all instanceof Running && !one.equals(new Running(""))) {
+            if (one instanceof Pending) {
                 all = one;
             }
         }
@@ -74,9 +74,11 @@ sealed interface Startup {
                     .anyMatch(away.get().getId()::equals);
             return comes
                     ? new Pending()
-                    : new Running("service " + use.serviceName() + " still waits for volume "
-                            + away.get().getName() + ", which is on "
-                            + away.get().getHomeName());
+                    : new Failed("service " + use.serviceName() + " still waits: "
+                            + NewestCopy.of(state, away.get())
+                                    .advice()
+                                    .orElse("volume " + away.get().getName() + " is on "
+                                            + away.get().getHomeName()));
         }
         var since = volumes.stream()
                 .map(volume -> Timestamps.instant(volume.getHomedAt()))
@@ -98,7 +100,7 @@ sealed interface Startup {
                         .anyMatch(task -> TaskStates.up(task)
                                 && !reported(task).plus(STABLE_AFTER).isAfter(now))
                 || (wanted.isEmpty() && failed.isEmpty())) {
-            return new Running("");
+            return new Running();
         }
         boolean placeless = wanted.stream()
                 .noneMatch(task -> TaskStates.holds(task)

@@ -211,6 +211,23 @@ class LostHomeTest {
     }
 
     @Test
+    void aPromotionFailsIfTheServiceStillWaitsForAnotherVolume() {
+        cluster.deploy(mounting(
+                mounting(replicated("db", 1), "data", Map.of("muster.standby", "10s")),
+                "files",
+                Map.of("muster.backup", "@yearly")));
+        cluster.calls.backup(BackupVolumeRequest.newBuilder().setName("files").build());
+        cluster.succeed();
+        cluster.simulation.nodeState(cluster.task("db").getNodeId(), NodeState.NODE_DOWN);
+
+        var begun = cluster.calls.promote(PROMOTE);
+        cluster.succeed();
+
+        assertThat(stored(begun).getError())
+                .contains("the data is in place", "service db still waits", "muster volume restore files");
+    }
+
+    @Test
     void aNewerBackupIsAdvisedAndKeepsAPromotionFromBeginning() {
         lose("1h");
 
