@@ -228,6 +228,19 @@ class LostHomeTest {
     }
 
     @Test
+    void theStatusIsBadAlsoForAServiceThatWasCreatedWhileTheHomeIsLost() {
+        lose("10s");
+        cluster.simulation.remove("db");
+        cluster.run(Duration.ofSeconds(5));
+        cluster.deploy(mounting(replicated("db2", 1), "data", Map.of("muster.backup", "@yearly")));
+
+        assertThat(BackupStatus.of(cluster.state(), cluster.simulation.now())
+                        .getVolumes(0)
+                        .getProblemsList())
+                .containsExactly("no copies are made while its node is lost");
+    }
+
+    @Test
     void aNewerBackupIsAdvisedAndKeepsAPromotionFromBeginning() {
         lose("1h");
 
