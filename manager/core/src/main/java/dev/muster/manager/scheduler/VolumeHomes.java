@@ -220,6 +220,9 @@ final class VolumeHomes {
         return reasons + (here.size() == 1 ? "volume " : "volumes ") + String.join(", ", here)
                 + (here.size() == 1 ? " is on " : " are on ") + FilterDetails.name(home)
                 + obstacle.map(text -> ", " + text).orElse("")
+                + (obstacle.isPresent() && FilterDetails.unavailability(home).isEmpty() && !here.isEmpty()
+                        ? "; to take the data along: muster volume move " + here.getFirst()
+                        : "")
                 + "; the volume label " + VolumeLabels.MAY_START_EMPTY
                 + "=true lets the service start elsewhere without the data";
     }

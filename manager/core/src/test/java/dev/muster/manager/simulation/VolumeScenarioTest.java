@@ -129,7 +129,8 @@ class VolumeScenarioTest {
         assertThat(reasons())
                 .containsExactly(
                         "no suitable node (scheduling constraints not satisfied on 1 node): volume dbdata is on node1,"
-                                + " which does not meet node.labels.type==database" + REMEDY);
+                                + " which does not meet node.labels.type==database; to take the data along: muster volume move dbdata"
+                                + REMEDY);
     }
 
     @Test

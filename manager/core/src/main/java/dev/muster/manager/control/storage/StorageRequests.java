@@ -72,7 +72,8 @@ record StorageRequests(NewOperations begun) {
             throw refusal(
                     volume,
                     "cannot be moved whole: " + String.join("; ", gaps)
-                            + ". To leave that behind: muster volume move --force " + volume.getName());
+                            + ". To leave that behind: muster volume move --force " + volume.getName()
+                            + (nodeId.isEmpty() ? "" : " " + Operations.hostname(begun.state, nodeId)));
         }
         begun.begin(
                 begun.of(StorageOperation.Type.MOVE, volumes, begun.destination(volume, group, volumes, nodeId)),
