@@ -114,6 +114,17 @@ class StoragePagesTest {
     }
 
     @Test
+    void theDataOfAHomeThatHasJoinedAgainIsNotCalledUnused() {
+        var elm = managers.state().node("elm").orElseThrow().toBuilder();
+        elm.getDescriptionBuilder().setTellsVolumes(true).addVolumes("db");
+        managers.log.propose(changes().update(elm.build()).build());
+        db.setHome("gone");
+        record();
+        assertThat(page("volumes/db")).contains("/nodes/elm").doesNotContain("not in use");
+        assertThat(post("promote-volume", Map.of("volume", "db", "name", "db"))).contains("has joined again");
+    }
+
+    @Test
     void theCopyOfALostVolumeIsPromotedByItsTypedName() {
         db.setHome("gone").setHomeName("ash");
         record();

@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Volume;
+import dev.muster.manager.placement.NewestCopy;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.VolumeGroup;
 import java.util.List;
@@ -52,6 +53,9 @@ public record VolumeView(
                                 .map(VolumesView.Location::of))
                 .distinct()
                 .toList();
+        var rejoined = use.records().stream()
+                .flatMap(volume -> NewestCopy.of(state, volume).rejoined().stream())
+                .toList();
         var uses = VolumeGroup.uses(state);
         return Optional.of(new VolumeView(
                 StorageProblems.added(summary(row, locations), row.problems()),
@@ -60,7 +64,7 @@ public record VolumeView(
                 row.users(),
                 all.stream()
                         .limit(MAX_LOCATIONS)
-                        .map(node -> location(row, node, !locations.contains(node)))
+                        .map(node -> location(row, node, !locations.contains(node) && !rejoined.contains(node.id())))
                         .toList(),
                 Math.max(0, all.size() - MAX_LOCATIONS),
                 row.problems(),
