@@ -94,7 +94,7 @@ class StorageIT {
 
     @Test
     @Order(4)
-    void whatAMoveHasLeftBehindTakesOverIfTheNewHomeIsLost() {
+    void theOldCopyIsPromotedIfTheNewHomeIsLostAfterAMove() {
         var before = shop.acknowledged();
         shop.type("muster volume move shop_db node-3").ok();
         cluster.host("poweroff", 3);

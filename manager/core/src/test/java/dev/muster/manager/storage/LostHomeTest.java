@@ -116,7 +116,7 @@ class LostHomeTest {
     }
 
     @Test
-    void whatAMoveHasLeftBehindIsTheNewestCopyIfTheNewHomeIsLost() {
+    void theOldCopyIsTheNewestIfTheNewHomeIsLostAfterAMove() {
         cluster.simulation.nodeState(backUpAndMove(), NodeState.NODE_DOWN);
         cluster.run(Duration.ofSeconds(1));
         var aside = cluster.volume("data").getOldCopy().getAside();

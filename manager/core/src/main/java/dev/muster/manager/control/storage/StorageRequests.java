@@ -112,7 +112,7 @@ record StorageRequests(NewOperations begun) {
                                     : ": remove the label muster.standby first"));
         }
         if (newest.isStandby() && begun.isLost(volume)) {
-            begun.response.addWarnings("volume " + volume.getName() + " can no longer get " + newest.standbyText()
+            begun.response.addWarnings("volume " + volume.getName() + " loses access to " + newest.standbyText()
                     + ", which stays there for up to a day, in volumes/.storage/aside");
         }
         if (newest.backup().isPresent() && begun.isLost(volume)) {
