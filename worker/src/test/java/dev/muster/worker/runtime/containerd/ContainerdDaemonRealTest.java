@@ -27,6 +27,8 @@ class ContainerdDaemonRealTest {
                 temporary.resolve("data"), temporary.resolve("run"), Optional.of("/" + name));
         ContainerdDaemon first = ContainerdDaemon.start(config, System::nanoTime);
         String pid = Files.readString(config.pidFile());
+        long containerd = Long.parseLong(pid.split(" ", -1)[0]);
+        assertThat(command(containerd)).get().asString().endsWith("containerd");
         first.close();
         ContainerdDaemon second = ContainerdDaemon.start(config, System::nanoTime);
         try (ContainerdClient client = second.connect()) {
@@ -35,7 +37,7 @@ class ContainerdDaemonRealTest {
                     .as("the same process")
                     .isEqualTo(pid);
             for (Path cgroup : CgroupFiles.directories(config.daemonCgroup().orElseThrow())) {
-                assertThat(Files.readString(cgroup.resolve("cgroup.procs"))).contains(pid.split(" ", -1)[0] + "\n");
+                assertThat(Files.readString(cgroup.resolve("cgroup.procs"))).contains(containerd + "\n");
             }
             ContainerdConfig foreign = new ContainerdConfig(
                     temporary.resolve("other"),
@@ -53,9 +55,13 @@ class ContainerdDaemonRealTest {
             second.end();
         }
 
-        assertThat(ProcessHandle.of(Long.parseLong(pid.split(" ", -1)[0])).filter(ProcessHandle::isAlive))
-                .isEmpty();
+        // A child that has ended counts as alive until the JVM has collected it, but it no longer has a program.
+        assertThat(command(containerd)).isEmpty();
         RealContainerd.removeCgroups(config);
+    }
+
+    private static Optional<String> command(long pid) {
+        return ProcessHandle.of(pid).flatMap(process -> process.info().command());
     }
 
     @Test
