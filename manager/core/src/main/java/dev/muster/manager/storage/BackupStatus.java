@@ -174,18 +174,10 @@ public final class BackupStatus {
                 && state.node(volume.getStandby().getNodeId()).isEmpty()) {
             row.addNotes("the standby copy is not made yet");
         }
-        if (NodeEligibility.unreachable(state.node(volume.getHome())) && asksForCopies(volume)) {
+        if (volume.hasPolicy() && NodeEligibility.unreachable(state.node(volume.getHome()))) {
             row.addProblems("no copies are made while its node is lost");
         }
         return row;
-    }
-
-    /** A service that was created while the home is lost has not given the record its policy yet. */
-    private boolean asksForCopies(Volume volume) {
-        return volume.hasPolicy()
-                || uses.getOrDefault(volume.getName(), List.of()).stream()
-                        .anyMatch(use ->
-                                VolumePolicies.of(use.revision(), use.slot()).containsKey(volume.getName()));
     }
 
     private String node(String id, String lastName) {

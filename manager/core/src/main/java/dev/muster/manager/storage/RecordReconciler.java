@@ -166,6 +166,9 @@ final class RecordReconciler implements ControlLoop {
         for (var task : state.tasksByService(service.getId())) {
             boolean runs = task.getStatus().getState() == TaskState.TASK_RUNNING && TaskStates.active(task);
             if (!runs && task.getStatus().getState() != TaskState.TASK_COMPLETE) {
+                if (TaskStates.active(task)) {
+                    adoptRecorded(state, service, task.getSlot(), now, next);
+                }
                 continue;
             }
             var nodeId = task.getNodeId();
@@ -190,6 +193,19 @@ final class RecordReconciler implements ControlLoop {
                     }
                 }
             });
+        }
+    }
+
+    /** A volume that has a home gets its policy before the task runs, because the task may be waiting for that home. */
+    private static void adoptRecorded(
+            ClusterState state, Service service, long slot, Instant now, Map<String, Volume> next) {
+        var revision = state.revision(service.getId(), service.getRevision()).orElseThrow();
+        for (var name : HomeVolumes.exclusive(service.getSpec(), revision, slot)) {
+            var volume = next.getOrDefault(name, state.volumes().getOrDefault(name, Volume.getDefaultInstance()));
+            if (!volume.hasPolicy() && !volume.getHome().isEmpty()) {
+                Optional.ofNullable(VolumePolicies.of(revision, slot).get(name))
+                        .ifPresent(policy -> next.put(name, withPolicy(state, volume, Optional.of(policy), now)));
+            }
         }
     }
 

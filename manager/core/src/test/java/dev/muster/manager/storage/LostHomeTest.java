@@ -238,6 +238,7 @@ class LostHomeTest {
                         .getVolumes(0)
                         .getProblemsList())
                 .containsExactly("no copies are made while its node is lost");
+        assertThat(cluster.volume("data").getPolicy().getSchedule()).isEqualTo("@yearly");
     }
 
     @Test
