@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -189,21 +190,35 @@ public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolume
             return new Summary(
                     Mark.NEUTRAL, "No named volume has data yet.", "A service makes those that it names.", "volumes");
         }
+        long removed = onlyOn(rows, Location::isRemoved);
+        if (removed > 0) {
+            return new Summary(
+                    Mark.WARN,
+                    Words.count(removed, "volume is on a node that was", "volumes are on nodes that were")
+                            + " removed.",
+                    "A volume's page shows the copies from which it can be brought back.",
+                    "volumes");
+        }
+        long away = onlyOn(rows, location -> location.mark().isTrouble());
+        if (away > 0) {
+            return new Summary(
+                    Mark.WARN,
+                    Words.count(away, "volume is on a node that is", "volumes are on nodes that are") + " down.",
+                    "The data is there again when the node is. A volume's page shows the copies that it has.",
+                    "volumes");
+        }
         long left = rows.stream().filter(row -> row.users().isNone()).count();
-        long away = rows.stream()
-                .filter(row -> !row.nodes().isEmpty())
-                .filter(row -> row.nodes().stream()
-                        .allMatch(location -> location.mark().isTrouble()))
-                .count();
         String all = Words.count(rows.size(), "volume", "volumes");
         return new Summary(
-                away > 0 ? Mark.WARN : Mark.OK,
-                away > 0
-                        ? Words.count(away, "volume is", "volumes are") + " on nodes that are down."
-                        : left == 0 ? all + ", all in use." : all + ", " + left + " without a service.",
-                away > 0
-                        ? "The data is there again when the node is. A volume's page shows the copies that it has."
-                        : "A volume without a service is left over, or belongs to a stand-alone container.",
+                Mark.OK,
+                left == 0 ? all + ", all in use." : all + ", " + left + " without a service.",
+                "A volume without a service is left over, or belongs to a stand-alone container.",
                 "volumes");
+    }
+
+    private static long onlyOn(List<Row> rows, Predicate<Location> nodes) {
+        return rows.stream()
+                .filter(row -> !row.nodes().isEmpty() && row.nodes().stream().allMatch(nodes))
+                .count();
     }
 }
