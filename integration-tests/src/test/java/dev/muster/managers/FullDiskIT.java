@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * leads, and then to the last byte. The cluster accepts writes all the time, and the manager recovers by itself.
  */
 @OnCluster(managers = 3, swarm = false, images = false)
-@Tag("group.faults")
+@Tag("group.storage")
 class FullDiskIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int SMALL = 1;

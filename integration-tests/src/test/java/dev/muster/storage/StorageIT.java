@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two databases under writes are moved, backed up, restored and promoted, and outlive all their hosts. */
 @OnCluster(managers = 1, workers = 2)
-@Tag("group.faults")
+@Tag("group.storage")
 class StorageIT {
     private static final String BACKUPS = "muster.backup: '0 0 29 2 *'";
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole managers of one cluster, of which one has a small disk of its own. */
 @Timeout(180)
 @Tag("kernel")
-@Tag("group.faults")
+@Tag("group.storage")
 class FullDiskManagersTest {
     @TempDir
     private Path directory;

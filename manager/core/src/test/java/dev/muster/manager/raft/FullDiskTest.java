@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Managers on small file systems of their own, which fill up and are emptied again. */
 @Timeout(180)
 @Tag("kernel")
-@Tag("group.faults")
+@Tag("group.storage")
 class FullDiskTest {
     private static final int CONFIG_BYTES = 900_000;
 
