@@ -13,11 +13,13 @@ import dev.muster.api.JoinResponse;
 import dev.muster.api.LeaveResponse;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListNodesResponse;
+import dev.muster.api.ListStorageResponse;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.NodeRole;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.RemoveNodeResponse;
+import dev.muster.api.StorageCalls;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
 import dev.muster.api.UpdateNodeRequest;
@@ -269,10 +271,13 @@ class SwarmAndNodeTest {
     @Test
     void nodeRemoveNamesTheVolumesThatStayBehind() {
         var node = GetNodeResponse.newBuilder();
-        node.getNodeBuilder().getDescriptionBuilder().addVolumes("shop_db");
+        node.getNodeBuilder().getDescriptionBuilder().addVolumes("promoted").addVolumes("shop_db");
+        var storage = ListStorageResponse.newBuilder();
+        storage.addVolumesBuilder().setId("promoted").setHome("b");
         daemon.on(ControlCalls.getNode(), node.build())
+                .on(StorageCalls.listStorage(), storage.build())
                 .on(ControlCalls.removeNode(), RemoveNodeResponse.getDefaultInstance());
-        assertThat(daemon.run("node rm a").err()).contains("a has data in the volumes shop_db", "with empty ones");
+        assertThat(daemon.run("node rm a").err()).contains("a has data in the volumes shop_db. ", "with empty ones");
     }
 
     @Test

@@ -4,10 +4,13 @@ import dev.muster.api.MoveNodeVolumesRequest;
 import dev.muster.api.Node;
 import dev.muster.api.ShownText;
 import dev.muster.api.StorageCalls;
+import dev.muster.api.Volume;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.progress.StorageProgress;
 import dev.muster.cli.transport.DaemonFailure;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The volumes of a node that is drained or removed. */
 final class DrainedVolumes {
@@ -53,17 +56,35 @@ final class DrainedVolumes {
 
     static void warnOfRemoval(Invocation invocation, String name) {
         try {
-            var volumes = NodeNames.get(invocation, name).getDescription().getVolumesList();
+            var node = NodeNames.get(invocation, name);
+            var volumes = new ArrayList<>(node.getDescription().getVolumesList());
+            if (!volumes.isEmpty()) {
+                volumes.removeAll(atHomeElsewhere(invocation, node));
+            }
             if (!volumes.isEmpty()) {
                 invocation
                         .console()
                         .warn(
                                 ShownText.line(
                                         name + " has data in the volumes " + String.join(", ", volumes)
-                                                + ". Without that node, their tasks start elsewhere with empty ones, or wait if muster volume status lists them"));
+                                                + ". Without that node, their tasks wait if muster volume status lists them. Other tasks start on a node that has volumes of these names, or with empty ones"));
             }
         } catch (DaemonFailure _) {
             // The removal fails in the same way, and says so.
+        }
+    }
+
+    /** The volumes that were promoted or restored on another node. */
+    private static List<String> atHomeElsewhere(Invocation invocation, Node node) {
+        try {
+            return StorageProgress.list(invocation).getVolumesList().stream()
+                    .filter(volume ->
+                            !volume.getHome().isEmpty() && !volume.getHome().equals(node.getId()))
+                    .map(Volume::getId)
+                    .toList();
+        } catch (DaemonFailure _) {
+            // A manager of an earlier version has no records.
+            return List.of();
         }
     }
 }
