@@ -98,7 +98,8 @@ public final class Destinations {
                         .filter(name -> hasOwn(name, node.getId()))
                         .findFirst()
                         .map(name -> host + " has a volume " + name
-                                + " of its own; if it is not needed, run muster volume rm " + name + " there"));
+                                + " of its own, whose data may exist nowhere else: save what you need (muster volume backup --node "
+                                + host + " " + name + "), then run muster volume rm " + name + " there"));
     }
 
     /** An outdated copy that the node sets aside, or has just set aside, does not count. The node checks again itself. */
