@@ -53,7 +53,11 @@ final class DataCommands {
                         "promote",
                         "[OPTIONS] VOLUME",
                         "Use the standby copy of a volume whose node is lost",
-                        () -> waiting().bool("force", 'f', "Use it although a backup is newer"),
+                        () -> waiting()
+                                .bool(
+                                        "force",
+                                        'f',
+                                        "Use it although a backup is newer, or tasks have started with an empty volume"),
                         DataCommands::promote),
                 Command.of(
                         "restore",

@@ -2,6 +2,7 @@ package dev.muster.cli.volume;
 
 import dev.muster.api.ListStorageResponse;
 import dev.muster.api.ShownText;
+import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
@@ -57,7 +58,6 @@ final class StorageStatus {
     }
 
     private static Row row(ListStorageResponse storage, Volume volume, Instant now) {
-        var standby = volume.getStandby();
         return Row.of(
                 "Name",
                 volume.getId(),
@@ -69,10 +69,14 @@ final class StorageStatus {
                         : RelativeTime.ago(volume.getBackupsList().getLast().getAt(), now),
                 "Standby",
                 volume.hasStandby()
-                        ? node(storage, standby.getNodeId(), "a node") + ", " + RelativeTime.ago(standby.getAt(), now)
-                        : "",
+                        ? copy(storage, volume.getStandby(), now)
+                        : volume.hasOldCopy() ? copy(storage, volume.getOldCopy(), now) + " (old copy)" : "",
                 "Problem",
                 ShownText.line(String.join("; ", problems(storage, volume))));
+    }
+
+    private static String copy(ListStorageResponse storage, StandbyCopy copy, Instant now) {
+        return node(storage, copy.getNodeId(), "a node") + ", " + RelativeTime.ago(copy.getAt(), now);
     }
 
     private static String node(ListStorageResponse storage, String id, String lastName) {
@@ -83,6 +87,9 @@ final class StorageStatus {
 
     private static List<String> problems(ListStorageResponse storage, Volume volume) {
         var problems = new ArrayList<String>();
+        if (storage.containsAdvice(volume.getId())) {
+            problems.add(storage.getAdviceOrThrow(volume.getId()));
+        }
         if (volume.hasBackupDueAt() && !storage.hasTarget()) {
             problems.add("no backup target");
         }

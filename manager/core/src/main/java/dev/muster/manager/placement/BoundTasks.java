@@ -7,7 +7,6 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
-import dev.muster.api.VolumeLabels;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.NodeName;
@@ -49,16 +48,17 @@ public final class BoundTasks {
         var volumes = volumes(service, task);
         return volumes.stream()
                 .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
-                .flatMap(volume -> NewestCopy.of(state, volume).advice().stream())
+                .map(volume -> NewestCopy.of(state, volume))
+                .flatMap(copies ->
+                        copies.advice().map(advice -> copies.rejoined().isPresent() ? advice : advice + KEPT).stream())
                 .findFirst()
-                .map(advice -> advice + " if the host is lost")
                 .or(() -> volumes.stream()
                         .findFirst()
-                        .map(name -> "volume " + name + " is on " + down + "; the volume label "
-                                + VolumeLabels.MAY_START_EMPTY
-                                + "=true lets the service start elsewhere without the data"))
-                .or(() -> Optional.of("its constraints allow only " + down).filter(_ -> isPinned(service, node.get())))
-                .map(reason -> reason + KEPT);
+                        .map(name -> "volume " + name + " is on " + down + "; "
+                                + NewestCopy.rejoinedAdvice(state, volumes, task.getNodeId())
+                                        .orElse(HomeVolumes.START_EMPTY_ADVICE + KEPT)))
+                .or(() -> Optional.of("its constraints allow only " + down + KEPT)
+                        .filter(_ -> isPinned(service, node.get())));
     }
 
     /** A task that has not started serves nobody, so nothing is lost by replacing it. */

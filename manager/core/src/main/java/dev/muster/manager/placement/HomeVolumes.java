@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  * Pure.
  */
 public final class HomeVolumes {
+    public static final String START_EMPTY_ADVICE = "the volume label " + VolumeLabels.MAY_START_EMPTY
+            + "=true lets the service start elsewhere without the data";
+
     private HomeVolumes() {}
 
     /** The names of these volumes for the tasks of one slot. */

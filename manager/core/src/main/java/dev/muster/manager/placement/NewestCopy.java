@@ -13,6 +13,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -38,6 +39,27 @@ public record NewestCopy(
                 volume.getBackupsList().stream()
                         .filter(_ -> target)
                         .max(Comparator.comparing(one -> Timestamps.instant(one.getAt()))));
+    }
+
+    /**
+     * For a volume that was deleted and created again: as {@link #standby} it has only the old copy of the deleted data, if
+     * there is one. All later copies hold nothing that the home lacks.
+     */
+    public static NewestCopy beforeDeletion(ClusterState state, Volume volume) {
+        return new NewestCopy(
+                state,
+                volume,
+                Optional.of(volume.getOldCopy())
+                        .filter(copy -> state.node(copy.getNodeId()).isPresent()
+                                && Timestamps.instant(copy.getAt()).isBefore(Timestamps.instant(volume.getHomedAt()))),
+                of(state, volume).backup());
+    }
+
+    /** The copies between which a restore and a promotion choose. */
+    public static NewestCopy toBringBack(ClusterState state, Volume volume) {
+        return NodeEligibility.unreachable(state.node(volume.getHome()))
+                ? of(state, volume)
+                : beforeDeletion(state, volume);
     }
 
     /** Whether there is a standby copy, and no newer backup. */
@@ -89,13 +111,25 @@ public record NewestCopy(
 
     /** The id of the home's host, if it counts as lost but has joined again as a new node that still has the volume. */
     public Optional<String> rejoined() {
-        return state.nodesWithVolume(volume.getName()).stream()
-                .filter(_ -> volume.getId().equals(volume.getName())
-                        && !volume.getHome().isEmpty()
-                        && NodeEligibility.unreachable(state.node(volume.getHome())))
+        return volume.getId().equals(volume.getName()) && !volume.getHome().isEmpty()
+                ? rejoined(state, volume.getName(), volume.getHome(), volume.getHomeName())
+                : Optional.empty();
+    }
+
+    private static Optional<String> rejoined(ClusterState state, String name, String home, String hostname) {
+        return state.nodesWithVolume(name).stream()
+                .filter(_ -> NodeEligibility.unreachable(state.node(home)))
                 .filter(id -> !NodeEligibility.unreachable(state.node(id))
-                        && NodeName.of(state, id).equals(volume.getHomeName()))
+                        && NodeName.of(state, id).equals(hostname))
                 .findFirst();
+    }
+
+    /** For volumes without a record, if their node's host has joined again with one of them. */
+    public static Optional<String> rejoinedAdvice(ClusterState state, List<String> names, String nodeId) {
+        return names.stream()
+                .flatMap(name -> rejoined(state, name, nodeId, NodeName.of(state, nodeId)).stream())
+                .findFirst()
+                .map(_ -> "that host has joined again as a new node; to use its data there: muster node rm " + nodeId);
     }
 
     /** For a volume whose host has {@link #rejoined}. */
@@ -108,7 +142,7 @@ public record NewestCopy(
     /** Where the volume is, and how to get it back. Empty unless its home is lost and there is something to advise. */
     public Optional<String> advice() {
         var home = state.node(volume.getHome());
-        if (!NodeEligibility.unreachable(home)) {
+        if (volume.getHome().isEmpty() || !NodeEligibility.unreachable(home)) {
             return Optional.empty();
         }
         var name = volume.getName();
@@ -117,9 +151,10 @@ public record NewestCopy(
         }
         var where = "volume " + name + " is on " + volume.getHomeName() + ", which is "
                 + (home.isPresent() ? "down" : "removed") + "; ";
+        var condition = home.isPresent() ? " if the host is lost" : "";
         if (isUsableStandby()) {
             return Optional.of(where + standbyHost() + " has a copy from "
-                    + age(standby.orElseThrow().getAt()) + ": muster volume promote " + name);
+                    + age(standby.orElseThrow().getAt()) + ": muster volume promote " + name + condition);
         }
         var away = isStandby()
                 ? standbyHost() + ", which is down too, has a copy from "
@@ -127,7 +162,7 @@ public record NewestCopy(
                 : "";
         if (backup.isPresent()) {
             return Optional.of(where + (away.isEmpty() ? "" : away + "; ") + "there is a backup from "
-                    + age(backup.get().getAt()) + ": muster volume restore " + name);
+                    + age(backup.get().getAt()) + ": muster volume restore " + name + condition);
         }
         if (!away.isEmpty()) {
             return Optional.of(where + away);

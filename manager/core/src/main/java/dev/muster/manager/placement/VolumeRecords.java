@@ -19,6 +19,12 @@ public final class VolumeRecords {
         return name + "@" + nodeId;
     }
 
+    /** Whether the node has its own volume of that name, with a record. The record of deleted data only lists its backups. */
+    public static boolean hasOwn(ClusterState state, String name, String nodeId) {
+        var own = state.volumes().getOrDefault(ownId(name, nodeId), Volume.getDefaultInstance());
+        return !own.getHome().isEmpty() || !own.getHeldBy().isEmpty();
+    }
+
     public static Optional<Volume> on(ClusterState state, String name, String nodeId) {
         return Optional.ofNullable(state.volumes().get(name))
                 .filter(volume -> volume.getHome().equals(nodeId))

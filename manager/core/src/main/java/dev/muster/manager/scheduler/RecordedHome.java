@@ -22,7 +22,7 @@ record RecordedHome(ClusterState state, List<Volume> records) {
         return new RecordedHome(
                 state,
                 names.stream()
-                        .filter(name -> !state.volumes().containsKey(VolumeRecords.ownId(name, lastNode)))
+                        .filter(name -> !VolumeRecords.hasOwn(state, name, lastNode))
                         .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
                         .filter(volume -> !volume.getHome().isEmpty()
                                 || !volume.getHeldBy().isEmpty())

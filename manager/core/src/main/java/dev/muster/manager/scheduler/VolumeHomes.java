@@ -5,9 +5,9 @@ import dev.muster.api.Node;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
-import dev.muster.api.VolumeLabels;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.HomeVolumes;
+import dev.muster.manager.placement.NewestCopy;
 import dev.muster.manager.scheduler.VolumeSharers.Sharer;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
@@ -223,8 +223,7 @@ final class VolumeHomes {
                 + (obstacle.isPresent() && FilterDetails.unavailability(home).isEmpty() && !here.isEmpty()
                         ? "; to take the data along: muster volume move " + here.getFirst()
                         : "")
-                + "; the volume label " + VolumeLabels.MAY_START_EMPTY
-                + "=true lets the service start elsewhere without the data";
+                + "; " + NewestCopy.rejoinedAdvice(state, here, home.getId()).orElse(HomeVolumes.START_EMPTY_ADVICE);
     }
 
     private Optional<String> unmetConstraint(Node home) {

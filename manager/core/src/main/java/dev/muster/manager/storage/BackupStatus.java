@@ -96,7 +96,15 @@ public final class BackupStatus {
         var recorded = state.volumes().values().stream()
                 .filter(volume -> !volume.getHome().isEmpty())
                 .map(volume -> withCopies(volume, row(volume.getName(), volume.getHome(), volume.getHomeName())));
+        var deleted = state.volumes().values().stream()
+                .filter(volume -> volume.hasOldCopy() || uses.containsKey(volume.getName()))
+                .flatMap(volume -> DeletedVolumes.advice(state, volume).stream()
+                        .map(advice -> withTimes(NewestCopy.of(state, volume), row(volume.getName(), "", ""))
+                                .addNotes("it was deleted. " + advice)))
+                .toList();
+        var deletedNames = deleted.stream().map(CopyStatus.Builder::getName).collect(Collectors.toSet());
         var others = uses.entrySet().stream()
+                .filter(entry -> !deletedNames.contains(entry.getKey()))
                 .flatMap(entry -> entry.getValue().stream()
                         .filter(use -> !use.single().contains(entry.getKey())
                                 || state.volumes()
@@ -114,7 +122,7 @@ public final class BackupStatus {
                                 .filter(volume -> !volume.getHome().isEmpty())
                                 .isEmpty())
                         .map(id -> row(entry.getKey(), id, NodeName.of(state, id))));
-        return Stream.concat(recorded, others);
+        return Stream.of(recorded, deleted.stream(), others).flatMap(rows -> rows);
     }
 
     private CopyStatus.Builder row(String name, String nodeId, String hostname) {
@@ -144,8 +152,7 @@ public final class BackupStatus {
         return row;
     }
 
-    private CopyStatus.Builder withCopies(Volume volume, CopyStatus.Builder row) {
-        var newest = NewestCopy.of(state, volume);
+    private CopyStatus.Builder withTimes(NewestCopy newest, CopyStatus.Builder row) {
         newest.standby()
                 .ifPresent(copy -> row.setOtherNode(node(copy.getNodeId(), "")).setOtherNodeAt(copy.getAt()));
         newest.backup().ifPresent(backup -> {
@@ -154,6 +161,12 @@ public final class BackupStatus {
                 row.addNotes(backup.getWarning());
             }
         });
+        return row;
+    }
+
+    private CopyStatus.Builder withCopies(Volume volume, CopyStatus.Builder row) {
+        var newest = NewestCopy.of(state, volume);
+        withTimes(newest, row);
         if (volume.hasBackupDueAt() && target.isEmpty()) {
             row.addProblems("no backup target");
         } else if (VolumePolicies.overdue(volume, now)) {
@@ -177,6 +190,7 @@ public final class BackupStatus {
         if (volume.hasPolicy() && NodeEligibility.unreachable(state.node(volume.getHome()))) {
             row.addProblems("no copies are made while its node is lost");
         }
+        newest.rejoined().flatMap(_ -> newest.advice()).ifPresent(row::addNotes);
         return row;
     }
 

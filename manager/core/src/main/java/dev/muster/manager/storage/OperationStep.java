@@ -176,8 +176,10 @@ public final class OperationStep {
         if (operation.getType() == StorageOperation.Type.PROMOTE) {
             // A copy that was under way may have been completed since the request.
             for (var volume : next.getVolumesBuilderList()) {
-                var copy = NewestCopy.of(
-                                state, state.volumes().getOrDefault(volume.getId(), Volume.getDefaultInstance()))
+                var record = state.volumes().getOrDefault(volume.getId(), Volume.getDefaultInstance());
+                var copy = (operation.getHomeLost() || operation.getFrom().isEmpty()
+                                ? NewestCopy.of(state, record)
+                                : NewestCopy.beforeDeletion(state, record))
                         .standby()
                         .orElse(StandbyCopy.getDefaultInstance());
                 if (!copy.getNodeId().equals(operation.getTo())) {

@@ -68,8 +68,8 @@ final class RecordReconciler implements ControlLoop {
                                 .contains(volume.getPolicy().getServiceId());
                 var reviewed = follows ? withPolicy(state, volume, wanted(state, volume), now) : volume;
                 if (busy.contains(volume.getId()) || !isEmpty(state, volume)) {
-                    next.put(volume.getId(), reviewed);
-                } else if (reportedBy(volume).isAfter(now)) {
+                    next.put(volume.getId(), withReport(state, reviewed, now));
+                } else if (awaitsReport(volume, now)) {
                     next.put(volume.getId(), reviewed);
                     decision = decision.orWakeAt(reportedBy(volume));
                 } else if (reviewed.hasPolicy()
@@ -106,6 +106,21 @@ final class RecordReconciler implements ControlLoop {
 
     private static Instant reportedBy(Volume volume) {
         return Timestamps.instant(volume.getHomedAt()).plus(REPORTED_WITHIN);
+    }
+
+    private static boolean awaitsReport(Volume volume, Instant now) {
+        return volume.getReportedGeneration() != volume.getGeneration()
+                && reportedBy(volume).isAfter(now);
+    }
+
+    /** Once a new home has listed the volume, a list without it means that it was deleted. */
+    private static Volume withReport(ClusterState state, Volume volume, Instant now) {
+        return awaitsReport(volume, now)
+                        && state.nodesWithVolume(volume.getName()).contains(volume.getHome())
+                ? volume.toBuilder()
+                        .setReportedGeneration(volume.getGeneration())
+                        .build()
+                : volume;
     }
 
     /** Whether the data is known to be deleted. A home that is lost says nothing. */
@@ -185,8 +200,10 @@ final class RecordReconciler implements ControlLoop {
             VolumePolicies.of(revision, task.getSlot()).forEach((name, policy) -> {
                 if (used.contains(name) && (runs || state.nodesWithVolume(name).equals(Set.of(nodeId)))) {
                     var volume = recordOn(state, next, name, nodeId, single.contains(name), now);
-                    // A job that has completed says where the data was, not where it is.
-                    if (runs || volume.getId().equals(name) || !single.contains(name)) {
+                    // A job that has completed, or a task that is given up, says where the data was, not where it is.
+                    if ((runs && !task.getReplaceRequested())
+                            || volume.getId().equals(name)
+                            || !single.contains(name)) {
                         next.put(
                                 volume.getId(),
                                 volume.hasPolicy() ? volume : withPolicy(state, volume, Optional.of(policy), now));

@@ -95,7 +95,7 @@ public record VolumeGroup(Set<String> names, List<Use> uses) {
                         || use.nodeId().equals(nodeId)
                         || (use.single().contains(next)
                                 && state.volumes().containsKey(next)
-                                && !state.volumes().containsKey(VolumeRecords.ownId(next, use.nodeId())));
+                                && !VolumeRecords.hasOwn(state, next, use.nodeId()));
                 if (here && uses.add(use)) {
                     use.single().stream().filter(names::add).forEach(open::add);
                 }

@@ -5,6 +5,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.Durations;
 import dev.muster.api.Mount;
 import dev.muster.api.NestedMounts;
+import dev.muster.api.Replicas;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
@@ -156,7 +157,13 @@ public final class VolumePolicies {
                         + " is not backed up until the cluster has a target: muster backup target ADDRESS");
             }
         }
-        gaps(state, spec).map(CopyGap::warning).forEach(warnings::add);
+        var revision = ServiceRevision.newBuilder()
+                .setServiceName(spec.getAnnotations().getName())
+                .putAllServiceLabels(spec.getAnnotations().getLabelsMap())
+                .setTask(spec.getTask())
+                .build();
+        gaps(state, spec, revision).map(CopyGap::warning).forEach(warnings::add);
+        DeletedVolumes.warnings(state, revision, Replicas.of(spec)).forEach(warnings::add);
         if (anyIn(spec) && state.featureLevel() < FeatureLevels.STORAGE) {
             warnings.add("backups and standby copies begin when all managers are upgraded");
         }
@@ -164,12 +171,7 @@ public final class VolumePolicies {
     }
 
     /** Those in volumes that are copied, and those that lose data with each new task although the spec does not show it. */
-    private static Stream<CopyGap> gaps(ClusterState state, ServiceSpec spec) {
-        var revision = ServiceRevision.newBuilder()
-                .setServiceName(spec.getAnnotations().getName())
-                .putAllServiceLabels(spec.getAnnotations().getLabelsMap())
-                .setTask(spec.getTask())
-                .build();
+    private static Stream<CopyGap> gaps(ClusterState state, ServiceSpec spec, ServiceRevision revision) {
         var tasks = state.serviceNamed(revision.getServiceName())
                 .filter(_ -> HomeVolumes.hasLocal(spec.getTask()))
                 .map(service -> state.tasksByService(service.getId()))

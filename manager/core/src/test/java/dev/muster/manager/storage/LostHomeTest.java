@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.CopyStatus;
-import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.NodeSpec;
 import dev.muster.api.NodeState;
 import dev.muster.api.PromoteVolumeRequest;
@@ -91,6 +90,28 @@ class LostHomeTest {
         assertThatThrownBy(() -> cluster.move("data", home)).hasMessageContaining("has a volume data of its own");
     }
 
+    @Test
+    void theBackupOfADeletedVolumeOfTheSameNameDoesNotHideTheHome() {
+        promoteAndReturn(true);
+        cluster.run(Duration.ofMinutes(1));
+
+        cluster.calls.backup(
+                BackupVolumeRequest.newBuilder().setName("data").setNode(home).build());
+        cluster.succeed();
+        cluster.report(home, "data", false);
+        cluster.run(Duration.ofSeconds(1));
+        cluster.move("data", home);
+        cluster.succeed();
+        cluster.simulation.nodeState(home, NodeState.NODE_DOWN);
+        assertThat(cluster.state().volumes()).containsKey("data@" + home);
+
+        var begun = cluster.calls.promote(PROMOTE);
+        cluster.succeed();
+
+        assertThat(stored(begun).getStep()).isEqualTo(StorageOperation.Step.DONE);
+        assertThat(cluster.task("db").getNodeId()).isEqualTo(stored(begun).getTo());
+    }
+
     /** The former home comes back, and lists the volume. */
     private void promoteAndReturn(boolean setAside) {
         lose("10s");
@@ -166,51 +187,6 @@ class LostHomeTest {
     }
 
     @Test
-    void theStandbyCopyOfADeletedVolumeCanBePromoted() {
-        lose("10s");
-        var standby = cluster.volume("data").getStandby().getNodeId();
-        cluster.simulation.nodeState(home, NodeState.NODE_READY);
-        cluster.simulation.remove("db");
-        cluster.run(Duration.ofMinutes(3));
-        cluster.report(home, "data", false);
-        cluster.succeed();
-        assertThatThrownBy(() -> cluster.calls.restore(
-                        RestoreVolumeRequest.newBuilder().setName("data").build()))
-                .hasMessageContainingAll("has the old copy of", "muster volume promote data");
-
-        cluster.calls.promote(PROMOTE);
-        cluster.succeed();
-
-        assertThat(cluster.volume("data").getHome()).isEqualTo(standby);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aHostThatHasJoinedAgainHasTheNewestData(boolean removed) {
-        lose("10s");
-        var again = Specs.node("again");
-        again.getDescriptionBuilder().setHostname(home).addVolumes("data");
-        if (removed) {
-            cluster.simulation.removeNode(home);
-        }
-        cluster.simulation.put(again.build());
-        cluster.run(Duration.ofSeconds(1));
-        var advice = "has joined again as a new node; to use its data there: muster volume forget data";
-        assertThat(cluster.task("db").getStatus().getErr()).contains(advice);
-        assertThat(cluster.calls.restore(MISSING).getRefusalsList())
-                .singleElement()
-                .asString()
-                .contains(advice);
-        assertThatThrownBy(() -> cluster.calls.promote(PROMOTE)).hasMessageContaining(advice);
-
-        cluster.calls.forget(ForgetVolumeRequest.newBuilder().setName("data").build());
-        cluster.run(Duration.ofSeconds(5));
-
-        assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
-        assertThat(cluster.volume("data")).matches(volume -> volume.hasStandby() && volume.getBackupsCount() == 1);
-    }
-
-    @Test
     void aPromotionFailsIfTheServiceStillWaitsForAnotherVolume() {
         cluster.deploy(mounting(
                 mounting(replicated("db", 1), "data", Map.of("muster.standby", "10s")),
@@ -249,7 +225,8 @@ class LostHomeTest {
                 .contains("muster volume restore data")
                 .doesNotContain("promote");
         assertThatThrownBy(() -> cluster.calls.promote(PROMOTE))
-                .hasMessageContainingAll("which is newer than the standby copy", "--force");
+                .hasMessageContainingAll(
+                        "which is newer than the standby copy", "muster volume restore data.", "--force");
         assertThat(cluster.calls
                         .promote(PROMOTE.toBuilder().setForce(true).build())
                         .getOperationsList())

@@ -120,7 +120,9 @@ class StoragePagesTest {
         managers.log.propose(changes().update(elm.build()).build());
         db.setHome("gone");
         record();
-        assertThat(page("volumes/db")).contains("/nodes/elm").doesNotContain("not in use");
+        assertThat(page("volumes/db"))
+                .contains("/nodes/elm", "muster volume forget db")
+                .doesNotContain("not in use");
         assertThat(post("promote-volume", Map.of("volume", "db", "name", "db"))).contains("has joined again");
     }
 

@@ -80,14 +80,15 @@ record RecoveryRequests(NewOperations begun) {
 
     private void restoreInPlace(RestoreVolumeRequest request, Volume volume, String nodeId) {
         var group = begun.finder.group(volume);
-        var newest = NewestCopy.of(begun.state, volume);
+        var newest = NewestCopy.toBringBack(begun.state, volume);
         boolean homeLives = !NodeEligibility.unreachable(begun.state.node(volume.getHome()));
         requireNotRejoined(volume, request.hasAt(), "--at");
-        if (!homeLives && !request.hasAt() && newest.isUsableStandby()) {
+        if (!request.hasAt() && newest.isUsableStandby()) {
             throw refusal(
                     volume,
                     "has " + newest.standbyText() + ", which is newer than its backups: muster volume promote "
-                            + volume.getName() + ". To take a backup all the same, give its time with --at");
+                            + (homeLives ? "--force " : "") + volume.getName()
+                            + ". To take a backup all the same, give its time with --at");
         }
         var volumes = withNested(request, volume, group);
         var to = !nodeId.isEmpty()
@@ -104,7 +105,7 @@ record RecoveryRequests(NewOperations begun) {
             to = begun.destination(volume, group, volumes, to);
         }
         restore(request, group, volumes, to);
-        warnOfEmpty(group, volume);
+        warnOfEmpty(group, volume, to);
     }
 
     /** What the container sees in a volume is restored with it. Earlier versions made no backups of nested volumes. */
@@ -169,7 +170,7 @@ record RecoveryRequests(NewOperations begun) {
         if (!restored.isEmpty()) {
             restore(request, group, restored, to);
         }
-        warnOfEmpty(group, volume);
+        warnOfEmpty(group, volume, to);
     }
 
     /** @param chosen whether the user has given the flag that asks for an older copy */
@@ -192,7 +193,7 @@ record RecoveryRequests(NewOperations begun) {
     private void restore(RestoreVolumeRequest request, VolumeGroup group, List<Volume> volumes, String to) {
         begun.begin(restoring(request, volumes, to), volumes);
         for (var volume : volumes) {
-            var newest = NewestCopy.of(begun.state, volume);
+            var newest = NewestCopy.toBringBack(begun.state, volume);
             var backup = backup(request, volume);
             if (!volume.getHome().isEmpty()) {
                 // The target may have backups that the record does not list.
@@ -202,7 +203,7 @@ record RecoveryRequests(NewOperations begun) {
                                         + (request.hasAt() ? "" : " or later"))
                                 .orElse("a backup"));
             }
-            if (begun.isLost(volume) && newest.standby().isPresent() && (request.hasAt() || newest.isStandby())) {
+            if (newest.standby().isPresent() && (request.hasAt() || newest.isStandby() || !begun.isLost(volume))) {
                 begun.response.addWarnings("volume " + volume.getName() + " does not get " + newest.standbyText()
                         + ", which is set aside there for a day");
             }
@@ -227,48 +228,68 @@ record RecoveryRequests(NewOperations begun) {
     void promote(PromoteVolumeRequest request) {
         var volume = begun.finder.recorded(request.getName());
         requireNotRejoined(volume, request.getForce(), "--force");
-        var to = NewestCopy.of(begun.state, volume).standbyNode();
-        if (to.isEmpty()) {
+        var to = NewestCopy.toBringBack(begun.state, volume).standbyNode();
+        boolean homeLives = !NodeEligibility.unreachable(begun.state.node(volume.getHome()));
+        if (to.isEmpty() && NewestCopy.of(begun.state, volume).standby().isEmpty()) {
             throw refusal(volume, "has no standby copy");
         }
-        if (!NodeEligibility.unreachable(begun.state.node(volume.getHome()))) {
+        if (homeLives && (to.isEmpty() || !request.getForce())) {
             throw refusal(
-                    volume,
-                    "is on " + volume.getHomeName()
-                            + ", which is not down. A promotion would lose the newest writes: use muster volume move"
-                            + (begun.state.nodesWithVolume(volume.getName()).contains(volume.getHome())
-                                    ? ""
-                                    : ". If the volume was just deleted there, try again in two minutes"));
+                    volume, "is on " + volume.getHomeName() + ", which is not down. " + adviceForLivingHome(volume));
         }
         var group = begun.finder.group(volume);
         var volumes = group.records(begun.state).stream()
                 .filter(other -> other.getHome().equals(volume.getHome())
-                        && NewestCopy.of(begun.state, other).standbyNode().equals(to))
+                        && NewestCopy.toBringBack(begun.state, other)
+                                .standbyNode()
+                                .equals(to))
                 .toList();
-        begun.destination(volume, group, volumes, to);
+        if (!to.equals(volume.getHome())) {
+            if (homeLives && volumes.size() < group.names().size()) {
+                throw refusal(
+                        volume,
+                        "is used together with other volumes on " + volume.getHomeName()
+                                + ", so its old copy cannot be promoted. The files are on "
+                                + Operations.hostname(begun.state, to) + ", in volumes/.storage/aside/"
+                                + volume.getOldCopy().getAside());
+            }
+            begun.destination(volume, group, volumes, to);
+        }
         for (var one : volumes) {
             var newest = NewestCopy.of(begun.state, one);
             if (!newest.isStandby() && !request.getForce()) {
                 throw refusal(
                         one,
                         "has " + newest.backupText() + ", which is newer than " + newest.standbyText()
-                                + ": muster volume restore --missing. To take the standby copy all the same, add --force");
+                                + ": muster volume restore " + (group.names().size() == 1 ? one.getName() : "--missing")
+                                + ". To take the standby copy all the same, add --force");
             }
         }
         promote(group, volumes, to);
-        warnOfEmpty(group, volume);
+        warnOfEmpty(group, volume, to);
+    }
+
+    private String adviceForLivingHome(Volume volume) {
+        var before = NewestCopy.beforeDeletion(begun.state, volume);
+        if (before.standby().isPresent()) {
+            return "To replace its present data with " + before.standbyText() + ", add --force";
+        }
+        return "A promotion would lose the newest writes: use muster volume move"
+                + (begun.state.nodesWithVolume(volume.getName()).contains(volume.getHome())
+                        ? ""
+                        : ". If the volume was just deleted there, try again in two minutes");
     }
 
     private void promote(VolumeGroup group, List<Volume> volumes, String to) {
         var oldest = volumes.stream()
-                .map(volume -> NewestCopy.of(begun.state, volume)
+                .map(volume -> NewestCopy.toBringBack(begun.state, volume)
                         .standby()
                         .orElseThrow()
                         .getAt())
                 .min(Comparator.comparing(Timestamps::instant));
         begun.begin(begun.of(StorageOperation.Type.PROMOTE, volumes, to).setDataAt(oldest.orElseThrow()), volumes);
-        volumes.forEach(
-                volume -> warnOfLoss(volume, NewestCopy.of(begun.state, volume).standbyText()));
+        volumes.forEach(volume ->
+                warnOfLoss(volume, NewestCopy.toBringBack(begun.state, volume).standbyText()));
         begun.warnOfGaps(group, volumes);
     }
 
@@ -279,9 +300,9 @@ record RecoveryRequests(NewOperations begun) {
                         + (begun.isLost(volume) ? " after it returns" : "") + ", in volumes/.storage/aside";
         begun.response.addWarnings(
                 "volume " + volume.getName() + " gets " + copy + ", and loses what was written after that" + kept);
-        NewestCopy.of(begun.state, volume)
-                .unreachableText()
-                .filter(_ -> begun.isLost(volume))
+        Optional.of(volume)
+                .filter(begun::isLost)
+                .flatMap(lost -> NewestCopy.of(begun.state, lost).unreachableText())
                 .ifPresent(other -> begun.response.addWarnings(
                         "volume " + volume.getName() + " does not get " + other + ", which is down"));
     }
@@ -294,9 +315,14 @@ record RecoveryRequests(NewOperations begun) {
                 .findFirst();
     }
 
-    private void warnOfEmpty(VolumeGroup group, Volume arriving) {
+    /** Volumes without a record do not come along: they are on the lost home, or where a deleted volume was. */
+    private void warnOfEmpty(VolumeGroup group, Volume arriving, String to) {
         group.names().stream()
-                .filter(name -> begun.isLost(arriving) && !begun.state.volumes().containsKey(name))
+                .filter(name -> !name.equals(arriving.getName())
+                        && !begun.state.volumes().containsKey(name))
+                .filter(name -> begun.isLost(arriving)
+                        || (arriving.getHome().isEmpty()
+                                && !begun.state.nodesWithVolume(name).contains(to)))
                 .forEach(name -> begun.response.addWarnings(
                         "volume " + name + " is used by the same tasks and has no copy: it starts empty"));
     }

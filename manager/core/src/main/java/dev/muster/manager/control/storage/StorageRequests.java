@@ -18,7 +18,7 @@ import dev.muster.manager.placement.VolumeRecords;
 import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.OperationStep;
 import dev.muster.manager.storage.Operations;
-import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The requests about volumes whose data is at hand: to back up, move and forget them, and to cancel an operation. One thread. */
@@ -83,20 +83,11 @@ record StorageRequests(NewOperations begun) {
 
     void forget(ForgetVolumeRequest request) {
         var volume = begun.finder.recorded(request.getName());
-        Operations.active(begun.state).stream()
-                .filter(one ->
-                        one.getType() != StorageOperation.Type.RETIRE && one.getType() != StorageOperation.Type.PRUNE)
-                .forEach(one -> begun.requireUntouched(volume, one));
+        requireIdle(volume);
         var newest = NewestCopy.of(begun.state, volume);
         if (newest.rejoined().isPresent()) {
             // Only the lost node is forgotten: the copies remain those of this data.
-            VolumeRecords.users(begun.state, List.of(volume.getName()), volume.getHome()).stream()
-                    .filter(task -> !TaskStates.stopRequested(task))
-                    .forEach(task -> begun.changes.update(
-                            task.toBuilder().setReplaceRequested(true).build()));
-            begun.changes.update(Operations.homed(
-                            begun.state, volume.toBuilder(), newest.rejoined().get(), begun.changes.at())
-                    .build());
+            changeHome(volume, newest.rejoined().get());
             return;
         }
         if (begun.state.node(volume.getStandby().getNodeId()).isPresent()
@@ -123,6 +114,28 @@ record StorageRequests(NewOperations begun) {
         }
         Operations.retireStandby(begun.state, volume.toBuilder(), true, begun.changes, begun.random);
         begun.changes.delete(volume);
+    }
+
+    /** Also that of the volumes which its tasks use with it, as far as the node has them. */
+    private void changeHome(Volume volume, String nodeId) {
+        var volumes = begun.finder.group(volume).records(begun.state).stream()
+                .filter(one -> NewestCopy.of(begun.state, one).rejoined().equals(Optional.of(nodeId)))
+                .toList();
+        volumes.forEach(this::requireIdle);
+        VolumeRecords.users(begun.state, volumes.stream().map(Volume::getName).toList(), volume.getHome()).stream()
+                .filter(task -> !TaskStates.stopRequested(task))
+                .forEach(task -> begun.changes.update(
+                        task.toBuilder().setReplaceRequested(true).build()));
+        volumes.forEach(
+                one -> begun.changes.update(Operations.homed(begun.state, one.toBuilder(), nodeId, begun.changes.at())
+                        .build()));
+    }
+
+    private void requireIdle(Volume volume) {
+        Operations.active(begun.state).stream()
+                .filter(one ->
+                        one.getType() != StorageOperation.Type.RETIRE && one.getType() != StorageOperation.Type.PRUNE)
+                .forEach(one -> begun.requireUntouched(volume, one));
     }
 
     void cancel(CancelStorageOperationRequest request) {

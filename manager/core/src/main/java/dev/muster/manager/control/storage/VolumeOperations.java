@@ -15,6 +15,7 @@ import dev.muster.api.StorageResponse;
 import dev.muster.api.Volume;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.placement.NewestCopy;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -62,7 +63,9 @@ public final class VolumeOperations {
         Stream.concat(
                         state.volumes().values().stream()
                                 .flatMap(volume -> Stream.of(
-                                        volume.getHome(), volume.getStandby().getNodeId())),
+                                        volume.getHome(),
+                                        volume.getStandby().getNodeId(),
+                                        volume.getOldCopy().getNodeId())),
                         state.operations().values().stream()
                                 .flatMap(operation -> Stream.of(operation.getFrom(), operation.getTo())))
                 .flatMap(id -> state.node(id).stream())
@@ -75,6 +78,7 @@ public final class VolumeOperations {
                 });
         var uses = VolumeGroup.uses(state);
         for (var volume : state.volumes().values()) {
+            NewestCopy.of(state, volume).advice().ifPresent(advice -> response.putAdvice(volume.getId(), advice));
             var gaps = CopyGap.of(VolumeGroup.of(state, uses, volume.getName(), volume.getHome()), volume.getName());
             if (!gaps.isEmpty()) {
                 response.putGaps(

@@ -58,7 +58,7 @@ public record VolumeView(
                 .toList();
         var uses = VolumeGroup.uses(state);
         return Optional.of(new VolumeView(
-                StorageProblems.added(summary(row, locations), row.problems()),
+                StorageProblems.added(summary(row, locations, advice(state, use)), row.problems()),
                 name,
                 row.driver(),
                 row.users(),
@@ -95,7 +95,16 @@ public record VolumeView(
                 node, unused, Map.of("node", node.id(), "host", node.name(), "volume", row.name(), "needed", needed));
     }
 
-    private static Summary summary(VolumesView.Row row, List<VolumesView.Location> locations) {
+    private static Optional<String> advice(ClusterState state, VolumesView.Use use) {
+        return use.records().stream()
+                .flatMap(volume -> NewestCopy.of(state, volume).advice().stream())
+                .findFirst();
+    }
+
+    private static Summary summary(VolumesView.Row row, List<VolumesView.Location> locations, Optional<String> advice) {
+        if (advice.isPresent()) {
+            return new Summary(Mark.WARN, row.name() + " is not available.", Words.sentence(advice.get()), row.name());
+        }
         String where = !row.driver().startsWith("local")
                 ? "The driver " + row.driver() + " keeps the data of " + row.name() + "."
                 : locations.isEmpty()

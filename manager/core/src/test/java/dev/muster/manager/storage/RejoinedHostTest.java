@@ -1,0 +1,129 @@
+package dev.muster.manager.storage;
+
+import static dev.muster.manager.simulation.Specs.replicated;
+import static dev.muster.manager.storage.StorageCluster.mounting;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.muster.api.ForgetVolumeRequest;
+import dev.muster.api.ListStorageRequest;
+import dev.muster.api.NodeState;
+import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.state.Touched;
+import java.time.Duration;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The home of volumes is lost, and its host joins again as a new node, with the data. */
+class RejoinedHostTest {
+    private static final Map<String, String> COPIED = Map.of("muster.backup", "@yearly", "muster.standby", "10s");
+    private static final String ADVICE =
+            "has joined again as a new node; to use its data there: muster volume forget data";
+
+    private final StorageCluster cluster = new StorageCluster(1);
+    private String home = "";
+
+    private void lose(Map<String, String> labelsOfData, Map<String, String> labelsOfFiles) {
+        cluster.deploy(mounting(mounting(replicated("db", 1), "data", labelsOfData), "files", labelsOfFiles));
+        cluster.succeed();
+        home = cluster.task("db").getNodeId();
+        cluster.simulation.nodeState(home, NodeState.NODE_DOWN);
+        cluster.run(Duration.ofSeconds(1));
+    }
+
+    private void joinAgain() {
+        var again = Specs.node("again");
+        again.getDescriptionBuilder().setHostname(home).addVolumes("data").addVolumes("files");
+        cluster.simulation.put(again.build());
+        cluster.run(Duration.ofSeconds(1));
+    }
+
+    private void forget() {
+        cluster.calls.forget(ForgetVolumeRequest.newBuilder().setName("data").build());
+        cluster.run(Duration.ofSeconds(5));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itHasTheNewestData(boolean removed) {
+        lose(COPIED, Map.of());
+        if (removed) {
+            cluster.simulation.removeNode(home);
+        }
+        joinAgain();
+
+        assertThat(cluster.task("db").getStatus().getErr()).endsWith(ADVICE);
+        assertThat(cluster.calls
+                        .list(ListStorageRequest.getDefaultInstance())
+                        .getAdviceMap()
+                        .get("data"))
+                .endsWith(ADVICE);
+        assertThat(BackupStatus.of(cluster.state(), cluster.simulation.now())
+                        .getVolumes(0)
+                        .getNotesList())
+                .anyMatch(note -> note.endsWith(ADVICE));
+        assertThat(cluster.calls
+                        .restore(RestoreVolumeRequest.newBuilder()
+                                .setMissing(true)
+                                .build())
+                        .getRefusalsList())
+                .singleElement()
+                .asString()
+                .contains(ADVICE);
+        assertThatThrownBy(() -> cluster.calls.promote(
+                        PromoteVolumeRequest.newBuilder().setName("data").build()))
+                .hasMessageContaining(ADVICE);
+
+        forget();
+
+        assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
+        assertThat(cluster.state().volumes()).containsOnlyKeys("data");
+        assertThat(cluster.volume("data").hasStandby()).isTrue();
+    }
+
+    /** The loops run in any order. Such a record would hide the home from the task's replacement. */
+    @Test
+    void theTaskThatIsGivenUpGetsNoRecordOfItsOwn() {
+        lose(COPIED, Map.of());
+        joinAgain();
+        cluster.calls.forget(ForgetVolumeRequest.newBuilder().setName("data").build());
+
+        var decision = new RecordReconciler()
+                .decide(cluster.state(), cluster.simulation.now(), new SplittableRandom(1), Touched.EVERYTHING);
+
+        assertThat(decision.changeSets()).map(Object::toString).noneMatch(changes -> changes.contains("data@"));
+    }
+
+    @Test
+    void oneCommandAdoptsAllVolumesOfATask() {
+        lose(COPIED, COPIED);
+        joinAgain();
+
+        forget();
+
+        assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
+        assertThat(cluster.state().volumes()).containsOnlyKeys("data", "files");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withoutARecordTheAdviceIsToRemoveTheOldNode(boolean taskIsKept) {
+        lose(Map.of(), Map.of());
+        if (!taskIsKept) {
+            cluster.simulation.replace(
+                    cluster.task("db").toBuilder().setReplaceRequested(true).build());
+        }
+        joinAgain();
+        assertThat(cluster.task("db").getStatus().getErr()).endsWith("to use its data there: muster node rm " + home);
+
+        cluster.simulation.removeNode(home);
+        cluster.run(Duration.ofSeconds(5));
+
+        assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
+    }
+}
