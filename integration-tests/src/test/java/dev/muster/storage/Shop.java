@@ -104,11 +104,13 @@ final class Shop implements AutoCloseable {
         awaitWrites();
     }
 
-    void deploy(String labels, String grace) {
+    Run deploy(String labels, String grace) {
         var file = STACK.replace("$DIR", cluster.dir() + "/outside")
                 .replace("$LABELS", labels)
                 .replace("$GRACE", grace);
-        type("muster stack deploy -d -c - shop <<'END'\n" + file + "END").ok();
+        var run = type("muster stack deploy -d -c - shop <<'END'\n" + file + "END");
+        run.ok();
+        return run;
     }
 
     void awaitHome(int host) {

@@ -6,6 +6,8 @@ import dev.muster.cluster.Eventually;
 import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.TestCluster;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
@@ -98,11 +100,7 @@ class StorageIT {
         var before = shop.acknowledged();
         shop.type("muster volume move shop_db node-3").ok();
         cluster.host("poweroff", 3);
-        Eventually.within(
-                Shop.SOON,
-                () -> assertThat(shop.type("docker service ps --no-trunc shop_db")
-                                .ok())
-                        .contains("is on node-3, which is down; node-2 has a copy from"));
+        awaitAdvice("is on node-3, which is down; node-2 has a copy from");
 
         assertThat(shop.type("muster volume restore --missing").err()).contains("gets the old copy of");
         shop.requireWrites(2, before);
@@ -124,13 +122,7 @@ class StorageIT {
                         .hasSize(2));
         shop.awaitHome(2);
         cluster.host("poweroff", 2);
-        Eventually.within(
-                Shop.SOON,
-                () -> assertThat(shop.type("docker service ps --no-trunc shop_db")
-                                .ok())
-                        .contains(
-                                "is on node-2, which is down; node-3 has a copy from",
-                                "muster volume promote shop_db"));
+        awaitAdvice("is on node-2, which is down; node-3 has a copy from", "muster volume promote shop_db");
 
         shop.type("muster volume promote shop_db").ok();
         shop.requireWrites(3, before);
@@ -142,6 +134,70 @@ class StorageIT {
 
     @Test
     @Order(6)
+    void aHostThatJoinsAgainAsANewNodeKeepsAllWrites() {
+        var oldNode = shop.type("docker node inspect -f '{{.ID}}' node-3").ok();
+        var join = shop.type("docker swarm join-token worker | grep -o -- '--token .*'")
+                .ok();
+        cluster.host("partition", 3, "1");
+        awaitAdvice("is on node-3, which is down");
+        cluster.type(3, "muster swarm leave --force").ok();
+        cluster.heal();
+        cluster.type(3, "muster swarm join " + join).ok();
+        awaitAdvice("to use its data there: muster volume forget shop_");
+
+        shop.type("muster volume forget shop_db").ok();
+
+        shop.requireAllWrites(3);
+        assertThat(shop.type("muster volume status --format '{{.Name}} {{.Node}}'")
+                        .lines())
+                .contains("shop_db node-3", "shop_lite node-3")
+                .noneMatch(line -> line.contains("@"));
+        assertThat(shop.type("muster node rm " + oldNode).err()).isEmpty();
+    }
+
+    private void awaitAdvice(String... texts) {
+        Eventually.within(
+                Shop.SOON,
+                () -> assertThat(shop.type("docker service ps --no-trunc shop_db")
+                                .ok())
+                        .contains(texts));
+    }
+
+    @Test
+    @Order(7)
+    void theCopyOfDeletedVolumesIsPromotedAfterADeployHasStartedEmpty() {
+        shop.type("muster stack rm --detach=false shop").ok();
+        var written = shop.acknowledged();
+        Eventually.within(
+                Shop.SOON,
+                () -> assertThat(cluster.type(3, "docker ps -aq").ok()).isEmpty());
+        cluster.type(3, "docker volume rm shop_db shop_lite").ok();
+        Eventually.within(
+                Shop.SOON,
+                () -> assertThat(shop.type("muster backup status").lines())
+                        .filteredOn(line -> line.contains("it was deleted. To get the old copy of"))
+                        .hasSize(2));
+        assertThat(shop.deploy(BACKUPS + ", muster.standby: 10s", "1s").err())
+                .contains("volume shop_db was deleted, so its tasks start with an empty one");
+        shop.awaitWrites();
+        assertThat(shop.type("muster volume restore shop_db").err()).contains("muster volume promote --force shop_db");
+
+        var promotion = shop.type("muster volume promote --force shop_db");
+
+        promotion.ok();
+        var copiedAt = Instant.parse(promotion.err().replaceFirst("(?s).*?gets the old copy of (\\S+).*", "$1"));
+        var kept = new HashMap<>(written);
+        kept.replaceAll((_, rows) -> rows.stream()
+                .filter(row -> Long.parseLong(row) < copiedAt.toEpochMilli())
+                .toList());
+        assertThat(kept.values()).noneMatch(List::isEmpty);
+        shop.requireWrites(2, kept);
+        shop.forgetWrites();
+        shop.awaitWrites();
+    }
+
+    @Test
+    @Order(8)
     void twoCommandsBringEverythingBackAfterAllHostsAreLost() {
         var before = shop.acknowledged();
         shop.type("docker pull busybox && docker tag busybox own:1 && muster image share --from node own:1")
