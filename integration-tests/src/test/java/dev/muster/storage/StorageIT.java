@@ -166,7 +166,8 @@ class StorageIT {
     @Test
     @Order(7)
     void theCopyOfDeletedVolumesIsPromotedAfterADeployHasStartedEmpty() {
-        shop.type("muster stack rm --detach=false shop").ok();
+        shop.type("muster stack rm --detach=false shop && docker node update --availability active node-1")
+                .ok();
         var written = shop.acknowledged();
         Eventually.within(
                 Shop.SOON,
@@ -202,8 +203,7 @@ class StorageIT {
         var before = shop.acknowledged();
         shop.type("docker pull busybox && docker tag busybox own:1 && muster image share --from node own:1")
                 .ok();
-        shop.type("docker node update --availability active node-1 && muster volume backup shop_db && muster"
-                        + " swarm backup --to-target")
+        shop.type("muster volume backup shop_db && muster swarm backup --to-target")
                 .ok();
         cluster.requireCleanLogs();
         List.of(3, 2, 1).forEach(host -> cluster.host("poweroff", host));

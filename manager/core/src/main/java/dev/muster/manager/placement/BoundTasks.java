@@ -55,7 +55,7 @@ public final class BoundTasks {
                 .or(() -> volumes.stream()
                         .findFirst()
                         .map(name -> "volume " + name + " is on " + down + "; "
-                                + NewestCopy.rejoinedAdvice(state, volumes, task.getNodeId())
+                                + RejoinedHosts.advice(state, volumes, task.getNodeId())
                                         .orElse(HomeVolumes.START_EMPTY_ADVICE + KEPT)))
                 .or(() -> Optional.of("its constraints allow only " + down + KEPT)
                         .filter(_ -> isPinned(service, node.get())));

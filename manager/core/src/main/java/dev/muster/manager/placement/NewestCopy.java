@@ -13,7 +13,6 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -109,34 +108,14 @@ public record NewestCopy(
         return NodeName.of(state, standbyNode());
     }
 
-    /** The id of the home's host, if it counts as lost but has joined again as a new node that still has the volume. */
+    /** The id of the home's host, if it counts as lost but has joined again as a new node that still has the data. */
     public Optional<String> rejoined() {
-        return volume.getId().equals(volume.getName()) && !volume.getHome().isEmpty()
-                ? rejoined(state, volume.getName(), volume.getHome(), volume.getHomeName())
-                : Optional.empty();
-    }
-
-    private static Optional<String> rejoined(ClusterState state, String name, String home, String hostname) {
-        return state.nodesWithVolume(name).stream()
-                .filter(_ -> NodeEligibility.unreachable(state.node(home)))
-                .filter(id -> !NodeEligibility.unreachable(state.node(id))
-                        && NodeName.of(state, id).equals(hostname))
-                .findFirst();
-    }
-
-    /** For volumes without a record, if their node's host has joined again with one of them. */
-    public static Optional<String> rejoinedAdvice(ClusterState state, List<String> names, String nodeId) {
-        return names.stream()
-                .flatMap(name -> rejoined(state, name, nodeId, NodeName.of(state, nodeId)).stream())
-                .findFirst()
-                .map(_ -> "that host has joined again as a new node; to use its data there: muster node rm " + nodeId);
+        return RejoinedHosts.of(state, volume);
     }
 
     /** For a volume whose host has {@link #rejoined}. */
     public String rejoinedAdvice() {
-        return "is on " + volume.getHomeName()
-                + ", which has joined again as a new node; to use its data there: muster volume forget "
-                + volume.getName();
+        return "is on " + volume.getHomeName() + ", which " + RejoinedHosts.advice(volume.getName());
     }
 
     /** Where the volume is, and how to get it back. Empty unless its home is lost and there is something to advise. */

@@ -7,7 +7,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.HomeVolumes;
-import dev.muster.manager.placement.NewestCopy;
+import dev.muster.manager.placement.RejoinedHosts;
 import dev.muster.manager.scheduler.VolumeSharers.Sharer;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
@@ -223,7 +223,7 @@ final class VolumeHomes {
                 + (obstacle.isPresent() && FilterDetails.unavailability(home).isEmpty() && !here.isEmpty()
                         ? "; to take the data along: muster volume move " + here.getFirst()
                         : "")
-                + "; " + NewestCopy.rejoinedAdvice(state, here, home.getId()).orElse(HomeVolumes.START_EMPTY_ADVICE);
+                + "; " + RejoinedHosts.advice(state, here, home.getId()).orElse(HomeVolumes.START_EMPTY_ADVICE);
     }
 
     private Optional<String> unmetConstraint(Node home) {

@@ -112,6 +112,18 @@ class LostHomeTest {
         assertThat(cluster.task("db").getNodeId()).isEqualTo(stored(begun).getTo());
     }
 
+    @Test
+    void aBackupOfOlderDataOnAnotherNodeDoesNotMakeThatNodeTheHome() {
+        cluster.deploy(mounting(replicated("db", 1), "data", Map.of()));
+        var other = cluster.other(cluster.task("db").getNodeId());
+        cluster.report(other, "data", true);
+
+        cluster.calls.backup(
+                BackupVolumeRequest.newBuilder().setName("data").setNode(other).build());
+
+        assertThat(cluster.state().volumes()).containsOnlyKeys("data@" + other);
+    }
+
     /** The former home comes back, and lists the volume. */
     private void promoteAndReturn(boolean setAside) {
         lose("10s");

@@ -10,9 +10,12 @@ import dev.muster.api.ListStorageRequest;
 import dev.muster.api.NodeState;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.api.Volume;
+import dev.muster.manager.placement.NewestCopy;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.Touched;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -37,8 +40,12 @@ class RejoinedHostTest {
     }
 
     private void joinAgain() {
+        joinAgain(List.of("data", "files"));
+    }
+
+    private void joinAgain(List<String> volumes) {
         var again = Specs.node("again");
-        again.getDescriptionBuilder().setHostname(home).addVolumes("data").addVolumes("files");
+        again.getDescriptionBuilder().setHostname(home).addAllVolumes(volumes);
         cluster.simulation.put(again.build());
         cluster.run(Duration.ofSeconds(1));
     }
@@ -82,7 +89,7 @@ class RejoinedHostTest {
         forget();
 
         assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
-        assertThat(cluster.state().volumes()).containsOnlyKeys("data");
+        assertThat(cluster.state().volumes().keySet()).noneMatch(id -> id.contains("@"));
         assertThat(cluster.volume("data").hasStandby()).isTrue();
     }
 
@@ -99,6 +106,50 @@ class RejoinedHostTest {
         assertThat(decision.changeSets()).map(Object::toString).noneMatch(changes -> changes.contains("data@"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aVolumeThatIsEmptyDoesNotHideTheDataThatIsUsedWithIt(boolean filesAreCopied) {
+        lose(COPIED, filesAreCopied ? COPIED : Map.of());
+        joinAgain(List.of("files"));
+        cluster.report(home, "data", false);
+        assertThatThrownBy(() -> cluster.calls.promote(
+                        PromoteVolumeRequest.newBuilder().setName("data").build()))
+                .hasMessageContaining(ADVICE);
+
+        forget();
+
+        assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
+    }
+
+    @Test
+    void aVolumeThatTheHostHasLostIsNotAdopted() {
+        lose(COPIED, Map.of());
+        joinAgain(List.of("files"));
+
+        assertThat(cluster.task("db").getStatus().getErr()).contains("muster volume promote data");
+    }
+
+    @Test
+    void aNewHostOfTheSameNameDoesNotCountBecauseOfAVolumeThatWasRestoredThere() {
+        lose(Map.of("muster.backup", "@yearly"), Map.of("muster.backup", "@yearly"));
+        cluster.simulation.removeNode(home);
+        joinAgain(List.of());
+        cluster.simulation.node(
+                "again",
+                node -> node.setDescription(node.getDescription().toBuilder()
+                        .setFeatureLevel(cluster.state().featureLevel())));
+        cluster.calls.restore(RestoreVolumeRequest.newBuilder()
+                .setName("files")
+                .setNode("again")
+                .build());
+        cluster.succeed();
+        cluster.report("again", "files", true);
+
+        assertThat(cluster.volume("files").getHome()).isEqualTo("again");
+        assertThat(NewestCopy.of(cluster.state(), cluster.volume("data")).rejoined())
+                .isEmpty();
+    }
+
     @Test
     void oneCommandAdoptsAllVolumesOfATask() {
         lose(COPIED, COPIED);
@@ -112,18 +163,23 @@ class RejoinedHostTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void withoutARecordTheAdviceIsToRemoveTheOldNode(boolean taskIsKept) {
+    void aVolumeWithoutARecordIsAdoptedToo(boolean taskIsKept) {
         lose(Map.of(), Map.of());
         if (!taskIsKept) {
             cluster.simulation.replace(
                     cluster.task("db").toBuilder().setReplaceRequested(true).build());
         }
+        var older = cluster.other(home);
+        cluster.report(older, "data", true);
+        cluster.report(older, "files", true);
         joinAgain();
-        assertThat(cluster.task("db").getStatus().getErr()).endsWith("to use its data there: muster node rm " + home);
+        assertThat(cluster.task("db").getStatus().getErr()).endsWith(ADVICE);
 
+        forget();
         cluster.simulation.removeNode(home);
         cluster.run(Duration.ofSeconds(5));
 
         assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
+        assertThat(cluster.state().volumes().values()).map(Volume::getHome).containsExactly("again", "again");
     }
 }

@@ -71,14 +71,16 @@ final class NewOperations {
             }
         }
         // Each is written, so that of two requests at the same time the second sees the first.
-        volumes.forEach(volume -> {
-            var _ = volume.hasMeta() ? changes.update(volume) : changes.create(volume);
-        });
+        volumes.forEach(this::store);
         Stream.of(operation.getFrom(), operation.getTo())
                 .filter(id -> state.node(id).isPresent())
                 .forEach(id -> operation.putHostnames(id, Operations.hostname(state, id)));
         changes.create(operation.setRequested(true).build());
         response.addOperations(operation);
+    }
+
+    void store(Volume volume) {
+        var _ = volume.hasMeta() ? changes.update(volume) : changes.create(volume);
     }
 
     /** @param nodeId empty if the cluster is to choose */

@@ -82,7 +82,7 @@ record StorageRequests(NewOperations begun) {
     }
 
     void forget(ForgetVolumeRequest request) {
-        var volume = begun.finder.recorded(request.getName());
+        var volume = begun.finder.toForget(request.getName());
         requireIdle(volume);
         var newest = NewestCopy.of(begun.state, volume);
         if (newest.rejoined().isPresent()) {
@@ -112,23 +112,29 @@ record StorageRequests(NewOperations begun) {
                             + newest.backupText() + ": muster volume restore --at "
                             + StorageOperations.time(newest.backup().get().getAt()) + " " + volume.getName());
         }
+        if (newest.backup().isPresent() && !begun.isLost(volume)) {
+            begun.response.addWarnings(
+                    "the backups of volume " + volume.getId() + " stay at the target, but are no longer listed");
+        }
         Operations.retireStandby(begun.state, volume.toBuilder(), true, begun.changes, begun.random);
         begun.changes.delete(volume);
     }
 
     /** Also that of the volumes which its tasks use with it, as far as the node has them. */
     private void changeHome(Volume volume, String nodeId) {
-        var volumes = begun.finder.group(volume).records(begun.state).stream()
+        var volumes = begun.finder.group(volume).names().stream()
+                .flatMap(name -> begun.finder.on(name, volume.getHome()).stream())
                 .filter(one -> NewestCopy.of(begun.state, one).rejoined().equals(Optional.of(nodeId)))
                 .toList();
         volumes.forEach(this::requireIdle);
+        volumes.forEach(one -> begun.response.addWarnings(
+                "volume " + one.getName() + " now has its home on the new node " + one.getHomeName()));
         VolumeRecords.users(begun.state, volumes.stream().map(Volume::getName).toList(), volume.getHome()).stream()
                 .filter(task -> !TaskStates.stopRequested(task))
                 .forEach(task -> begun.changes.update(
                         task.toBuilder().setReplaceRequested(true).build()));
-        volumes.forEach(
-                one -> begun.changes.update(Operations.homed(begun.state, one.toBuilder(), nodeId, begun.changes.at())
-                        .build()));
+        volumes.forEach(one -> begun.store(Operations.homed(begun.state, one.toBuilder(), nodeId, begun.changes.at())
+                .build()));
     }
 
     private void requireIdle(Volume volume) {

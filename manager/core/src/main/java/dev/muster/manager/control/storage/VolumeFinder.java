@@ -4,6 +4,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.Volume;
 import dev.muster.api.container.MountRules;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.placement.NewestCopy;
 import dev.muster.manager.placement.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.Operations;
@@ -37,6 +38,15 @@ final class VolumeFinder {
         return Optional.ofNullable(state.volumes().get(id))
                 .orElseThrow(() -> new ControlFailure(
                         RpcCode.NOT_FOUND, "volume " + id + " has no record: muster volume status lists them"));
+    }
+
+    /** A volume needs no record if its host has joined again. */
+    Volume toForget(String id) {
+        return uses.getOrDefault(id, List.of()).stream()
+                .flatMap(use -> on(id, use.nodeId()).stream())
+                .filter(volume -> NewestCopy.of(state, volume).rejoined().isPresent())
+                .findFirst()
+                .orElseGet(() -> recorded(id));
     }
 
     /** @param nodeId empty if the user names none */
@@ -84,7 +94,8 @@ final class VolumeFinder {
                     var named = state.volumes().getOrDefault(name, blank(name, name));
                     boolean single = named.getHome().isEmpty()
                             && uses.getOrDefault(name, List.of()).stream()
-                                    .allMatch(use -> use.single().contains(name));
+                                    .allMatch(use -> use.single().contains(name)
+                                            && (use.nodeId().equals(nodeId) || !has(name, use.nodeId())));
                     var ownId = VolumeRecords.ownId(name, nodeId);
                     var volume = state.volumes().getOrDefault(ownId, single ? named : blank(ownId, name));
                     return Optional.of(Operations.homed(state, volume.toBuilder(), nodeId, now)
