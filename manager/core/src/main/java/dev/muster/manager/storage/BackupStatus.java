@@ -187,7 +187,9 @@ public final class BackupStatus {
                 && state.node(volume.getStandby().getNodeId()).isEmpty()) {
             row.addNotes("the standby copy is not made yet");
         }
-        if (volume.hasPolicy() && NodeEligibility.unreachable(state.node(volume.getHome()))) {
+        if (!NodeEligibility.unreachable(state.node(volume.getHome()))) {
+            DeletedVolumes.earlierData(state, volume).ifPresent(row::addNotes);
+        } else if (volume.hasPolicy()) {
             row.addProblems("no copies are made while its node is lost");
         }
         newest.rejoined().flatMap(_ -> newest.advice()).ifPresent(row::addNotes);

@@ -20,10 +20,17 @@ final class DeletedVolumes {
     /** Empty unless the volume was deleted, no node has a new one, and there is a copy. */
     static Optional<String> advice(ClusterState state, Volume volume) {
         return Optional.of(volume)
-                .filter(_ -> volume.getHome().isEmpty()
+                .filter(_ -> volume.getId().equals(volume.getName())
+                        && volume.getHome().isEmpty()
                         && volume.getHeldBy().isEmpty()
                         && state.nodesWithVolume(volume.getName()).isEmpty())
                 .flatMap(_ -> advice(NewestCopy.of(state, volume)));
+    }
+
+    /** For a volume that was created again, while the copy of the deleted data remains. */
+    static Optional<String> earlierData(ClusterState state, Volume volume) {
+        var before = NewestCopy.beforeDeletion(state, volume);
+        return before.standby().map(_ -> "earlier data remains. " + promotion(before));
     }
 
     /** For a service that is about to be deployed. */
@@ -42,9 +49,14 @@ final class DeletedVolumes {
     private static Optional<String> advice(NewestCopy copies) {
         var name = copies.volume().getName();
         return copies.isStandby()
-                ? Optional.of("To get " + copies.standbyText() + ": muster volume promote --force " + name)
+                ? Optional.of(promotion(copies))
                 : copies.backup()
                         .map(backup -> "To get " + copies.backupText() + ": muster volume restore --at "
                                 + StorageOperations.time(backup.getAt()) + " " + name);
+    }
+
+    private static String promotion(NewestCopy copies) {
+        return "To get " + copies.standbyText() + ": muster volume promote --force "
+                + copies.volume().getName();
     }
 }

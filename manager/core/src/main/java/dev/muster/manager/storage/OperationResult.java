@@ -10,6 +10,7 @@ import dev.muster.api.StorageOperation.Step;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.WorkVolume;
+import dev.muster.manager.placement.NewestCopy;
 import dev.muster.manager.schedule.Schedule;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -91,8 +92,14 @@ record OperationResult(
                 .filter(_ -> operation.getType() == StorageOperation.Type.MOVE)
                 .flatMap(copy -> OldCopies.of(state, copy, changes.at(), random));
         records(volume -> {
+            // The copy of deleted data exists nowhere else, so a move does not take its place.
+            if (operation.getType() != StorageOperation.Type.MOVE
+                    || NewestCopy.beforeDeletion(state, volume.build())
+                            .standby()
+                            .isEmpty()) {
+                left.ifPresentOrElse(volume::setOldCopy, volume::clearOldCopy);
+            }
             Operations.homed(state, volume, to, changes.at()).clearHeldBy().clearStandbyFailure();
-            left.ifPresentOrElse(volume::setOldCopy, volume::clearOldCopy);
             // The next standby copy would overwrite what was written after the backup or the old copy.
             if (older || volume.getStandby().getNodeId().equals(to)) {
                 Operations.retireStandby(state, volume, older, changes, random);

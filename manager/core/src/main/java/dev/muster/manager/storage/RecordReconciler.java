@@ -6,6 +6,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.NodeState;
 import dev.muster.api.Service;
 import dev.muster.api.StorageOperation;
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
@@ -67,7 +68,13 @@ final class RecordReconciler implements ControlLoop {
                         || touched.ids(Kind.KIND_SERVICE)
                                 .contains(volume.getPolicy().getServiceId());
                 var reviewed = follows ? withPolicy(state, volume, wanted(state, volume), now) : volume;
-                if (busy.contains(volume.getId()) || !isEmpty(state, volume)) {
+                var newHome = busy.contains(volume.getId()) ? Optional.<String>empty() : createdAgainOn(state, volume);
+                if (newHome.isPresent()) {
+                    next.put(
+                            volume.getId(),
+                            Operations.homed(state, reviewed.toBuilder(), newHome.get(), now)
+                                    .build());
+                } else if (busy.contains(volume.getId()) || !isEmpty(state, volume)) {
                     next.put(volume.getId(), withReport(state, reviewed, now));
                 } else if (awaitsReport(volume, now)) {
                     next.put(volume.getId(), reviewed);
@@ -121,6 +128,23 @@ final class RecordReconciler implements ControlLoop {
                         .setReportedGeneration(volume.getGeneration())
                         .build()
                 : volume;
+    }
+
+    /** The node on which a task has filled a deleted volume again. Its service may have no labels. */
+    private static Optional<String> createdAgainOn(ClusterState state, Volume volume) {
+        var name = volume.getName();
+        return state.nodesWithVolume(name).stream()
+                .filter(_ -> volume.getHome().isEmpty() && volume.getId().equals(name))
+                .filter(id -> !VolumeRecords.hasOwn(state, name, id))
+                .flatMap(id -> VolumeRecords.users(state, List.of(name), id).stream())
+                .filter(task -> TaskStates.runs(task)
+                        && state.service(task.getServiceId())
+                                .filter(service -> HomeVolumes.exclusive(
+                                                service.getSpec(), state.revision(task), task.getSlot())
+                                        .contains(name))
+                                .isPresent())
+                .map(Task::getNodeId)
+                .findFirst();
     }
 
     /** Whether the data is known to be deleted. A home that is lost says nothing. */

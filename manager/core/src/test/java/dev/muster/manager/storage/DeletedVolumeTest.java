@@ -12,7 +12,6 @@ import dev.muster.api.ReplicatedMode;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StorageOperation;
-import dev.muster.manager.simulation.Specs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +124,20 @@ class DeletedVolumeTest {
         assertThat(cluster.task("db").getNodeId()).isEqualTo(standby);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theStatusNamesItsCopyAfterATaskHasStartedEmpty(boolean labelled) {
+        delete(Duration.ofMinutes(3));
+        cluster.deploy(labelled ? database() : mounting(replicated("db", 1), "data", Map.of()));
+
+        assertThat(cluster.volume("data").getHome())
+                .isEqualTo(cluster.task("db").getNodeId());
+        assertThat(BackupStatus.of(cluster.state(), cluster.simulation.now())
+                        .getVolumes(0)
+                        .getNotesList())
+                .anyMatch(note -> note.endsWith("muster volume promote --force data"));
+    }
+
     @Test
     void aRestoreOfAChosenBackupNamesTheCopyThatItPassesOver() {
         delete(Duration.ofMinutes(3));
@@ -138,12 +151,25 @@ class DeletedVolumeTest {
     }
 
     @Test
-    void aPromotionDoesNotSeparateItFromTheOtherVolumesOfItsTask() {
+    void theOtherVolumesOfItsTaskMoveToItsCopyFirst() {
         delete(Duration.ofMinutes(3));
-        cluster.deploy(Specs.constrained(mounting(database(), "files", Map.of()), "node.hostname!=" + standby));
+        var aside = cluster.volume("data").getOldCopy().getAside();
+        cluster.report(home, "files", true);
+        cluster.deploy(mounting(database(), "files", Map.of()));
 
         assertThatThrownBy(() -> cluster.calls.promote(FORCED))
-                .hasMessageContainingAll("is used together with", "volumes/.storage/aside/");
+                .hasMessageContainingAll("is used together with", "muster volume move data " + standby);
+
+        cluster.move("data", standby);
+        cluster.succeed();
+        var begun = cluster.calls.promote(FORCED);
+        cluster.succeed();
+
+        var operation = cluster.state().operations().get(begun.getOperations(0).getId());
+        assertThat(operation.getStep()).isEqualTo(StorageOperation.Step.DONE);
+        assertThat(operation.getVolumesList())
+                .singleElement()
+                .matches(volume -> volume.getAside().equals(aside));
     }
 
     @Test

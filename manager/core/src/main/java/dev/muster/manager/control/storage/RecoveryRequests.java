@@ -249,9 +249,8 @@ record RecoveryRequests(NewOperations begun) {
                 throw refusal(
                         volume,
                         "is used together with other volumes on " + volume.getHomeName()
-                                + ", so its old copy cannot be promoted. The files are on "
-                                + Operations.hostname(begun.state, to) + ", in volumes/.storage/aside/"
-                                + volume.getOldCopy().getAside());
+                                + ". First move them all to the node of its old copy: muster volume move "
+                                + volume.getName() + " " + Operations.hostname(begun.state, to));
             }
             begun.destination(volume, group, volumes, to);
         }
