@@ -112,8 +112,8 @@ cluster_others() {
 linters="test_scripts test_other_languages test_monitoring test_jdk test_unsteady"
 units="test_other_modules test_manager test_worker ${all:+test_other_runtimes}"
 beside_life="test_overlay test_simulation test_sim_script"
-on_clusters="cluster_managers cluster_guide cluster_dashboard cluster_tutorial cluster_clients cluster_faults cluster_upgrade"
-on_clusters+=" cluster_others cluster_trust test_packages"
+on_clusters="cluster_others cluster_managers cluster_guide cluster_dashboard cluster_tutorial cluster_clients cluster_faults"
+on_clusters+=" cluster_upgrade cluster_trust test_packages"
 
 need_root
 say "seed $seed, group $group"
