@@ -99,6 +99,8 @@ final class Life {
         live(" --ledger", count, () -> {
             ledger.create();
             ledgerEvents.settle();
+            // The first standby copy may be older than the table.
+            type("muster volume backup " + Ledger.VOLUME).ok();
             for (int number = 1; number <= count; number++) {
                 note(number + ". " + EventKind.LEDGER);
                 ledgerEvents.next();
