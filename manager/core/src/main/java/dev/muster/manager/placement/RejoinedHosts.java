@@ -42,7 +42,7 @@ public final class RejoinedHosts {
         return "has joined again as a new node; to use its data there: muster volume forget " + volume;
     }
 
-    /** Without those that have got another home: they may have been restored on a new host of the same name. */
+    /** The volumes of the same tasks. Those with another home are left out: a new host may have the same name. */
     private static Stream<String> usedWith(ClusterState state, Volume volume) {
         return Stream.concat(
                         state.service(volume.getPolicy().getServiceId()).stream(),

@@ -92,7 +92,7 @@ record OperationResult(
                 .filter(_ -> operation.getType() == StorageOperation.Type.MOVE)
                 .flatMap(copy -> OldCopies.of(state, copy, changes.at(), random));
         records(volume -> {
-            // The copy of deleted data exists nowhere else, so a move does not take its place.
+            // A move keeps the copy of deleted data in the record, because that data exists nowhere else.
             if (operation.getType() != StorageOperation.Type.MOVE
                     || NewestCopy.beforeDeletion(state, volume.build())
                             .standby()

@@ -224,7 +224,8 @@ final class RecordReconciler implements ControlLoop {
             VolumePolicies.of(revision, task.getSlot()).forEach((name, policy) -> {
                 if (used.contains(name) && (runs || state.nodesWithVolume(name).equals(Set.of(nodeId)))) {
                     var volume = recordOn(state, next, name, nodeId, single.contains(name), now);
-                    // A job that has completed, or a task that is given up, says where the data was, not where it is.
+                    // A job that has completed, or a task that is being replaced, says where the data was, not where it
+                    // is.
                     if ((runs && !task.getReplaceRequested())
                             || volume.getId().equals(name)
                             || !single.contains(name)) {

@@ -55,7 +55,7 @@ class ContainerdDaemonRealTest {
             second.end();
         }
 
-        // A child that has ended counts as alive until the JVM has collected it, but it no longer has a program.
+        // isAlive() is true for a zombie that the JVM has not reaped yet. A zombie has no command.
         assertThat(command(containerd)).isEmpty();
         RealContainerd.removeCgroups(config);
     }

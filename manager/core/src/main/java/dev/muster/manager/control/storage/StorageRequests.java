@@ -113,14 +113,14 @@ record StorageRequests(NewOperations begun) {
                             + StorageOperations.time(newest.backup().get().getAt()) + " " + volume.getName());
         }
         if (newest.backup().isPresent() && !begun.isLost(volume)) {
-            begun.response.addWarnings(
-                    "the backups of volume " + volume.getId() + " stay at the target, but are no longer listed");
+            begun.response.addWarnings("the backups of volume " + volume.getId()
+                    + " stay at the target, but muster backup ls will not list them");
         }
         Operations.retireStandby(begun.state, volume.toBuilder(), true, begun.changes, begun.random);
         begun.changes.delete(volume);
     }
 
-    /** Also that of the volumes which its tasks use with it, as far as the node has them. */
+    /** Makes the node the home of the volume, and of the other volumes of its tasks that the node has. */
     private void changeHome(Volume volume, String nodeId) {
         var volumes = begun.finder.group(volume).names().stream()
                 .flatMap(name -> begun.finder.on(name, volume.getHome()).stream())

@@ -40,7 +40,7 @@ final class VolumeFinder {
                         RpcCode.NOT_FOUND, "volume " + id + " has no record: muster volume status lists them"));
     }
 
-    /** A volume needs no record if its host has joined again. */
+    /** The record of the volume. If its host has joined again, a volume without a record is found too. */
     Volume toForget(String id) {
         return uses.getOrDefault(id, List.of()).stream()
                 .flatMap(use -> on(id, use.nodeId()).stream())
