@@ -2,16 +2,18 @@ package dev.muster.worker;
 
 import dev.muster.api.ImageReference;
 import dev.muster.api.TaskStates;
+import dev.muster.api.TaskStatus;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.image.ContainerdImages;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.task.AssignedTask;
+import dev.muster.worker.task.TaskControllers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -32,17 +34,17 @@ final class ImageHousekeeping implements AutoCloseable {
 
     private final ContainerdImages images;
     private final Containers here;
-    private final Supplier<Collection<AssignedTask>> tasks;
+    private final Supplier<TaskControllers> controllers;
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    private ImageHousekeeping(ContainerdImages images, Containers here, Supplier<Collection<AssignedTask>> tasks) {
+    private ImageHousekeeping(ContainerdImages images, Containers here, Supplier<TaskControllers> controllers) {
         this.images = images;
         this.here = here;
-        this.tasks = tasks;
+        this.controllers = controllers;
     }
 
-    static ImageHousekeeping start(ContainerdImages images, Containers here, Supplier<Collection<AssignedTask>> tasks) {
-        var housekeeping = new ImageHousekeeping(images, here, tasks);
+    static ImageHousekeeping start(ContainerdImages images, Containers here, Supplier<TaskControllers> controllers) {
+        var housekeeping = new ImageHousekeeping(images, here, controllers);
         Thread.ofVirtual().name("image-housekeeping").start(housekeeping::run);
         return housekeeping;
     }
@@ -77,12 +79,18 @@ final class ImageHousekeeping implements AutoCloseable {
     Set<String> inUse() {
         var names = new TreeSet<String>();
         here.onDisk().forEach(container -> names.add(container.imageName()));
-        for (var task : tasks.get()) {
-            if (!TaskStates.ended(task.task())) {
-                name(task).ifPresent(names::add);
-            }
-        }
+        var local = controllers.get();
+        notEnded(local.tasks(), local.statuses()).forEach(task -> name(task).ifPresent(names::add));
         return names;
+    }
+
+    /** The managers do not send a status back, so only this node's own status says that a task has ended here. */
+    static List<AssignedTask> notEnded(List<AssignedTask> tasks, Map<String, TaskStatus> statuses) {
+        return tasks.stream()
+                .filter(task -> !TaskStates.ended(task.task().toBuilder()
+                        .setStatus(statuses.getOrDefault(task.id(), task.task().getStatus()))
+                        .build()))
+                .toList();
     }
 
     /** The local name of the task's image; empty if the image is absent or the reference is invalid. */

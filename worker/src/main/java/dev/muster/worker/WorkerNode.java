@@ -125,8 +125,7 @@ public final class WorkerNode implements AutoCloseable {
                 () -> tls.map(current -> current.identity().nodeId()).orElse("");
         BackupWorks.addTo(
                 storage, order -> agent.exec(order), config.dataDir(), nodeId, host.getHostname(), sources.clock());
-        this.housekeeping =
-                ImageHousekeeping.start(images, containers, () -> controllers().tasks());
+        this.housekeeping = ImageHousekeeping.start(images, containers, this::controllers);
         this.userImages = images.forUsers(config.dataDir().resolve("uploads"), housekeeping::inUse);
         userImages.trust().useRules(() -> agent.trustRules());
         this.contents = new ContentsReport(containers, this::diskUse, housekeeping::inUse, config.dataDir());
