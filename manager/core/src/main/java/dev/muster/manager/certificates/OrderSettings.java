@@ -1,12 +1,11 @@
 package dev.muster.manager.certificates;
 
-import com.google.protobuf.ByteString;
 import dev.muster.api.AcmeSettings;
 import dev.muster.api.Secret;
+import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
@@ -24,17 +23,7 @@ record OrderSettings(AcmeSettings acme, Optional<Secret> dnsSecret, String diges
     static OrderSettings of(ClusterState state) {
         var routes = RouteNodes.settings(state);
         var secret = state.secretNamed(routes.getAcme().getDnsSecret());
-        var bytes = routes.toBuilder()
-                .clearDashboard()
-                .build()
-                .toByteString()
-                .concat(ByteString.copyFromUtf8(
-                        secret.map(one -> one.getId() + " " + one.getMeta().getVersion())
-                                .orElse("")));
-        return new OrderSettings(
-                routes.getAcme(),
-                secret,
-                UUID.nameUUIDFromBytes(bytes.toByteArray()).toString());
+        return new OrderSettings(routes.getAcme(), secret, HostCertificates.settingsDigest(state));
     }
 
     String url() {

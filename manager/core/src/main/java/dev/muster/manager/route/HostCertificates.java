@@ -1,10 +1,12 @@
 package dev.muster.manager.route;
 
+import com.google.protobuf.ByteString;
 import dev.muster.api.CertificateIssuer;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Route;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Finds the certificate of a route. Pure. */
 public final class HostCertificates {
@@ -33,10 +35,32 @@ public final class HostCertificates {
     public static HostCertificate of(ClusterState state, Route route) {
         return route.getTls() == Route.Tls.SECRET
                 ? RouteSecrets.certificate(state, route)
-                : id(route).map(id -> state.certificates().get(id)).orElse(HostCertificate.getDefaultInstance());
+                : id(route)
+                        .map(id -> state.certificates().get(id))
+                        .map(stored -> withoutOutdatedProblem(state, stored))
+                        .orElse(HostCertificate.getDefaultInstance());
     }
 
     public static CertificateIssuer issuer(ClusterState state, String id) {
         return state.issuers().getOrDefault(id, CertificateIssuer.getDefaultInstance());
+    }
+
+    /** The leader clears the problem only after the change of the settings, which others may see first. */
+    private static HostCertificate withoutOutdatedProblem(ClusterState state, HostCertificate stored) {
+        return stored.getProblem().isEmpty()
+                        || stored.getSettings().isEmpty()
+                        || stored.getSettings().equals(settingsDigest(state))
+                ? stored
+                : stored.toBuilder().clearProblem().build();
+    }
+
+    /** Changes with each setting on which the outcome of an order depends. */
+    public static String settingsDigest(ClusterState state) {
+        var routes = RouteNodes.settings(state);
+        var secret = state.secretNamed(routes.getAcme().getDnsSecret())
+                .map(one -> one.getId() + " " + one.getMeta().getVersion())
+                .orElse("");
+        var bytes = routes.toBuilder().clearDashboard().build().toByteString().concat(ByteString.copyFromUtf8(secret));
+        return UUID.nameUUIDFromBytes(bytes.toByteArray()).toString();
     }
 }

@@ -11,6 +11,8 @@ import dev.muster.api.AcmeSettings;
 import dev.muster.api.CertificateOrder;
 import dev.muster.api.Cluster;
 import dev.muster.api.HostCertificate;
+import dev.muster.api.Route;
+import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.FeatureLevels;
@@ -78,6 +80,17 @@ class CertificatePlanTest {
         cluster.put(next(cluster.state(), "acme:" + host).orElseThrow().certificate());
         assertThat(cluster.acme(host).getProblem()).contains(problem);
         assertThat(next(cluster.state(), "acme:" + host)).isEmpty();
+    }
+
+    @Test
+    void aProblemEndsWithTheSettingsThatCausedIt() {
+        cluster.settings(acme -> acme.clearUrl().clearEmail());
+        cluster.routes("a.test");
+        cluster.put(next(cluster.state(), "acme:a.test").orElseThrow().certificate());
+        var route = Route.newBuilder().setHost("a.test").setTls(Route.Tls.AUTO).build();
+        assertThat(HostCertificates.of(cluster.state(), route).getProblem()).contains("a public authority");
+        cluster.settings(acme -> acme.setUrl("ca").setEmail("ops@a.org"));
+        assertThat(HostCertificates.of(cluster.state(), route).getProblem()).isEmpty();
     }
 
     @Test
