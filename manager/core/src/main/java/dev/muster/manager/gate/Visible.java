@@ -28,7 +28,8 @@ import java.util.regex.Pattern;
 
 /**
  * Removes from responses what the caller may not see. Only operators see the values of environment variables, which
- * often hold passwords, and the passwords in mount options. Only admins see join tokens. Pure.
+ * often hold passwords, and the passwords in mount options. Only admins see join tokens, client certificates and
+ * waiting notifications. Pure.
  */
 final class Visible {
     private static final String HIDDEN = "(hidden)";
@@ -56,12 +57,21 @@ final class Visible {
         if (caller.role() == UserRole.ADMIN) {
             return answer;
         }
-        Message shown = answer instanceof GetClusterResponse cluster
-                ? cluster.toBuilder().clearWorkerToken().clearManagerToken().build()
-                : answer;
+        Message shown = answer instanceof GetClusterResponse cluster ? forOthers(cluster) : answer;
         @SuppressWarnings("unchecked") // Only fields have changed.
         M visible = (M) (caller.role().seesValues() ? shown : withoutValues(shown));
         return visible;
+    }
+
+    private static GetClusterResponse forOthers(GetClusterResponse answer) {
+        var shown = answer.toBuilder().clearWorkerToken().clearManagerToken();
+        if (answer.getCluster().getApiClientsCount() > 0) {
+            shown.getClusterBuilder().clearApiClients();
+        }
+        if (answer.getCluster().hasNotifications()) {
+            shown.getClusterBuilder().getNotificationsBuilder().clearQueue();
+        }
+        return shown.build();
     }
 
     private static Message withoutValues(Message message) {

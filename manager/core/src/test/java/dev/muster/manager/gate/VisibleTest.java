@@ -114,4 +114,12 @@ class VisibleTest {
                 .putOptions("o", options);
         return task.build();
     }
+
+    @Test
+    void onlyAdminsSeeClientsAndWaitingNotifications() {
+        var answer = GetClusterResponse.newBuilder();
+        answer.getClusterBuilder().addApiClientsBuilder().setName("robot");
+        answer.getClusterBuilder().getNotificationsBuilder().addQueue("web is down");
+        assertThat(Visible.to(OPERATOR, answer.build()).toString()).doesNotContain("robot", "web is down");
+    }
 }
