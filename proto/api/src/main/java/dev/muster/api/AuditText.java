@@ -1,5 +1,6 @@
 package dev.muster.api;
 
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** The parts of an audit entry as people read them: the same in the command, the dashboard and the log. Pure. */
@@ -47,5 +48,18 @@ public final class AuditText {
 
     public static String result(AuditEntry entry) {
         return entry.getResult().isEmpty() ? "done" : entry.getResult();
+    }
+
+    /** The names by which a filter finds the entry's actor. Earlier versions called the managers "cluster" here. */
+    public static List<String> actorNames(AuditEntry entry) {
+        return entry.getAction().equals("EndStorageOperation")
+                ? List.of("muster", "cluster")
+                : List.of(entry.getActor().getName());
+    }
+
+    /** The names by which a filter finds the entry's action. Earlier versions called a refused deploy "Deploy". */
+    public static List<String> actionNames(AuditEntry entry) {
+        var deploy = List.of("ApplyStack", "Deploy");
+        return deploy.contains(entry.getAction()) ? deploy : List.of(entry.getAction());
     }
 }

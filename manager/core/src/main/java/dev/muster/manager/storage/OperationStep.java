@@ -278,9 +278,11 @@ public final class OperationStep {
             step(next.clearBefore(), step);
             // The entry of the request only says that it was accepted.
             var entry = AuditEntry.newBuilder()
+                    .setActor(ChangeSetBuilder.MANAGERS)
                     .setAction("EndStorageOperation")
+                    .setDetail(next.hasDataAt() ? "data of " + StorageOperations.time(next.getDataAt()) : "")
                     .setResult(AuditText.shortened(next.getError()));
-            entry.getActorBuilder().setName("cluster");
+
             entry.addSubjectsBuilder()
                     .setKind(Kind.KIND_OPERATION)
                     .setId(operation.getId())

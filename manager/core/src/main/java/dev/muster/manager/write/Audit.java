@@ -52,6 +52,9 @@ final class Audit {
                 .limit(MAX_SUBJECTS)
                 .toList();
         var details = new ArrayList<String>();
+        long operations = changes.stream()
+                .filter(change -> key(change).kind() == Kind.KIND_OPERATION)
+                .count();
         for (var change : changes) {
             var subject = subject(change, state);
             entry.addSubjects(subject);
@@ -59,7 +62,9 @@ final class Audit {
                     ? ChangeDetail.of(state, state.object(key(change)), StoredObjects.unwrap(change.getObject()))
                     : List.<String>of();
             if (!detail.isEmpty()) {
-                details.add((changes.size() > 1 ? subject.getName() + ": " : "") + String.join(", ", detail));
+                // The title of an operation already names its volumes.
+                boolean ambiguous = (subject.getKind() == Kind.KIND_OPERATION ? operations : changes.size()) > 1;
+                details.add((ambiguous ? subject.getName() + ": " : "") + String.join(", ", detail));
             }
         }
         return categorized(

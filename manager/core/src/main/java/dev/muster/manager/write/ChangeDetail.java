@@ -2,6 +2,7 @@ package dev.muster.manager.write;
 
 import com.google.protobuf.Message;
 import dev.muster.api.ApiClient;
+import dev.muster.api.Canaries;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
@@ -12,6 +13,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.SharedName;
 import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
 import dev.muster.api.User;
 import dev.muster.manager.difference.Differences;
 import dev.muster.manager.state.ClusterState;
@@ -24,8 +26,9 @@ import java.util.stream.Stream;
 
 /** Says what a change does to one object, for its audit entry. Values that may be passwords are left out. Pure. */
 final class ChangeDetail {
-    /** The fields of a service whose values are named. Arguments and labels may have passwords in them. */
-    private static final Pattern WITH_VALUE = Pattern.compile("image|user|privileged|cap_add|deploy\\.(?!labels).*");
+    /** The fields of a service whose values are named. Commands, and labels that are not ours, may have passwords. */
+    private static final Pattern WITH_VALUE = Pattern.compile(
+            "image|user|privileged|cap_add|deploy\\.(?!labels).*|deploy\\.labels\\.muster\\.(?!backup\\.before).*");
 
     private ChangeDetail() {}
 
@@ -43,7 +46,7 @@ final class ChangeDetail {
         }
         if (before.isEmpty()) {
             return switch (after) {
-                case StorageOperation operation when operation.getRequested() -> List.of("requested");
+                case StorageOperation operation when operation.getRequested() -> requested(operation);
                 case User user -> List.of("role: " + user.getRole());
                 case Service service ->
                     List.of("image: "
@@ -64,6 +67,9 @@ final class ChangeDetail {
                 differences.between(((Node) before.get()).getSpec(), node.getSpec()).stream()
                         .map(ChangeDetail::withValues)
                         .toList();
+            case Service service
+            when Canaries.isOpen((Service) before.get()) && service.getCanary().hasPromotedAt() ->
+                List.of("revision: " + service.getRevision());
             case Service service ->
                 differences.between(((Service) before.get()).getSpec(), service.getSpec()).stream()
                         .map(change -> WITH_VALUE.matcher(change.getField()).matches()
@@ -74,6 +80,19 @@ final class ChangeDetail {
             case Config config -> names(differences.between(((Config) before.get()).getSpec(), config.getSpec()));
             default -> List.of();
         };
+    }
+
+    private static List<String> requested(StorageOperation operation) {
+        if (operation.hasDataAt()) {
+            return List.of("requested", "data of " + StorageOperations.time(operation.getDataAt()));
+        }
+        if (operation.getType() != StorageOperation.Type.RESTORE) {
+            return List.of("requested");
+        }
+        return List.of(
+                "requested",
+                "newest backup"
+                        + (operation.hasNotAfter() ? " up to " + StorageOperations.time(operation.getNotAfter()) : ""));
     }
 
     private static List<String> names(List<FieldChange> changes) {

@@ -67,8 +67,9 @@ class MovesTest {
         assertThat(cluster.task("db").getStatus().getState()).isEqualTo(TaskState.TASK_RUNNING);
         assertThat(cluster.state().nodesWithVolume("data")).containsExactly(to);
         assertThat(cluster.state().audit().values())
-                .map(entry -> entry.getAction() + " " + entry.getSubjects(0).getName())
-                .containsExactly("EndStorageOperation move of data to " + to);
+                .map(entry -> entry.getActor().getName() + " " + entry.getAction() + " "
+                        + entry.getSubjects(0).getName())
+                .containsExactly("muster EndStorageOperation move of data to " + to);
     }
 
     @Test

@@ -251,7 +251,7 @@ class ServiceFormsTest {
                         "RemoveService service db" + invalid,
                         "RemoveServices service db, service gone" + invalid,
                         "CreateNetwork network back" + invalid,
-                        "Deploy stack shop failed: conflict",
+                        "ApplyStack stack shop failed: conflict",
                         "AddUser user ann" + invalid,
                         "RemoveVolume volume notes" + invalid,
                         "RotateRoot " + invalid);

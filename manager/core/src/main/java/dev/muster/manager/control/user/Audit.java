@@ -110,9 +110,10 @@ public final class Audit {
     }
 
     private static boolean matches(Filters filters, AuditEntry entry) {
-        return filters.any("actor", entry.getActor().getName()::equalsIgnoreCase)
+        return filters.any("actor", name -> AuditText.actorNames(entry).stream().anyMatch(name::equalsIgnoreCase))
                 && filters.exact("address", entry.getActor().getAddress())
-                && filters.any("action", entry.getAction()::equalsIgnoreCase)
+                && filters.any(
+                        "action", name -> AuditText.actionNames(entry).stream().anyMatch(name::equalsIgnoreCase))
                 && filters.any(
                         "kind",
                         kind -> entry.getSubjectsList().stream()

@@ -24,6 +24,7 @@ import dev.muster.api.UpdateNodeRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateUserRequest;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.write.CurrentActor;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
@@ -101,6 +102,17 @@ class AuditTest {
         assertThat(list("address", "10.0.0.8")).isEmpty();
         assertThat(list("kind", "secret")).hasSize(2);
         assertThatThrownBy(() -> list("color", "red")).hasMessageContaining("invalid filter 'color'");
+    }
+
+    @Test
+    void filtersFindEntriesByTheNamesOfEarlierVersions() {
+        CurrentActor.as(ChangeSetBuilder.MANAGERS, () -> {
+            List.of("ApplyStack", "Deploy", "EndStorageOperation")
+                    .forEach(action -> fixture.control.audit().note(action, List.of(), ""));
+            return ANN;
+        });
+        assertThat(list("action", "deploy")).hasSize(2).isEqualTo(list("action", "ApplyStack"));
+        assertThat(list("actor", "cluster")).extracting(AuditEntry::getAction).containsExactly("EndStorageOperation");
     }
 
     @Test
@@ -186,7 +198,10 @@ class AuditTest {
                 .create(CreateServiceRequest.newBuilder().setSpec(spec).build())
                 .getService();
         spec.getReplicatedBuilder().setReplicas(3);
-        spec.getAnnotationsBuilder().putLabels("auth", "hunter2");
+        spec.getAnnotationsBuilder()
+                .putLabels("auth", "hunter2")
+                .putLabels("muster.priority", "5")
+                .putLabels("muster.backup.before", "dump hunter2");
         spec.getTaskBuilder()
                 .getContainerBuilder()
                 .setImage("nginx:2")
@@ -200,6 +215,7 @@ class AuditTest {
 
         assertThat(latest())
                 .isEqualTo("UpdateService service web | image: nginx:1 -> nginx:2, command, deploy.labels.auth,"
+                        + " deploy.labels.muster.backup.before, deploy.labels.muster.priority: (none) -> 5,"
                         + " deploy.replicas: 2 -> 3, environment.WORD");
     }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -48,10 +49,13 @@ public record AuditView(
             summary = new Summary(Mark.WARN, "“" + period + "” is no time such as 30m or 24h.", "", "audit");
         }
         Instant from = since;
-        List<Entry> found = all.stream()
+        List<Entry> found = entries(
+                        model,
+                        entry -> has(String.join(" ", AuditText.actorNames(entry)), query, "actor")
+                                && has(String.join(" ", AuditText.actionNames(entry)), query, "action"))
+                .stream()
                 .filter(entry -> !entry.at().at().isBefore(from))
-                .filter(entry -> has(entry.who(), query, "actor") && has(entry.from(), query, "address"))
-                .filter(entry -> has(entry.did(), query, "action") && has(entry.to(), query, "object"))
+                .filter(entry -> has(entry.from(), query, "address") && has(entry.to(), query, "object"))
                 .toList();
         return new AuditView(
                 summary,
@@ -67,9 +71,14 @@ public record AuditView(
 
     /** The latest first. */
     static List<Entry> entries(PageModel model) {
+        return entries(model, _ -> true);
+    }
+
+    private static List<Entry> entries(PageModel model, Predicate<AuditEntry> wanted) {
         List<AuditEntry> entries = new ArrayList<>(model.state().audit().values());
         Collections.reverse(entries);
         return entries.stream()
+                .filter(wanted)
                 .map(entry -> new Entry(
                         model.age(entry.getMeta().getCreatedAt()),
                         entry.getActor().getName(),
