@@ -3,6 +3,7 @@ package dev.muster.api;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** What the state of an operation on volumes means, and its words for users. Pure. */
@@ -42,6 +43,10 @@ public final class StorageOperations {
     }
 
     public static String status(StorageOperation operation) {
+        return status(operation, StorageOperations::time);
+    }
+
+    public static String status(StorageOperation operation, Function<Timestamp, String> time) {
         if (!operation.getWaitsFor().isEmpty()) {
             return "waiting for the " + operation.getWaitsFor();
         }
@@ -53,7 +58,7 @@ public final class StorageOperations {
             case SWITCHING -> "switching to the copy";
             case STARTING -> "starting the tasks";
             case DONE ->
-                "done" + (operation.hasDataAt() ? ", with the data of " + time(operation.getDataAt()) : "")
+                "done" + (operation.hasDataAt() ? ", with the data of " + time.apply(operation.getDataAt()) : "")
                         + (operation.getWarning().isEmpty() ? "" : ", but " + operation.getWarning());
             case FAILED -> "failed: " + operation.getError();
             case UNRECOGNIZED -> "unknown";
