@@ -61,7 +61,7 @@ class StackDiffTest {
               tasks { replaced: "s_db.1" replaced_total: 1 update { parallelism: 1 } }
             }
             actions { action: REMOVE kind: KIND_SERVICE name: "s_old" tasks { stopped: 2 } }
-            actions { action: CREATE kind: KIND_SERVICE name: "s_job" tasks { started: 2 waits_for: "s_db" } }
+            actions { action: CREATE kind: KIND_SERVICE name: "s_job" tasks { started: 2 waits_for: "s_db" pre_start: true } }
             warnings: "w"
             """.formatted(digest));
         assertThat(daemon.run("stack diff -c - s", FILE)).isEqualTo(new Run(1, """
@@ -80,7 +80,7 @@ class StackDiffTest {
             - service s_old
                 2 tasks stop
             + service s_job
-                2 tasks start; new tasks wait for s_db
+                2 tasks start; pre_start has to succeed first; new tasks wait for s_db
 
             1 to create, 3 to update, 1 to remove; 4 tasks restart, 3 start, 2 stop. 2 services begin at the same time.
             """, "w\n"));
@@ -100,7 +100,7 @@ class StackDiffTest {
         String lines = """
             {"Action":"update","Kind":"service","Name":"s_web",\\
             "Changes":[{"Field":"environment.A","Before":"1","After":null,"Hidden":false}],\\
-            "Tasks":{"Restarted":1,"Started":0,"Stopped":0,"WaitFor":[],"Order":["s_web.1"],"Parallelism":1,"Delay":"0s","StartFirst":false}}
+            "Tasks":{"Restarted":1,"Started":0,"Stopped":0,"WaitFor":[],"PreStart":false,"Canaries":0,"Order":["s_web.1"],"Parallelism":1,"Delay":"0s","StartFirst":false}}
             {"Action":"create","Kind":"network","Name":"s_net","Changes":[]}
             """.replace("\\\n", "");
         assertThat(daemon.run("stack diff --format json -c - s", FILE)).isEqualTo(new Run(1, lines, ""));

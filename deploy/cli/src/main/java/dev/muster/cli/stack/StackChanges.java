@@ -63,6 +63,9 @@ final class StackChanges {
         if (tasks.getStopped() > 0) {
             parts.add(counted(tasks.getStopped(), "stop"));
         }
+        if (tasks.getPreStart()) {
+            parts.add("pre_start has to succeed first");
+        }
         if (tasks.getCanaries() > 0) {
             parts.add("none restarts before the promotion of " + tasks.getCanaries()
                     + (tasks.getCanaries() == 1 ? " canary" : " canaries"));
@@ -146,6 +149,8 @@ final class StackChanges {
         object.put("Started", tasks.getStarted());
         object.put("Stopped", tasks.getStopped());
         object.put("WaitFor", tasks.getWaitsForList());
+        object.put("PreStart", tasks.getPreStart());
+        object.put("Canaries", (long) tasks.getCanaries());
         if (tasks.hasUpdate()) {
             object.put("Order", tasks.getReplacedList());
             object.put("Parallelism", tasks.getUpdate().getParallelism());

@@ -2,6 +2,7 @@ package dev.muster.manager.control.service;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Canaries;
+import dev.muster.api.Hooks;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Node;
 import dev.muster.api.Replicas;
@@ -11,6 +12,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTurnover;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.UpdateStatus;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.placement.Platforms;
@@ -53,6 +55,7 @@ public final class TaskTurnovers {
                 };
         if (turnover.getReplacedTotal() + turnover.getStarted() > 0) {
             service.getSpec().getDependenciesList().forEach(other -> turnover.addWaitsFor(other.getService()));
+            turnover.setPreStart(Hooks.isUnfinished(service));
         }
         if (Canaries.isOpen(service) && turnover.getReplacedTotal() > 0) {
             turnover.setCanaries(service.getCanary().getTasks());
@@ -134,11 +137,11 @@ public final class TaskTurnovers {
     }
 
     private static TaskTurnover.Builder update(TaskTurnover.Builder turnover, Service service) {
-        return turnover.getReplacedTotal() == 0
-                ? turnover
-                : turnover.setUpdate(
-                        service.getSpec().hasUpdate()
-                                ? service.getSpec().getUpdate()
-                                : UpdateConfig.newBuilder().setParallelism(1).build());
+        var spec = service.getSpec();
+        boolean back = service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED;
+        var config = (back ? spec.hasRollback() : spec.hasUpdate())
+                ? (back ? spec.getRollback() : spec.getUpdate())
+                : UpdateConfig.newBuilder().setParallelism(1).build();
+        return turnover.getReplacedTotal() == 0 ? turnover : turnover.setUpdate(config);
     }
 }

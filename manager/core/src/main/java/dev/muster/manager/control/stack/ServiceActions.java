@@ -4,14 +4,20 @@ import dev.muster.api.FieldChange;
 import dev.muster.api.Kind;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.manager.control.service.TaskTurnovers;
 import dev.muster.manager.difference.Differences;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Describes what a deploy does to services: which fields change, and what becomes of the tasks. Pure. */
 record ServiceActions(ClusterState state, Differences differences) {
+    /** Muster's own labels, and what hooks run. */
+    private static final Pattern AUTOMATION =
+            Pattern.compile("deploy\\.labels\\.muster\\..*|(pre_start|post_start|pre_stop)\\.\\d+\\.(command|image)");
+
     /** @param after the service as the deploy leaves it */
     StackAction of(StackAction.Action action, Service after) {
         var result = StackAction.newBuilder()
@@ -22,8 +28,10 @@ record ServiceActions(ClusterState state, Differences differences) {
         switch (action) {
             case CREATE ->
                 result.addChanges(FieldChange.newBuilder()
-                        .setField("image")
-                        .setAfter(after.getSpec().getTask().getContainer().getImage()));
+                                .setField("image")
+                                .setAfter(
+                                        after.getSpec().getTask().getContainer().getImage()))
+                        .addAllChanges(automation(after.getSpec()));
             case UPDATE ->
                 result.addAllChanges(changes(state.service(after.getId()).orElseThrow(), after));
             case REMOVE, UNCHANGED, UNRECOGNIZED -> {}
@@ -42,5 +50,14 @@ record ServiceActions(ClusterState state, Differences differences) {
                         .setAfter("goes on")
                         .build())
                 : differences.between(before.getSpec(), after.getSpec());
+    }
+
+    /** What the managers will do for a new service: its routes, schedule, canaries, hooks and backups. */
+    private List<FieldChange> automation(ServiceSpec spec) {
+        return differences.between(ServiceSpec.getDefaultInstance(), spec).stream()
+                .filter(change -> AUTOMATION.matcher(change.getField()).matches()
+                        || (change.getField().startsWith("volumes.")
+                                && change.getAfter().contains("labels.muster.")))
+                .toList();
     }
 }

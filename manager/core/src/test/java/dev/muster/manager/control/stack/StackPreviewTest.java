@@ -99,6 +99,7 @@ class StackPreviewTest {
             var tasks = action.getTasks();
             lines.add("  tasks: " + tasks.getReplacedTotal() + " replaced " + tasks.getReplacedList() + ", "
                     + tasks.getStarted() + " started, " + tasks.getStopped() + " stopped"
+                    + (tasks.getPreStart() ? ", after pre_start" : "")
                     + (tasks.getWaitsForCount() > 0 ? ", after " + tasks.getWaitsForList() : "")
                     + (tasks.hasUpdate() ? ", " + tasks.getUpdate().getParallelism() + " at a time" : ""));
         }
@@ -159,6 +160,24 @@ class StackPreviewTest {
               image: nothing -> 'nginx:1.27'
               tasks: 0 replaced [], 3 started, 0 stopped
             """);
+    }
+
+    @Test
+    void tellsWhatTheManagersWillDoForANewService() {
+        var web = spec("s_web", "nginx:1");
+        web.getAnnotationsBuilder().putLabels("muster.priority", "5").putLabels("team", "a");
+        var container = web.getTaskBuilder().getContainerBuilder();
+        container.getHooksBuilder().addPreStartBuilder().addCommand("migrate").addEnv("WORD=hunter2");
+        container
+                .addMountsBuilder()
+                .setType(Mount.Type.VOLUME)
+                .setSource("s_data")
+                .setTarget("/data")
+                .getVolumeBuilder()
+                .putLabels("muster.backup", "@daily");
+        assertThat(preview(StackSpec.newBuilder().setNamespace("s").addServices(web)))
+                .contains("muster.priority: nothing -> '5'", "muster.backup=@daily", "migrate", "after pre_start")
+                .doesNotContain("team", "hunter2");
     }
 
     @Test
