@@ -16,6 +16,8 @@ public final class FollowedStacks {
     }
 
     public static Optional<FollowedStack> named(ClusterState state, String stack) {
-        return state.object(new ObjectKey(Kind.KIND_FOLLOWED_STACK, stack)).map(FollowedStack.class::cast);
+        return stack.isEmpty()
+                ? Optional.empty()
+                : state.object(new ObjectKey(Kind.KIND_FOLLOWED_STACK, stack)).map(FollowedStack.class::cast);
     }
 }

@@ -1,31 +1,20 @@
 package dev.muster.manager.control.follow;
 
-import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.Message;
-import dev.muster.api.ConfigReference;
 import dev.muster.api.DeployedCommit;
 import dev.muster.api.FollowedStack;
-import dev.muster.api.Kind;
-import dev.muster.api.SecretReference;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
-import dev.muster.manager.control.payload.Payload;
+import dev.muster.manager.control.request.SpecHashes;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
-import dev.muster.stack.label.AutoscaleSpec;
 import dev.muster.stack.label.FollowSpec;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
-import java.util.function.Predicate;
 
 /** Finds how the services of a followed stack, or a later commit, differ from what was deployed. Pure. */
 public final class StackDrift {
@@ -57,9 +46,7 @@ public final class StackDrift {
         if (service.hasStopped()) {
             return "stopped";
         }
-        // Earlier versions have stored the hash of the whole spec.
-        boolean same = hash(withoutExternalIds(state, stack, service.getSpec())).equals(deployed)
-                || hash(service.getSpec()).equals(deployed);
+        boolean same = SpecHashes.matches(state, stack, service.getSpec(), deployed);
         return switch (service.getUpdateStatus().getState()) {
             case PAUSED -> "update paused";
             case ROLLBACK_PAUSED -> "rollback paused";
@@ -75,21 +62,21 @@ public final class StackDrift {
             var service = change.getObject().getService();
             written.put(service.getSpec().getAnnotations().getName(), service);
         }
-        var deployed = DeployedCommit.newBuilder().setStackHash(hashOfAll(stack));
+        var deployed = DeployedCommit.newBuilder().setStackHash(SpecHashes.ofAll(stack));
         for (var spec : stack.getServicesList()) {
             var name = spec.getAnnotations().getName();
             Optional.ofNullable(written.get(name))
                     .or(() -> state.serviceNamed(name))
                     .map(Service::getSpec)
-                    .ifPresent(stored -> deployed.putSpecHashes(
-                                    name, hash(withoutExternalIds(state, stack.getNamespace(), stored)))
-                            .putDigests(name, digest(stored)));
+                    .ifPresent(
+                            stored -> deployed.putSpecHashes(name, SpecHashes.of(state, stack.getNamespace(), stored))
+                                    .putDigests(name, digest(stored)));
         }
         return deployed;
     }
 
     static boolean sameStack(DeployedCommit deployed, StackSpec stack) {
-        return deployed.getStackHash().equals(hashOfAll(stack));
+        return deployed.getStackHash().equals(SpecHashes.ofAll(stack));
     }
 
     /** Whether the spec has a digest that neither the last deploy nor the service knows. */
@@ -106,48 +93,5 @@ public final class StackDrift {
 
     private static String digest(ServiceSpec spec) {
         return FollowSpec.digest(spec).or(() -> ImagePins.id(spec)).orElse("");
-    }
-
-    /** The files name an external secret or config, but not its version. */
-    private static ServiceSpec withoutExternalIds(ClusterState state, String stack, ServiceSpec spec) {
-        Predicate<ObjectKey> external = key -> state.object(key)
-                .filter(found -> !StackCheck.in(stack, new Payload(found).annotations()))
-                .isPresent();
-        var own = spec.toBuilder();
-        var container = own.getTaskBuilder().getContainerBuilder();
-        container.getSecretsBuilderList().stream()
-                .filter(used -> external.test(new ObjectKey(Kind.KIND_SECRET, used.getSecretId())))
-                .forEach(SecretReference.Builder::clearSecretId);
-        container.getConfigsBuilderList().stream()
-                .filter(used -> external.test(new ObjectKey(Kind.KIND_CONFIG, used.getConfigId())))
-                .forEach(ConfigReference.Builder::clearConfigId);
-        return own.build();
-    }
-
-    /** Leaves out what a deploy keeps, and what the service's labels let the managers change. */
-    private static String hash(ServiceSpec spec) {
-        var own = spec.toBuilder();
-        var task = own.getTaskBuilder().clearForceUpdate();
-        task.getContainerBuilder().clearPull();
-        FollowSpec.LABEL.of(spec).ifPresent(follow -> {
-            task.getContainerBuilder().setImage(follow.tag().toString());
-            task.getPlacementBuilder().clearPlatforms();
-        });
-        if (AutoscaleSpec.LABEL.isIn(spec)) {
-            own.clearReplicated();
-        }
-        return hashOfAll(own.build());
-    }
-
-    private static String hashOfAll(Message spec) {
-        var bytes = new byte[spec.getSerializedSize()];
-        var output = CodedOutputStream.newInstance(bytes);
-        output.useDeterministicSerialization();
-        try {
-            spec.writeTo(output);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return UUID.nameUUIDFromBytes(bytes).toString();
     }
 }

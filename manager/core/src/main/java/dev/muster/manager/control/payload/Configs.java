@@ -74,6 +74,7 @@ public final class Configs {
         return UpdateConfigResponse.newBuilder()
                 .setConfig(updated.object())
                 .putAllServices(updated.services())
+                .addAllWarnings(updated.warnings())
                 .build();
     }
 

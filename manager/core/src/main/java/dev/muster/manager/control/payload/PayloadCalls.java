@@ -8,6 +8,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.request.UndoneChanges;
 import dev.muster.manager.control.route.RouteAdmission;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
@@ -30,7 +31,7 @@ record PayloadCalls<T extends Message>(
     static final Set<String> FILTERS = Set.of("id", "name", "names", "label");
 
     /** @param services the names of the services that move to a new version, by id */
-    record Updated<T>(T object, Map<String, String> services) {}
+    record Updated<T>(T object, Map<String, String> services, List<String> warnings) {}
 
     T create(Message spec) {
         Payload.check(spec);
@@ -72,7 +73,7 @@ record PayloadCalls<T extends Message>(
             changes.update(relabelled.object());
             return relabelled;
         });
-        return new Updated<>(written, Map.of());
+        return updated(written, version, Map.of());
     }
 
     private Updated<T> replace(String reference, long version, Payload requested) {
@@ -92,7 +93,13 @@ record PayloadCalls<T extends Message>(
             services.putAll(versions.updateFollowers(clock.instant()));
             return current;
         });
-        return new Updated<>(written, services);
+        return updated(written, version, services);
+    }
+
+    private Updated<T> updated(T written, long versionBefore, Map<String, String> services) {
+        var warning = UndoneChanges.ofObject(transactions.afterwards(), new Payload(written).annotations())
+                .filter(_ -> StoredObjects.meta(written).getVersion() != versionBefore);
+        return new Updated<>(written, services, warning.stream().toList());
     }
 
     void remove(String reference) {

@@ -63,6 +63,7 @@ public final class Secrets {
         return UpdateSecretResponse.newBuilder()
                 .setSecret(Redaction.shown(updated.object()))
                 .putAllServices(updated.services())
+                .addAllWarnings(updated.warnings())
                 .build();
     }
 

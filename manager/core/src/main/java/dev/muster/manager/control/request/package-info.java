@@ -1,8 +1,9 @@
 /**
- * What all calls share: transactions with their check of signatures, failures, lookups by name, filters.
+ * What all calls share: transactions with their check of signatures, failures, lookups by name, filters, and
+ * warnings of changes that will be undone.
  *
- * <p>May depend on {@code state}, {@code write}, {@code settings}, {@code registry}, {@code dev.muster.api.check} and
- * {@code dev.muster.rpc}. Start reading at {@code Transactions}.
+ * <p>May depend on {@code state}, {@code write}, {@code settings}, {@code registry}, {@code dev.muster.api.check},
+ * {@code dev.muster.stack.label} and {@code dev.muster.rpc}. Start reading at {@code Transactions}.
  */
 @NullMarked
 package dev.muster.manager.control.request;

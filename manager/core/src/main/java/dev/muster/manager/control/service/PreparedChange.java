@@ -1,6 +1,7 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.FieldChange;
+import dev.muster.api.Hooks;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -8,6 +9,7 @@ import dev.muster.api.TaskTurnover;
 import dev.muster.api.container.DockerDirectory;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.request.UndoneChanges;
 import dev.muster.manager.difference.Differences;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -17,10 +19,13 @@ import dev.muster.stack.label.LabelPlace;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The creation or update of a service, after its image has been looked up. The call and its dry run make the same
+ * The creation, update or rollback of a service, after its image has been looked up. The call and its dry run make the same
  * decision. Its public methods give no values of variables. Any thread.
  */
 public final class PreparedChange {
@@ -30,17 +35,20 @@ public final class PreparedChange {
      * @param tasks if nothing fails meanwhile
      * @param dependents the names of the other services that get new tasks
      * @param resolved what the manager has filled in: the image's digest or id, and the ids of the objects used
+     * @param followed whether the service belongs to a stack that follows a repository
      */
     public record Plan(
             List<FieldChange> changes,
             TaskTurnover tasks,
             List<String> dependents,
             List<String> warnings,
-            List<String> resolved) {}
+            List<String> resolved,
+            boolean followed) {}
 
     private final Transactions transactions;
     private final InstantSource clock;
     private final String origin;
+    private final ClusterState read;
     private final List<String> requestWarnings;
     private final Writer.Decision<Service> decision;
 
@@ -48,11 +56,13 @@ public final class PreparedChange {
             Transactions transactions,
             InstantSource clock,
             String origin,
+            ClusterState read,
             List<String> requestWarnings,
             Writer.Decision<Service> decision) {
         this.transactions = transactions;
         this.clock = clock;
         this.origin = origin;
+        this.read = read;
         this.requestWarnings = requestWarnings;
         this.decision = decision;
     }
@@ -104,14 +114,18 @@ public final class PreparedChange {
                 .filter(service -> !service.getId().equals(after.getId()))
                 .map(service -> service.getSpec().getAnnotations().getName())
                 .toList();
-        var warnings = warnings(state, after.getSpec());
+        var warnings = warnings(state, after);
         StoppedServices.note(after).ifPresent(warnings::add);
+        if (Hooks.hasFailed(after)) {
+            warnings.add(after.getPreStart().getErr());
+        }
         return new Plan(
                 differences.between(before, after.getSpec()),
                 TaskTurnovers.of(state, after).orElse(TaskTurnover.getDefaultInstance()),
                 dependents,
                 warnings,
-                resolved(after.getSpec()));
+                resolved(after.getSpec()),
+                UndoneChanges.ofObject(state, after.getSpec().getAnnotations()).isPresent());
     }
 
     private static List<String> resolved(ServiceSpec spec) {
@@ -124,8 +138,21 @@ public final class PreparedChange {
         return List.copyOf(ids);
     }
 
-    List<String> warnings(ClusterState state, ServiceSpec spec) {
+    /** The warnings that depend on what was asked for, which the stored spec no longer shows. */
+    static List<String> requestWarnings(ClusterState state, ServiceSpec requested, Optional<String> ofImage) {
+        return Stream.of(
+                        ofImage.stream(),
+                        UndoneChanges.ofImage(state, requested).stream(),
+                        AutoscaledCount.warning(state, requested).stream(),
+                        NewSharers.warnings(state, requested).stream())
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    List<String> warnings(ClusterState state, Service after) {
+        var spec = after.getSpec();
         var warnings = new ArrayList<>(requestWarnings);
+        read.service(after.getId()).ifPresent(before -> warnings.addAll(UndoneChanges.ofService(state, before, after)));
         spec.getTask()
                 .getContainer()
                 .getMountsList()

@@ -43,9 +43,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /** Creates, inspects, updates, rolls back and removes services. */
 public final class Services {
@@ -70,7 +68,7 @@ public final class Services {
         var written = change.write();
         return CreateServiceResponse.newBuilder()
                 .setService(stored(written))
-                .addAllWarnings(change.warnings(transactions.afterwards(), written.getSpec()))
+                .addAllWarnings(change.warnings(transactions.afterwards(), written))
                 .build();
     }
 
@@ -85,21 +83,17 @@ public final class Services {
         var pinned = pins.decide(authorized, Optional.empty(), request.getResolveImage(), request.getRegistryAuth());
         var id = Ids.create(random);
         return new PreparedChange(
-                transactions, clock, "CreateService", warnings(before, named, pinned.warning()), (state, changes) -> {
+                transactions,
+                clock,
+                "CreateService",
+                before,
+                PreparedChange.requestWarnings(before, named, pinned.warning()),
+                (state, changes) -> {
                     // Another service may have taken the first name while the registry was asked.
                     var spec = check(state, named(state, pinned.spec()), "");
                     var change = SpecChange.created(state, id, spec, clock.instant());
                     return put(state, changes, change);
                 });
-    }
-
-    private static List<String> warnings(ClusterState state, ServiceSpec requested, Optional<String> ofImage) {
-        return Stream.of(
-                        ofImage.stream(),
-                        AutoscaledCount.warning(state, requested).stream(),
-                        NewSharers.warnings(state, requested).stream())
-                .flatMap(Function.identity())
-                .toList();
     }
 
     /** The spec with a name that is free, if it came without one. */
@@ -189,20 +183,17 @@ public final class Services {
     }
 
     public UpdateServiceResponse update(UpdateServiceRequest request) {
-        if (request.getRollback()) {
-            return rollBack(request);
-        }
+
         var change = prepare(request);
         var written = change.write();
         return updated(written)
-                .addAllWarnings(change.warnings(transactions.afterwards(), written.getSpec()))
+                .addAllWarnings(change.warnings(transactions.afterwards(), written))
                 .build();
     }
 
-    /** Only for a request with a spec, not for a rollback. */
     public PreparedChange prepare(UpdateServiceRequest request) {
         if (request.getRollback()) {
-            throw new IllegalArgumentException("a rollback cannot be prepared");
+            return prepareRollback(request);
         }
         var read = transactions.read();
         var before = Lookup.service(read, request.getId());
@@ -211,8 +202,8 @@ public final class Services {
         var authorized = withKeptAuth(before, request);
         var pinned =
                 pins.decide(authorized, Optional.of(before.getSpec()), request.getResolveImage(), auth(authorized));
-        var warnings = warnings(read, authorized, pinned.warning());
-        return new PreparedChange(transactions, clock, "UpdateService", warnings, (state, changes) -> {
+        var warnings = PreparedChange.requestWarnings(read, authorized, pinned.warning());
+        return new PreparedChange(transactions, clock, "UpdateService", read, warnings, (state, changes) -> {
             var service = Lookup.service(state, before.getId());
             checkUpdate(service, request);
             var resolved = check(state, pinned.spec(), service.getId());
@@ -277,22 +268,22 @@ public final class Services {
         return UpdateServiceResponse.newBuilder().setService(stored(written)).build();
     }
 
-    private UpdateServiceResponse rollBack(UpdateServiceRequest request) {
-        var written = transactions.write("RollbackService", Service.class, (state, changes) -> {
-            var service = Lookup.service(state, request.getId());
-            VersionCheck.require(request.getVersion(), service.getMeta(), service.getSpecChangedAfter());
-            var change = request.getToRevision() == 0
-                    ? SpecChange.rolledBack(service, clock.instant())
-                            .orElseThrow(() -> ControlFailure.precondition(
-                                    "service " + request.getId() + " does not have a previous spec"))
-                    : rolledBackTo(state, service, request.getToRevision());
-            check(state, change.service().getSpec(), service.getId());
-            Dependents.update(state, changes, service, change.service().getSpec(), clock.instant());
-            return put(state, changes, change);
-        });
-        var response = updated(written);
-        pins.sharedNote(written.getSpec()).ifPresent(response::addWarnings);
-        return response.build();
+    private PreparedChange prepareRollback(UpdateServiceRequest request) {
+        var read = transactions.read();
+        var target = rolledBack(read, request).service().getSpec();
+        return new PreparedChange(
+                transactions,
+                clock,
+                "RollbackService",
+                read,
+                pins.sharedNote(target).stream().toList(),
+                (state, changes) -> {
+                    var change = rolledBack(state, request);
+                    var service = Lookup.service(state, request.getId());
+                    check(state, change.service().getSpec(), service.getId());
+                    Dependents.update(state, changes, service, change.service().getSpec(), clock.instant());
+                    return put(state, changes, change);
+                });
     }
 
     private UpdateServiceResponse.Builder updated(Service written) {
@@ -301,7 +292,15 @@ public final class Services {
         return response;
     }
 
-    private SpecChange rolledBackTo(ClusterState state, Service service, long revision) {
+    private SpecChange rolledBack(ClusterState state, UpdateServiceRequest request) {
+        var service = Lookup.service(state, request.getId());
+        VersionCheck.require(request.getVersion(), service.getMeta(), service.getSpecChangedAfter());
+        long revision = request.getToRevision();
+        if (revision == 0) {
+            return SpecChange.rolledBack(service, clock.instant())
+                    .orElseThrow(() -> ControlFailure.precondition(
+                            "service " + request.getId() + " does not have a previous spec"));
+        }
         var spec = ServiceHistory.specAt(state, service, revision);
         return SpecChange.rolledBackTo(service, revision, check(state, spec, service.getId()), clock.instant());
     }

@@ -14,6 +14,7 @@ import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.payload.PayloadUse;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.request.UndoneChanges;
 import dev.muster.manager.control.service.ConstraintCheck;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.StoppedServices;
@@ -44,8 +45,14 @@ public final class Stacks {
         this.random = random;
     }
 
+    /** A deploy by hand. */
     public ApplyStackResponse apply(ApplyStackRequest request) {
-        return apply(request, (_, _) -> {});
+        var response = apply(request, (_, _) -> {}).toBuilder();
+        if (response.getActionsList().stream().anyMatch(action -> action.getAction() != StackAction.Action.UNCHANGED)) {
+            UndoneChanges.ofStack(transactions.afterwards(), request.getStack().getNamespace())
+                    .ifPresent(response::addWarnings);
+        }
+        return response.build();
     }
 
     /** The same with an addition to the deploy's change set, which may also refuse the deploy by throwing. */
