@@ -18,6 +18,7 @@
     <form id="deploy" data-path="/do/deploy" data-keep="${view.stack()} ${view.version()}" data-stack="${view.stack()}"
           data-version="${view.version()}">
       <p class="error" role="alert" hidden></p>
+      @template.warning(text = view.undone())
       <div id="outdated" hidden>
         <section class="section">
           @template.heading(title = "Old draft")

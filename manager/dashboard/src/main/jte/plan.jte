@@ -68,6 +68,9 @@
                   @else
                     @template.differences(fields = change.fields())
                   @endif
+                  @for(var sentence : change.first())
+                    <p>${sentence}</p>
+                  @endfor
                 </td>
               @endif
             </tr>

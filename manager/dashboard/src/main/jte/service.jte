@@ -207,28 +207,17 @@
                 @endif
               </td>
               <td>@if(!revision.current())
-                <button class="plain" data-dialog="to${revision.number()}"
-                        disabled="${!frame.may(UserRole.RESPONDER)}">Back to ${revision.number()}…</button>
+                <form id="to${revision.number()}" data-dialog-from="/do/plan-rollback">
+                  @template.fields(fields = revision.back())
+                  <button class="plain"
+                          disabled="${!frame.may(UserRole.RESPONDER)}">Back to ${revision.number()}…</button>
+                </form>
               @endif</td>
             </tr>
           @endfor
         </tbody>
       </table>
     </section>
-    @if(frame.may(UserRole.RESPONDER))
-      @for(var revision : view.revisions())
-        @if(!revision.current())
-          @template.dialog(
-            id = "to" + revision.number(),
-            path = "/do/rollback",
-            title = "Go back to revision " + revision.number() + " and replace the tasks?",
-            command = "muster service rollback --to " + revision.number() + " " + view.health().name(),
-            button = "Back to " + revision.number(),
-            fields = revision.back(),
-            content = @`<p>Its tasks become as they were at ${revision.made().clock()}. The number of tasks stays.</p>`)
-        @endif
-      @endfor
-    @endif
     @if(!view.timeline().events().isEmpty())
       <section class="section">
         @template.heading(title = "Timeline")

@@ -6,8 +6,11 @@
   <button id="open-start" class="primary" data-dialog="start" disabled="${!may}">Start…</button>
 @endif
 @if(!view.previous().isEmpty())
-  <button id="open-back" class="${view.health().mark().isTrouble() ? "primary" : null}" data-dialog="back"
-          disabled="${!may}">Roll back to ${view.previous()}…</button>
+  <form id="back" data-dialog-from="/do/plan-rollback">
+    @template.fields(fields = view.fields())
+    <button id="open-back" class="${view.health().mark().isTrouble() ? "primary" : null}"
+            disabled="${!may}">Roll back to ${view.previous()}…</button>
+  </form>
 @endif
 @if(view.update().isPresent() && view.update().get().paused())
   <button id="open-resume" data-dialog="resume"
@@ -32,7 +35,10 @@
   @if(view.automation().scheduled())
     <button id="open-run" data-dialog="run" disabled="${!may}">Run now…</button>
   @else
-    <button id="open-restart" data-dialog="restart" disabled="${!may}">Restart…</button>
+    <form id="restart" data-dialog-from="/do/plan-restart">
+      @template.fields(fields = view.fields())
+      <button id="open-restart" disabled="${!may}">Restart…</button>
+    </form>
   @endif
   @if(!view.job() || view.automation().scheduled())
     <button id="open-stop" data-dialog="stop" disabled="${!may}">Stop…</button>

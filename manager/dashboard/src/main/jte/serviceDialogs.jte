@@ -9,16 +9,11 @@
     command = "muster service scale " + name + "={replicas}",
     button = "Scale",
     fields = view.fields(),
-    content = @`@template.replicas(count = view.definition().replicas())`)
+    content = @`
+      @template.replicas(count = view.definition().replicas())
+      @template.warning(text = view.automation().undone())
+    `)
 @endif
-@template.dialog(
-  id = "restart",
-  path = "/do/restart",
-  title = "Restart " + name + "?",
-  command = "muster service update --force " + name,
-  button = "Restart",
-  fields = view.fields(),
-  content = @`<p>New tasks replace the old ones and the failed ones, by the update policy of the service.</p>`)
 @template.dialog(
   id = "stop",
   path = "/do/stop",
@@ -65,24 +60,6 @@
     fields = view.fields(),
     content = @`<p>Tasks are replaced on nodes that have fewer, by the update policy of the service.</p>`)
 @endif
-@if(!view.previous().isEmpty())
-  @template.dialog(
-    id = "back",
-    path = "/do/rollback",
-    title = "Go back to what " + name + " was before?",
-    command = "muster service rollback " + name,
-    button = "Roll back",
-    fields = view.fields(),
-    content = @`
-      @if(view.canary().isPresent())
-        <p>The canaries are removed. The stable tasks keep running.</p>
-            @elseif(view.automation().standby())
-                <p>To ${view.previous()}. All new connections go to the old tasks that were kept.</p>
-      @else
-        <p>To ${view.previous()}. The tasks are replaced by the rollback policy of the service.</p>
-      @endif
-    `)
-@endif
 @if(view.update().isPresent() && view.update().get().paused())
   @template.dialog(
     id = "resume",
@@ -102,5 +79,10 @@
   fields = view.fields(),
   content = @`
     <p>Its volumes stay.</p>
+    @if(!view.automation().undone().isEmpty())
+      <p>
+        Its stack follows a repository, so a later commit can create it again. Removing the last service ends following.
+      </p>
+    @endif
     @template.confirmation()
   `)

@@ -13,7 +13,8 @@
     <form id="service-form" data-keep="${view.fields().getOrDefault("id", "new")}" autocomplete="off"
           data-plan="${view.name().isEmpty() ? "/do/plan-service" : "/do/plan-change"}" spellcheck="false">
       @template.fields(fields = view.fields())
-      @if(!view.stack().isEmpty())
+      @template.warning(text = view.undone())
+      @if(!view.stack().isEmpty() && view.undone().isEmpty())
         <div class="diagnosis">
           <i class="mark warn"></i>
           <p>

@@ -16,10 +16,7 @@
       </div>
     @endif
     @for(var warning : plan.warnings())
-      <div class="diagnosis">
-        <i class="mark warn"></i>
-        <p>${warning}</p>
-      </div>
+      @template.warning(text = warning)
     @endfor
     @template.command(text = plan.command())
     @for(var note : plan.notes())
@@ -27,7 +24,7 @@
     @endfor
     <p class="error" role="alert" hidden></p>
     <div class="actions">
-      <button type="button" data-close autofocus>Back to the form <kbd>Esc</kbd></button>
+      <button type="button" data-close autofocus>${plan.cancel()} <kbd>Esc</kbd></button>
       <button class="primary">${plan.button()}</button>
     </div>
   </form>

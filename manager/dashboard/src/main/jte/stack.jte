@@ -113,6 +113,9 @@
         fields = view.fields(),
         content = @`
           <p>${view.removalText()}</p>
+          @if(!view.repository().isEmpty())
+            <p>It stops following its repository. No later commit brings it back.</p>
+          @endif
           <table>
             <tbody>
               @for(var row : view.services())
@@ -120,7 +123,9 @@
                   <td class="nowrap">
                     <i class="mark ${row.health().running() > 0 ? "bad" : "off"}"></i><b>${row.health().name()}</b>
                   </td>
-                  <td class="muted">${row.health().running()} tasks stop</td>
+                  <td class="muted">
+                    ${row.health().running()} ${row.health().running() == 1 ? "task stops" : "tasks stop"}
+                  </td>
                 </tr>
               @endfor
             </tbody>

@@ -1,7 +1,7 @@
 // Extra behaviour of forms: the equivalent command is updated as the user types, and can be copied. Lists can open the
 // dialogs of the pages that they link to.
 // @ts-check
-import { sessionHeader } from './session.js';
+import { escaped, sessionHeader } from './session.js';
 
 /**
  * Quotes a text for a shell.
@@ -121,6 +121,30 @@ export function reveal(html) {
 }
 
 /**
+ * Asks the manager what the form's action would do, and opens its answer: the dialog that confirms this plan.
+ * @param {HTMLFormElement} form
+ */
+async function openPlan(form) {
+  const request = { method: 'POST', headers: sessionHeader(), body: JSON.stringify(await values(form)) };
+  try {
+    const answer = await fetch(form.dataset.dialogFrom || '', request);
+    if (!answer.ok) {
+      reveal(`<h2>${escaped((await answer.json()).message)}</h2>`);
+      return;
+    }
+    const dialog = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('dialog');
+    if (dialog) open(dialog);
+  } catch {
+    reveal('<h2>The manager has not answered. Nothing was changed.</h2>');
+  }
+}
+
+document.addEventListener('submit', event => {
+  const form = /** @type {HTMLFormElement} */ (event.target);
+  if (form.dataset.dialogFrom) openPlan(form);
+});
+
+/**
  * Opens a dialog of another page here.
  * @param {string} address
  * @param {string} name
@@ -128,11 +152,9 @@ export function reveal(html) {
 async function openRemoteDialog(address, name) {
   const answer = await fetch('/view' + address, { headers: sessionHeader() });
   const dialog = new DOMParser().parseFromString(await answer.text(), 'text/html').getElementById(name);
-  if (!(dialog instanceof HTMLDialogElement)) {
-    location.assign(address);
-    return;
-  }
-  open(dialog);
+  if (dialog instanceof HTMLDialogElement) open(dialog);
+  else if (dialog instanceof HTMLFormElement) openPlan(dialog);
+  else location.assign(address);
 }
 
 document.addEventListener('click', event => {

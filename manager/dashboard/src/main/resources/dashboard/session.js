@@ -135,7 +135,7 @@ export function hideUnreachable() {
 // still the same element when the majority returns, so it must be enabled again.
 document.addEventListener('shown', () => {
   const readOnly = document.getElementById('banner')?.dataset.readOnly === 'true';
-  document.querySelectorAll('[data-dialog], form[data-path] .primary, .actions > form button').forEach(button => {
+  document.querySelectorAll('[data-dialog], [data-dialog-from] button,  form[data-path] .primary, .actions > form button').forEach(button => {
     if (readOnly && !button.hasAttribute('disabled')) {
       button.setAttribute('disabled', '');
       button.setAttribute('data-blocked', '');

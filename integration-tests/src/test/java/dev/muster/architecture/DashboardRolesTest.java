@@ -21,7 +21,7 @@ class DashboardRolesTest {
 
         viewer /services /create /services/{name...}/change
         responder scale restart restart-services rollback pause resume stop start stop-services start-services
-        responder run-job rebalance
+        responder run-job rebalance plan-restart plan-rollback
         deployer image plan-change change promote-service
         operator plan-service create-service reveal remove-service remove-services
 

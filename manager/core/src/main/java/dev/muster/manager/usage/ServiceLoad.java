@@ -30,7 +30,7 @@ public record ServiceLoad(double cores, long throttled, double requests, boolean
      * A task in its warm-up counts for no more than the average older one. So its start is no load, but the work that it
      * has taken from the others still is.
      */
-    static ServiceLoad of(ClusterState state, Service service, UsageView usage, double requests, Instant now) {
+    public static ServiceLoad of(ClusterState state, Service service, UsageView usage, double requests, Instant now) {
         var cores = new ArrayList<Double>();
         var warming = new ArrayList<Double>();
         boolean complete = true;

@@ -42,6 +42,7 @@ final class Actions {
     static Router addTo(Router router, Supplier<Control> control, Runnable changed) {
         var actions = new Actions(router, control, changed);
         ServiceActions.addTo(actions);
+        ReplacementActions.addTo(actions);
         ImageActions.addTo(actions);
         ServiceFormActions.addTo(actions);
         MarkedServices.addTo(actions);

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard;
 
+import java.util.List;
 import java.util.Map;
 
 /** The result of an action. */
@@ -21,6 +22,12 @@ sealed interface Outcome {
 
         Done(String message, String undoLabel, String path, Map<String, String> fields) {
             this(message, undoLabel, path, fields, "");
+        }
+
+        Done withWarnings(List<String> warnings) {
+            return warnings.isEmpty()
+                    ? this
+                    : new Done(message + " Warning: " + String.join("; ", warnings), undoLabel, path, fields, next);
         }
 
         Done thenGoTo(String address) {

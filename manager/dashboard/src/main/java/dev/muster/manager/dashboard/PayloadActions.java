@@ -82,8 +82,9 @@ record PayloadActions(Calls calls) {
                         .setSpec(secret.getSpec().toBuilder().setData(data(form)))
                         .build());
         return replaced(
-                secret.getSpec().getAnnotations().getName(),
-                answer.getServicesMap().values());
+                        secret.getSpec().getAnnotations().getName(),
+                        answer.getServicesMap().values())
+                .withWarnings(answer.getWarningsList());
     }
 
     private Done removeSecret(Form form) {
@@ -123,8 +124,9 @@ record PayloadActions(Calls calls) {
                         .setSpec(config.getSpec().toBuilder().setData(data(form)))
                         .build());
         return replaced(
-                config.getSpec().getAnnotations().getName(),
-                answer.getServicesMap().values());
+                        config.getSpec().getAnnotations().getName(),
+                        answer.getServicesMap().values())
+                .withWarnings(answer.getWarningsList());
     }
 
     private Done removeConfig(Form form) {

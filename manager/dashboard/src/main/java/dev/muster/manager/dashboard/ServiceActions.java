@@ -17,6 +17,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.StartServiceRequest;
 import dev.muster.api.StopServiceRequest;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.UpdateServiceResponse;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.Outcome.Done;
@@ -38,8 +39,6 @@ record ServiceActions(Calls calls) {
     static void addTo(Actions actions) {
         actions.of(ServiceActions::new, "id")
                 .add("scale", ControlCalls.updateService().rule(), ServiceActions::scale)
-                .add("restart", ControlCalls.updateService().rule(), ServiceActions::restart)
-                .add("rollback", ControlCalls.updateService().rule(), ServiceActions::rollBack)
                 .add("stop", ControlCalls.stopService().rule(), ServiceActions::stop)
                 .add("start", ControlCalls.startService().rule(), ServiceActions::start)
                 .add("pause", ControlCalls.pauseUpdate().rule(), ServiceActions::pause)
@@ -60,13 +59,9 @@ record ServiceActions(Calls calls) {
         return calls.call(ControlCalls.getService(), request.build()).getService();
     }
 
-    private Service update(Form form, UpdateServiceRequest.Builder request) {
-        request.setId(form.text("id")).setVersion(form.number("version"));
-        return calls.call(ControlCalls.updateService(), request.build()).getService();
-    }
-
-    private Service update(Form form, ServiceSpec spec) {
-        return update(form, UpdateServiceRequest.newBuilder().setSpec(spec));
+    private UpdateServiceResponse update(Form form, ServiceSpec spec) {
+        var request = UpdateServiceRequest.newBuilder().setId(form.text("id")).setVersion(form.number("version"));
+        return calls.call(ControlCalls.updateService(), request.setSpec(spec).build());
     }
 
     /** The spec that replaces the service's tasks and changes nothing else. */
@@ -111,26 +106,23 @@ record ServiceActions(Calls calls) {
         }
         ServiceSpec.Builder spec = before.getSpec().toBuilder();
         spec.getReplicatedBuilder().setReplicas(replicas);
-        Service after = update(form, spec.build());
+        var answer = update(form, spec.build());
+        Service after = answer.getService();
         return new Done(
-                name(after) + " is to have " + replicas + (replicas == 1 ? " task" : " tasks")
-                        + (after.hasStopped() ? " when it is started." : "."),
-                "Back to " + former,
-                "/do/scale",
-                Map.of("id", after.getId(), "version", version(after), "replicas", Long.toString(former), STOP, "1"));
-    }
-
-    private Done restart(Form form) {
-        return new Done("The tasks of " + name(update(form, restarted(service(form)))) + " are being replaced.");
-    }
-
-    /** Rolls back to the previous spec, or to the revision that the form names. */
-    private Done rollBack(Form form) {
-        long revision = form.has("revision") ? form.number("revision") : 0;
-        Service service =
-                update(form, UpdateServiceRequest.newBuilder().setRollback(true).setToRevision(revision));
-        return new Done(name(service) + " goes back to "
-                + (revision == 0 ? "what it was before." : "revision " + revision + "."));
+                        name(after) + " is to have " + replicas + (replicas == 1 ? " task" : " tasks")
+                                + (after.hasStopped() ? " when it is started." : "."),
+                        "Back to " + former,
+                        "/do/scale",
+                        Map.of(
+                                "id",
+                                after.getId(),
+                                "version",
+                                version(after),
+                                "replicas",
+                                Long.toString(former),
+                                STOP,
+                                "1"))
+                .withWarnings(answer.getWarningsList());
     }
 
     private Done stop(Form form) {
@@ -172,7 +164,8 @@ record ServiceActions(Calls calls) {
     /** A paused update resumes when the same spec is sent again. */
     private Done resume(Form form) {
         Service paused = service(form);
-        return new Done("The " + UpdateView.noun(paused) + " of " + name(update(form, paused.getSpec())) + " goes on.");
+        return new Done("The " + UpdateView.noun(paused) + " of "
+                + name(update(form, paused.getSpec()).getService()) + " goes on.");
     }
 
     private Done promote(Form form) {

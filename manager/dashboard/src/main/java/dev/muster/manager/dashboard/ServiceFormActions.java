@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 /** The form that creates or changes a service: first its plan, then exactly that change. One request. */
 record ServiceFormActions(Calls calls) {
     /** The field that identifies the plan that the user saw. */
-    private static final String PLANNED = "planned";
+    static final String PLANNED = "planned";
 
     private static final Set<String> HIDDEN_FIELDS = Set.of("id", "version", PLANNED);
 
@@ -145,11 +145,14 @@ record ServiceFormActions(Calls calls) {
         return new Html(Pages.write(out -> JteserviceMistakesGenerated.render(out, null, texts)));
     }
 
-    private static boolean isSeen(Form form, PreparedChange.Plan plan) {
+    static boolean isSeen(Form form, PreparedChange.Plan plan) {
         return form.text(PLANNED).equals(id(form, plan));
     }
 
-    private static String id(Form form, PreparedChange.Plan plan) {
-        return Hashes.of(form.without(PLANNED::equals).fingerprint() + plan.resolved() + plan.dependents());
+    static String id(Form form, PreparedChange.Plan plan) {
+        return Hashes.of(form.without(PLANNED::equals).fingerprint()
+                + plan.resolved()
+                + plan.dependents()
+                + plan.tasks().getCanaries());
     }
 }

@@ -6,16 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.TextFormat;
 import dev.muster.api.FollowedStack;
+import dev.muster.api.GitSource;
+import dev.muster.api.Ids;
+import dev.muster.api.NodeUsage;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.dashboard.view.Contacts;
+import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.ServiceView;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.gate.Gate;
 import dev.muster.manager.gate.Views;
@@ -25,6 +31,7 @@ import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.usage.ClusterUsage;
 import dev.muster.manager.usage.LeaderUsage;
 import dev.muster.manager.usage.UsageStore;
+import dev.muster.manager.usage.UsageView;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.time.Duration;
@@ -73,6 +80,11 @@ class ReleasePagesTest {
         var fields = RenderedForm.fields(RenderedForm.form(page, "/do/" + action + "\""));
         ask("POST", "/do/" + action, new JsonMapper().writeValueAsString(fields));
         cluster.run(Duration.ofSeconds(30));
+    }
+
+    private String plan(String page, String form, String action) throws IOException {
+        var fields = RenderedForm.fields(RenderedForm.form(page, "id=\"" + form + "\""));
+        return ask("POST", "/do/plan-" + action, new JsonMapper().writeValueAsString(fields));
     }
 
     private void create(ServiceSpec.Builder spec, Map<String, String> labels) {
@@ -136,8 +148,83 @@ class ReleasePagesTest {
         control.services().update(change.build());
         String shown = web();
         cluster.run(Duration.ofSeconds(30));
-        press(shown.substring(shown.indexOf("<dialog id=\"back\"")), "rollback");
+        String plan = plan(shown, "back", "rollback");
+        assertThat(plan).contains("The canaries are removed. No task restarts.");
+        press(plan, "rollback");
         assertThat(web()).contains("web is healthy.").doesNotContain("Promote…");
+    }
+
+    @Test
+    void aRespondersRollbackShowsItsPlanWithoutHiddenValues() throws IOException {
+        var first =
+                Specs.replicated("web", 2).setRollback(UpdateConfig.newBuilder().setParallelism(2));
+        first.getTaskBuilder().getContainerBuilder().addEnv("WORD=hunter2");
+        create(first, Map.of());
+        cluster.update("web", spec -> {
+            spec.getAnnotationsBuilder().putLabels("guard", "on");
+            spec.getTaskBuilder().getContainerBuilder().clearEnv();
+            return spec;
+        });
+        cluster.run(Duration.ofSeconds(60));
+        role = UserRole.RESPONDER;
+        String plan = plan(web(), "to1", "rollback");
+        assertThat(plan)
+                .contains(
+                        "Roll web back to revision 1?",
+                        "deploy.labels.guard",
+                        "<del>on</del>",
+                        "WORD",
+                        "2 tasks restart, all at once")
+                .doesNotContain("hunter2");
+        assertThatThrownBy(() -> press(plan.replaceFirst("(name=\"planned\" value=\")", "$1x"), "rollback"))
+                .hasMessageContaining("no longer do what the plan showed");
+        press(plan, "rollback");
+        assertThat(cluster.service("web").getSpec().getAnnotations().getLabelsMap())
+                .isEmpty();
+    }
+
+    @Test
+    void aRestartSaysThatCanariesComeFirst() throws IOException {
+        create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=1"));
+        assertThat(plan(web(), "restart", "restart")).contains("No task restarts before the canaries are promoted.");
+    }
+
+    @Test
+    void thePagesOfAFollowedStackSayThatACommitUndoesChanges() throws IOException {
+        create(Specs.replicated("web", 1), Map.of("com.docker.stack.namespace", "shop"));
+        var followed = FollowedStack.newBuilder()
+                .setId("shop")
+                .setSource(GitSource.newBuilder().setUrl("https://git.test/shop"));
+        cluster.put(followed.build());
+        assertThat(List.of(web(), page("services/web/change"), page("stacks/shop/deploy")))
+                .allSatisfy(page -> assertThat(page)
+                        .contains("muster stack unfollow shop")
+                        .doesNotContain("for a change that lasts"));
+        assertThat(page("stacks/shop")).contains("It stops following its repository.", "1 task stops");
+    }
+
+    @Test
+    void autoscalingShowsThePresentLoadInTheUnitOfItsAim() {
+        create(Specs.replicated("web", 1), Map.of("muster.autoscale", "min=1,max=4,cpu=0.5"));
+        cluster.run(Duration.ofSeconds(30));
+        var task = cluster.state()
+                .tasksByService(cluster.service("web").getId())
+                .iterator()
+                .next();
+        var nodes = Map.of(
+                task.getNodeId(),
+                NodeUsage.newBuilder()
+                        .addTasks(Ids.number(task.getId()))
+                        .addTaskCpuPercent(42)
+                        .addTaskMemoryKib(1)
+                        .build());
+        var model = PageModel.of(cluster.state(), new UsageView(nodes, nodes, Map.of()), cluster.now());
+        assertThat(ServiceView.of(model, "web", _ -> Map.of())
+                        .orElseThrow()
+                        .automation()
+                        .facts()
+                        .toString())
+                .contains("0.42 cores for each");
     }
 
     @Test

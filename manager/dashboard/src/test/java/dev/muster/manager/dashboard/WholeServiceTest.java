@@ -138,7 +138,7 @@ class WholeServiceTest {
     }
 
     private Map<String, String> dialog(String service, String action) {
-        return RenderedForm.fields(RenderedForm.form(page("services/" + service), "/do/" + action + "\""));
+        return RenderedForm.fields(RenderedForm.form(page("services/" + service), action + "\""));
     }
 
     private ServiceSpec spec(String service) {

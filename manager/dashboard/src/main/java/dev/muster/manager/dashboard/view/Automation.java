@@ -3,7 +3,9 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceTraffic;
 import dev.muster.manager.placement.RebalanceRule;
+import dev.muster.manager.usage.ServiceLoad;
 import dev.muster.stack.label.AutoscaleSpec;
 import dev.muster.stack.label.FollowSpec;
 import dev.muster.stack.label.PlacementLabels;
@@ -15,11 +17,11 @@ import java.util.stream.Stream;
 /**
  * What the managers do to a service by themselves. Pure.
  *
- * @param standby whether old tasks are kept for a rollback
+ * @param undone the warning that a commit undoes changes; empty if its stack follows no repository
  * @param mayRebalance whether a user can begin a rebalancing now
  */
 public record Automation(
-        List<Facts.Fact> facts, boolean autoscaled, boolean scheduled, boolean standby, boolean mayRebalance) {
+        List<Facts.Fact> facts, boolean autoscaled, boolean scheduled, String undone, boolean mayRebalance) {
     static Automation of(PageModel model, Service service) {
         var spec = service.getSpec();
         var range = AutoscaleSpec.LABEL.of(spec);
@@ -36,6 +38,7 @@ public record Automation(
                                 .map(next -> next.clock() + " UTC, in " + next.ahead())
                                 .orElse(""))
                 .add("Autoscaling", range.map(Automation::range).orElse(""))
+                .add("Load now", range.map(aims -> load(model, service, aims)).orElse(""))
                 .add(
                         "Follows",
                         FollowSpec.LABEL
@@ -49,7 +52,7 @@ public record Automation(
                 facts.list(),
                 range.isPresent(),
                 JobRuns.isScheduled(service),
-                service.getCanary().hasKeepUntil(),
+                Repository.undone(model.state(), Stacks.of(spec.getAnnotations())),
                 Replicas.slots(spec) > 1
                         && model.state().nodes().size() > 1
                         && !RebalanceRule.isOpen(service)
@@ -57,11 +60,29 @@ public record Automation(
     }
 
     private static String range(AutoscaleSpec range) {
-        var aims = Stream.of(
-                range.cpu().map(cores -> number(cores) + (cores == 1 ? " core" : " cores")),
-                range.requests().map(rate -> number(rate) + " requests a second"));
-        return range.min() + " to " + range.max() + " tasks, aiming at "
-                + Words.list(aims.flatMap(Optional::stream).toList()) + " for each";
+        return range.min() + " to " + range.max() + " tasks, aiming at " + each(range.cpu(), range.requests());
+    }
+
+    /** In the units of the aims; empty while the tasks are not measured. */
+    private static String load(PageModel model, Service service, AutoscaleSpec aims) {
+        double requests = model.usage()
+                .traffic()
+                .getOrDefault(service.getId(), ServiceTraffic.getDefaultInstance())
+                .getRequestsPerSecond();
+        var load = ServiceLoad.of(model.state(), service, model.usage(), requests, model.now());
+        long tasks = Math.max(1, Replicas.of(service.getSpec()));
+        return !load.complete()
+                ? ""
+                : each(
+                        aims.cpu().map(_ -> Math.round(100 * load.cores() / tasks) / 100.0),
+                        aims.requests().map(_ -> Math.round(10 * requests / tasks) / 10.0));
+    }
+
+    private static String each(Optional<Double> cpu, Optional<Double> requests) {
+        var parts = Stream.of(
+                cpu.map(cores -> number(cores) + (cores == 1 ? " core" : " cores")),
+                requests.map(rate -> number(rate) + " requests a second"));
+        return Words.list(parts.flatMap(Optional::stream).toList()) + " for each";
     }
 
     private static String number(double value) {

@@ -12,9 +12,10 @@ import java.util.Optional;
  * @param version of the last deploy; 0 if there is none
  * @param note says when the files were deployed; empty if they are new
  * @param missing why a file has no text; empty if all have
+ * @param undone the warning that a commit undoes changes; empty if the stack follows no repository
  */
 public record DeployView(
-        Summary summary, String stack, List<StackFile> files, long version, String note, String missing)
+        Summary summary, String stack, List<StackFile> files, long version, String note, String missing, String undone)
         implements PageView {
 
     /**
@@ -49,6 +50,7 @@ public record DeployView(
                                         ? ""
                                         : " by " + stack.getActor().getName()))
                         .orElse(""),
-                missing);
+                missing,
+                Repository.undone(model.state(), name));
     }
 }

@@ -37,8 +37,13 @@ public record PlanView(
      */
     public record Lost(String name, boolean certain, boolean accepted) {}
 
-    /** An object that is created, updated or removed. */
-    public record Change(String kind, String name, String does, String restarts, List<Field> fields) {
+    /**
+     * An object that is created, updated or removed.
+     *
+     * @param first sentences on what its new tasks wait for
+     */
+    public record Change(
+            String kind, String name, String does, String restarts, List<String> first, List<Field> fields) {
         public boolean created() {
             return does.equals(CREATED);
         }
@@ -138,6 +143,14 @@ public record PlanView(
                 ? "This changes nothing."
                 : "This changes " + Words.count(changes.size(), "object", "objects") + " and restarts "
                         + (restarts == 0 ? "no task." : Words.count(restarts, "task.", "tasks."));
+        if (response.getActionsList().stream()
+                .anyMatch(action -> action.getTasks().getCanaries() > 0)) {
+            sentence += " Canaries come first.";
+        } else if (restarts > 0
+                && response.getActionsList().stream()
+                        .anyMatch(action -> action.getTasks().getPreStart())) {
+            sentence += " A pre_start step comes first.";
+        }
         if (!changes.isEmpty() && changes.stream().allMatch(Change::created)) {
             sentence = "This creates " + Words.count(changes.size(), "object.", "objects.");
         }
@@ -174,11 +187,23 @@ public record PlanView(
                                 : "is written differently, but no setting changes its value";
                 },
                 restarts,
+                first(tasks),
                 Stream.concat(
                                 action.getChangesList().stream().map(PlanView::field),
                                 NewObjects.facts(action, specs).stream())
                         .map(field -> field.name().equals("image") ? field : hide(field, hidden))
                         .toList());
+    }
+
+    static List<String> first(TaskTurnover tasks) {
+        List<String> sentences = new ArrayList<>();
+        if (tasks.getPreStart()) {
+            sentences.add("New tasks wait until pre_start has succeeded.");
+        }
+        if (tasks.getCanaries() > 0) {
+            sentences.add("No task restarts before the canaries are promoted.");
+        }
+        return sentences;
     }
 
     private static Field hide(Field field, UnaryOperator<String> hidden) {

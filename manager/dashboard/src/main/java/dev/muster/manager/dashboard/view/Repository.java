@@ -2,6 +2,8 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.FollowedStack;
 import dev.muster.manager.control.follow.StackDrift;
+import dev.muster.manager.control.request.UndoneChanges;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +38,11 @@ final class Repository {
                         "Next attempt",
                         failure.hasRetryAt() ? model.age(failure.getRetryAt()).clock() : "")
                 .list();
+    }
+
+    /** The warning for changes by hand; empty if the stack follows no repository. */
+    static String undone(ClusterState state, String stack) {
+        return UndoneChanges.ofStack(state, stack).map(Words::sentence).orElse("");
     }
 
     static Optional<Problem> problem(PageModel model, String name) {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * The page that creates or changes a service. Pure. Values of environment variables are left out.
  *
  * @param name empty if the service is to be created
+ * @param undone the warning that a commit undoes changes; empty if its stack follows no repository
  * @param fields which service, and which version of it is shown
  * @param objects the names to choose from, by kind. A kind that has too many is missing: its names are typed
  */
@@ -26,6 +27,7 @@ public record ServiceFormView(
         Summary summary,
         String name,
         String stack,
+        String undone,
         Map<String, String> fields,
         List<Input.Section> sections,
         Map<String, List<String>> objects,
@@ -40,6 +42,7 @@ public record ServiceFormView(
                 : "This needs the role operator.";
         return new ServiceFormView(
                 new Summary(Mark.NEUTRAL, "Create a service", more, "create a service"),
+                "",
                 "",
                 "",
                 Map.of(),
@@ -67,6 +70,7 @@ public record ServiceFormView(
                 new Summary(Mark.NEUTRAL, "Change " + name, more, "change " + name),
                 name,
                 Stacks.of(service.getSpec().getAnnotations()),
+                Repository.undone(state, Stacks.of(service.getSpec().getAnnotations())),
                 ServiceView.fields(service),
                 new ServiceForm(Optional.of(service.getSpec()), id -> Definition.networkName(state, id)).sections(),
                 objects(state),

@@ -1,6 +1,8 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.Replicas;
+import dev.muster.api.Service;
 import dev.muster.api.TaskTurnover;
 import dev.muster.manager.control.service.PreparedChange;
 import dev.muster.manager.dashboard.form.ServiceForm;
@@ -9,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the form of a service would do. Pure.
+ * What the form of a service, a restart or a rollback would do. Pure.
  *
  * @param tasks sentences on what happens to the tasks
- * @param stack the stack whose next deploy undoes the change; or empty
+ * @param stack the stack whose next deploy undoes the change; empty if there is none, or if a warning says it
  * @param notes on the command
  * @param path the action that applies the plan, with {@code fields}
  */
@@ -25,6 +27,7 @@ public record ServicePlanView(
         String stack,
         String command,
         List<String> notes,
+        String cancel,
         String button,
         String path,
         Map<String, String> fields) {
@@ -39,13 +42,62 @@ public record ServicePlanView(
                 (creates ? "Create " : stops ? "Stop all tasks of " : "Change ") + annotations.getName() + "?",
                 plan.changes().stream().map(PlanView::field).toList(),
                 tasks(plan, creates),
-                plan.warnings().stream().map(Words::sentence).toList(),
-                creates ? "" : Stacks.of(annotations),
+                warnings(plan),
+                creates || plan.followed() ? "" : Stacks.of(annotations),
                 form.command(),
                 form.notes(),
+                "Back to the form",
                 creates ? "Create" : stops ? "Change and stop" : "Change",
                 creates ? "/do/create-service" : "/do/change",
                 fields);
+    }
+
+    public static ServicePlanView ofRestart(PreparedChange.Plan plan, Service service, Map<String, String> fields) {
+        String name = service.getSpec().getAnnotations().getName();
+        return new ServicePlanView(
+                name,
+                "Restart " + name + "?",
+                List.of(),
+                tasks(plan, false),
+                warnings(plan),
+                "",
+                "muster service update --force " + name,
+                List.of(),
+                "Cancel",
+                "Restart",
+                "/do/restart",
+                fields);
+    }
+
+    /** @param revision 0 for the previous spec */
+    public static ServicePlanView ofRollback(
+            PreparedChange.Plan plan, Service service, long revision, Map<String, String> fields) {
+        var annotations = service.getSpec().getAnnotations();
+        String name = annotations.getName();
+        String extraTasks = "";
+        if (Canaries.isOpen(service) && plan.tasks().getCanaries() == 0) {
+            extraTasks = "The canaries are removed. ";
+        } else if (service.getCanary().hasKeepUntil() && revision == 0) {
+            extraTasks = "All new connections go to the old tasks that were kept. ";
+        }
+        return new ServicePlanView(
+                name,
+                "Roll " + name + " back to " + (revision == 0 ? ServiceView.previous(service) : "revision " + revision)
+                        + "?",
+                plan.changes().stream().map(PlanView::field).toList(),
+                extraTasks + tasks(plan, false),
+                warnings(plan),
+                plan.followed() ? "" : Stacks.of(annotations),
+                "muster service rollback " + (revision == 0 ? "" : "--to " + revision + " ") + name,
+                List.of(),
+                "Cancel",
+                "Roll back",
+                "/do/rollback",
+                fields);
+    }
+
+    private static List<String> warnings(PreparedChange.Plan plan) {
+        return plan.warnings().stream().map(Words::sentence).toList();
     }
 
     private static String tasks(PreparedChange.Plan plan, boolean creates) {
@@ -66,9 +118,7 @@ public record ServicePlanView(
         } else if (creates) {
             sentences.add("No task starts.");
         }
-        if (tasks.getCanaries() > 0) {
-            sentences.add("No task restarts before the canaries are promoted.");
-        }
+        sentences.addAll(PlanView.first(tasks));
         if (tasks.getWaitsForCount() > 0) {
             sentences.add("New tasks wait for " + Words.list(tasks.getWaitsForList()) + ".");
         }

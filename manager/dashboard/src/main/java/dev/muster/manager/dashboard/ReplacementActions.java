@@ -1,0 +1,91 @@
+package dev.muster.manager.dashboard;
+
+import dev.muster.api.ControlCalls;
+import dev.muster.api.Service;
+import dev.muster.api.UpdateServiceRequest;
+import dev.muster.manager.control.service.PreparedChange;
+import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.dashboard.Outcome.Html;
+import dev.muster.manager.dashboard.page.JteservicePlanGenerated;
+import dev.muster.manager.dashboard.view.FormFields;
+import dev.muster.manager.dashboard.view.ServicePlanView;
+import dev.muster.manager.gate.Calls;
+import dev.muster.rpc.Recorded;
+import dev.muster.rpc.Rule;
+import java.util.Map;
+
+/** Restarts and rollbacks of a service: first the plan, then exactly that change. One request. */
+record ReplacementActions(Calls calls) {
+    static void addTo(Actions actions) {
+        Rule update = ControlCalls.updateService().rule();
+        actions.of(ReplacementActions::new, "id")
+                .add("plan-restart", update.recording(Recorded.NOTHING), ReplacementActions::planRestart)
+                .add("restart", update, ReplacementActions::restart)
+                .add("plan-rollback", update.recording(Recorded.NOTHING), ReplacementActions::planRollback)
+                .add("rollback", update, ReplacementActions::rollBack);
+    }
+
+    private Html planRestart(Form form) {
+        Service service = service(form);
+        var plan = restartOf(form, service).plan();
+        return html(ServicePlanView.ofRestart(plan, service, planned(form, plan)));
+    }
+
+    private Done restart(Form form) {
+        Service service = service(form);
+        apply(form, restartOf(form, service));
+        return new Done("The tasks of " + ServiceActions.name(service) + " are being replaced.");
+    }
+
+    private Html planRollback(Form form) {
+        Service service = service(form);
+        var plan = rollbackOf(form).plan();
+        return html(ServicePlanView.ofRollback(plan, service, revision(form), planned(form, plan)));
+    }
+
+    private Done rollBack(Form form) {
+        Service service = service(form);
+        apply(form, rollbackOf(form));
+        return new Done(ServiceActions.name(service) + " goes back to "
+                + (revision(form) == 0 ? "what it was before." : "revision " + revision(form) + "."));
+    }
+
+    private Service service(Form form) {
+        return new ServiceActions(calls).service(form.text("id"));
+    }
+
+    private PreparedChange restartOf(Form form, Service service) {
+        return calls.prepare(
+                request(form).setSpec(ServiceActions.restarted(service)).build());
+    }
+
+    private PreparedChange rollbackOf(Form form) {
+        return calls.prepare(
+                request(form).setRollback(true).setToRevision(revision(form)).build());
+    }
+
+    private static UpdateServiceRequest.Builder request(Form form) {
+        return UpdateServiceRequest.newBuilder().setId(form.text("id")).setVersion(form.number("version"));
+    }
+
+    /** 0 for the previous spec. */
+    private static long revision(Form form) {
+        return form.has("revision") ? form.number("revision") : 0;
+    }
+
+    /** "Undo" and the list of services show no plan. */
+    private static void apply(Form form, PreparedChange change) {
+        change.apply(plan -> !form.has(ServiceFormActions.PLANNED) || ServiceFormActions.isSeen(form, plan));
+    }
+
+    private static Map<String, String> planned(Form form, PreparedChange.Plan plan) {
+        return FormFields.with(
+                form.without(name -> !form.has(name)).fields(),
+                ServiceFormActions.PLANNED,
+                ServiceFormActions.id(form, plan));
+    }
+
+    private static Html html(ServicePlanView view) {
+        return new Html(Pages.write(out -> JteservicePlanGenerated.render(out, null, view)));
+    }
+}
