@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** The overlay could not do what it was asked to; the message says what, where and what to do. */
 public final class OverlayException extends RuntimeException {
     private final boolean temporary;
+    private boolean portInUse;
 
     private OverlayException(String message, @Nullable Throwable cause, boolean temporary) {
         super(message, cause);
@@ -27,6 +28,16 @@ public final class OverlayException extends RuntimeException {
 
     public static OverlayException fatal(String message) {
         return new OverlayException(message, null, false);
+    }
+
+    static OverlayException portInUse(String message) {
+        var failure = temporary(message);
+        failure.portInUse = true;
+        return failure;
+    }
+
+    public boolean isPortInUse() {
+        return portInUse;
     }
 
     public boolean temporary() {

@@ -70,7 +70,7 @@ record PortChoice(
         for (int attempt = 0; attempt < PROBES; attempt++) {
             var free = host.call(() -> free(port.getProtocol(), wanted));
             if (free.isEmpty()) {
-                throw OverlayException.temporary("host port " + wanted + "/" + name(port)
+                throw OverlayException.portInUse("host port " + wanted + "/" + name(port)
                         + " is in use by a process of this host: stop it, or publish another port");
             }
             var candidate = new PublishedPort(port.getProtocol(), free.get());

@@ -34,4 +34,22 @@ public final class ReleaseCalls {
                 PromoteServiceRequest.parser(),
                 UpdateServiceResponse.parser());
     }
+
+    public static Call<StackHistoryRequest, StackHistoryResponse> stackHistory() {
+        return ControlCalls.call(
+                "StackHistory",
+                UserRole.VIEWER,
+                ObjectType.STACK,
+                StackHistoryRequest.parser(),
+                StackHistoryResponse.parser());
+    }
+
+    public static Call<RollBackStackRequest, RollBackStackResponse> rollBackStack() {
+        return ControlCalls.call(
+                "RollbackStack",
+                UserRole.OPERATOR,
+                ObjectType.STACK,
+                RollBackStackRequest.parser(),
+                RollBackStackResponse.parser());
+    }
 }

@@ -47,4 +47,22 @@ public final class ReleaseText {
         return "To continue the update: muster service promote " + service
                 + "\nTo remove the canaries: muster service rollback " + service;
     }
+
+    /** Why a revision is not to be trusted; empty if nothing speaks against it. */
+    public static String rejection(ServiceVersion version) {
+        var cause = version.getRejected().getCause();
+        return !version.hasRejected() ? "" : cause.isEmpty() ? "never promoted" : "rolled back: " + cause;
+    }
+
+    /** Such as {@code rolled back}. */
+    public static String result(DeployRecord deploy) {
+        return LetterCase.lower(deploy.getResult().name()).replace('_', ' ')
+                + (deploy.getDismissed() ? ", dismissed" : "");
+    }
+
+    /** Such as {@code back to 2; web: image}. */
+    public static String changes(DeployRecord deploy) {
+        var changes = deploy.getChangesCount() == 0 ? "no change" : String.join("; ", deploy.getChangesList());
+        return (deploy.getRestores() > 0 ? "back to " + deploy.getRestores() + "; " : "") + changes;
+    }
 }

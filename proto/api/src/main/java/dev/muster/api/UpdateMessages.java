@@ -1,37 +1,43 @@
 package dev.muster.api;
 
+import dev.muster.api.Reason.Code;
 import java.util.Optional;
 
-/**
- * Writes and reads the facts that an update's status has only in its message. Stored states and older managers have
- * these texts and no fields for them, so the texts must stay as they are. Pure.
- */
+/** The messages of updates, with their reasons. Earlier versions read these texts, so they must stay as they are. Pure. */
 public final class UpdateMessages {
     /** The obstacle of an update whose tasks have all failed before they ran. */
-    public static final String NONE_HAS_RUN = "waits for a task of this version to run";
-
-    public static final String PAUSED_ON_REQUEST = " paused on request";
+    public static final Explained NONE_HAS_RUN =
+            Explained.of(Code.NO_TASK_HAS_RUN, "waits for a task of this version to run");
 
     private static final String SEPARATOR = "; it ";
-    private static final String WAITING = SEPARATOR + "waits for ";
-    private static final String FAILED = " failed";
 
     private UpdateMessages() {}
 
     /** Appends an obstacle such as {@code waits for db to start}, in place of the one that the message has. */
-    public static String withObstacle(String message, Optional<String> obstacle) {
-        return message.split(WAITING, 2)[0] + obstacle.map(SEPARATOR::concat).orElse("");
+    public static Explained withObstacle(String message, Optional<Explained> obstacle) {
+        var plain = message.split(SEPARATOR + "waits for ", 2)[0];
+        return obstacle.map(one -> one.withText(plain + SEPARATOR + one.text())).orElse(Explained.NONE.withText(plain));
     }
 
-    public static boolean isWaiting(UpdateStatus status) {
-        return status.getMessage().contains(WAITING);
-    }
-
-    public static String withFailures(String message, long tasks) {
-        return tasks == 0 ? message : message + "; " + tasks + (tasks == 1 ? " task has" : " tasks have") + FAILED;
+    public static Explained withFailures(String message, long tasks) {
+        return tasks == 0
+                ? Explained.NONE.withText(message)
+                : Explained.of(
+                        Code.SOME_TASKS_FAILED,
+                        message + "; " + tasks + (tasks == 1 ? " task has" : " tasks have") + " failed");
     }
 
     public static boolean completedWithFailures(UpdateStatus status) {
-        return status.hasCompletedAt() && status.getMessage().endsWith(FAILED);
+        return Explained.of(status).is(Code.SOME_TASKS_FAILED);
+    }
+
+    public static boolean isPaused(UpdateStatus status) {
+        return status.getState() == UpdateStatus.State.PAUSED
+                || status.getState() == UpdateStatus.State.ROLLBACK_PAUSED;
+    }
+
+    public static boolean isRollback(UpdateStatus status) {
+        return status.getState() == UpdateStatus.State.ROLLBACK_STARTED
+                || status.getState() == UpdateStatus.State.ROLLBACK_PAUSED;
     }
 }

@@ -2,6 +2,7 @@ package dev.muster.stack.label;
 
 import dev.muster.api.Annotations;
 import dev.muster.api.CsiLabel;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.IngressLabel;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
@@ -32,7 +33,7 @@ public enum LabelPlace {
     CONFIG("a config", "");
 
     /** What managers write into a spec whose image no registry has. */
-    public static final String IMAGE_ID = "muster.image-id";
+    public static final String IMAGE_ID = ImageBuilds.ID_LABEL;
 
     private final String words;
     private final String advice;

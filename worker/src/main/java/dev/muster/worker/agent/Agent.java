@@ -86,7 +86,7 @@ public final class Agent implements AutoCloseable {
         this.storage = storage;
         this.outbox = new StatusOutbox(node.nanoClock());
         this.controllers = new TaskControllers(node, listener);
-        this.usage = new UsageMeter(host, node.runtime(), controllers::running, node.nanoClock());
+        this.usage = new UsageMeter(host, node.clock(), node.runtime(), controllers::running, node.nanoClock());
         this.logs = new LogShipper(controllers, node.logs(), node.nanoClock());
         this.applier = new AssignmentApplier(
                 node.journal(), controllers, node.networks(), networks, node.proxy(), logs::tasksChanged);

@@ -62,9 +62,7 @@ public final class ClusterLogins {
                 if (!isDenial(second)) {
                     throw second;
                 }
-                throw first.kind() == Kind.NOT_FOUND
-                        ? first
-                        : new ImageFailure(Kind.UNAUTHORIZED, first.getMessage() + ". " + RegistryNames.LOGIN_TRIED);
+                throw first.kind() == Kind.NOT_FOUND ? first : first.despiteLogin();
             }
         }
     }

@@ -1,5 +1,7 @@
 package dev.muster.worker.image;
 
+import dev.muster.api.Reason.Code;
+import dev.muster.api.RegistryNames;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,7 @@ public final class ImageFailure extends RuntimeException {
 
     private final Kind kind;
     private final Duration pause;
+    private boolean loginTried;
 
     public ImageFailure(Kind kind, String message) {
         super(message);
@@ -47,6 +50,7 @@ public final class ImageFailure extends RuntimeException {
         super(message, cause);
         this.kind = kind;
         this.pause = cause instanceof ImageFailure inner ? inner.pause : Duration.ZERO;
+        this.loginTried = cause instanceof ImageFailure inner && inner.loginTried;
     }
 
     /** A failure for a registry that accepts no requests until the pause is over. */
@@ -54,6 +58,24 @@ public final class ImageFailure extends RuntimeException {
         super(message);
         this.kind = Kind.UNREACHABLE;
         this.pause = pause;
+    }
+
+    /** The refusal, although the cluster's login was used. */
+    ImageFailure despiteLogin() {
+        var failure = new ImageFailure(Kind.UNAUTHORIZED, getMessage() + ". " + RegistryNames.LOGIN_TRIED);
+        failure.loginTried = true;
+        return failure;
+    }
+
+    /** For the status of a task. */
+    public Code code() {
+        return switch (kind) {
+            case NOT_FOUND -> Code.IMAGE_NOT_FOUND;
+            case UNAUTHORIZED -> loginTried ? Code.LOGIN_REFUSED : Code.IMAGE_REFUSED;
+            case UNREACHABLE -> pause.isZero() ? Code.REGISTRY_FAILED : Code.PULL_LIMIT;
+            case WRONG_PLATFORM -> Code.WRONG_PLATFORM;
+            case INVALID_REFERENCE, CORRUPT, CONFIGURATION, IN_USE, UNSIGNED, LOCAL -> Code.IMAGE_FAILED;
+        };
     }
 
     /** The minimum wait before a retry can succeed; zero if unknown. */

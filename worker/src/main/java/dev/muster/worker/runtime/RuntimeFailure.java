@@ -1,5 +1,10 @@
 package dev.muster.worker.runtime;
 
+import dev.muster.api.Explained;
+import dev.muster.api.Reason;
+import dev.muster.api.Reason.Code;
+import org.jspecify.annotations.Nullable;
+
 /** A runtime operation failed. The message names the operation, the container or image, and the reason. */
 public final class RuntimeFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -23,15 +28,24 @@ public final class RuntimeFailure extends RuntimeException {
     }
 
     private final Kind kind;
+    private final Reason reason;
 
     public RuntimeFailure(Kind kind, String message) {
-        super(message);
-        this.kind = kind;
+        this(kind, Explained.of(Code.OTHER, message), null);
     }
 
     public RuntimeFailure(Kind kind, String message, Throwable cause) {
-        super(message, cause);
+        this(kind, Explained.of(Code.OTHER, message), cause);
+    }
+
+    public RuntimeFailure(Kind kind, Explained error, @Nullable Throwable cause) {
+        super(error.text(), cause);
         this.kind = kind;
+        this.reason = error.reason();
+    }
+
+    public Reason reason() {
+        return reason;
     }
 
     public Kind kind() {

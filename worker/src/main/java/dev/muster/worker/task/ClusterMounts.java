@@ -3,6 +3,7 @@ package dev.muster.worker.task;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.CsiLabel;
 import dev.muster.api.Mount;
+import dev.muster.api.Reason.Code;
 import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.runtime.ContainerMount;
 import java.util.ArrayList;
@@ -29,7 +30,8 @@ final class ClusterMounts {
             if (mount.getType() == Mount.Type.CLUSTER) {
                 var name = assigned.task().getClusterVolumesMap().get(mount.getSource());
                 if (name == null) {
-                    throw TaskFailure.fatal("no cluster volume is assigned to the mount of " + mount.getSource());
+                    throw TaskFailure.fatal(
+                            Code.MOUNT_FAILED, "no cluster volume is assigned to the mount of " + mount.getSource());
                 }
                 mounts.add(
                         ContainerMount.Bind.own(csi.use(assigned.id(), name), mount.getTarget(), mount.getReadOnly()));

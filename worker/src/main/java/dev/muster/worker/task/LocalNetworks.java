@@ -9,6 +9,7 @@ import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Subnet;
 import dev.muster.api.check.LocalNetworkCheck;
 import dev.muster.api.container.ContainerLink;
@@ -136,7 +137,7 @@ public final class LocalNetworks {
                     .setIpam(withGateways(spec.getIpam()))
                     .build();
         } catch (RpcFailure e) {
-            throw TaskFailure.fatal(e.text());
+            throw TaskFailure.fatal(Code.NETWORK_FAILED, e.text());
         }
     }
 

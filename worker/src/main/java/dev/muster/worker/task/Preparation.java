@@ -4,6 +4,7 @@ import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.ImageReference;
 import dev.muster.api.PortConfig;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.ResourceRequirements;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StandaloneSpec;
@@ -230,6 +231,7 @@ final class Preparation {
             var idle = Duration.ofNanos(nanoClock.getAsLong() - progressNanos.get());
             if (e.temporary() && idle.compareTo(MAX_IDLE_PULL) >= 0) {
                 throw TaskFailure.fatal(
+                        Code.REGISTRY_FAILED,
                         "the pull has made no progress for " + idle.toSeconds() + " s: " + e.getMessage());
             }
             throw e;

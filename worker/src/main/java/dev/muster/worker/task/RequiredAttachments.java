@@ -2,6 +2,7 @@ package dev.muster.worker.task;
 
 import dev.muster.api.AttachContainersResponse.Answer;
 import dev.muster.api.ContainerAttachment;
+import dev.muster.api.Reason.Code;
 import dev.muster.worker.lock.StateLock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -69,9 +70,10 @@ public final class RequiredAttachments {
             var answer = attachments
                     .getOrDefault(request, Optional.empty())
                     .orElseThrow(() -> TaskFailure.temporary(
+                            Code.NETWORK_FAILED,
                             "could not attach to network " + request.getPlace().getNetworkId() + ": " + lastError));
             if (!answer.getRefusal().isEmpty()) {
-                throw TaskFailure.fatal(answer.getRefusal());
+                throw TaskFailure.fatal(Code.NETWORK_FAILED, answer.getRefusal());
             }
             return answer;
         }

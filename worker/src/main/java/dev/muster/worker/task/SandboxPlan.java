@@ -6,6 +6,7 @@ import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.container.SharedNamespaces;
 import dev.muster.net.SandboxSpec;
 import java.util.ArrayList;
@@ -52,9 +53,11 @@ sealed interface SandboxPlan {
                 // If an overlay is not known yet, the task waits for it.
                 case "", "overlay" -> attachments.add(withAddress(attachment));
                 default ->
-                    throw TaskFailure.fatal("network driver \"" + driver + "\" of network "
-                            + network.getSpec().getAnnotations().getName()
-                            + " is not supported: overlay, macvlan, bridge, host and none are");
+                    throw TaskFailure.fatal(
+                            Code.NETWORK_FAILED,
+                            "network driver \"" + driver + "\" of network "
+                                    + network.getSpec().getAnnotations().getName()
+                                    + " is not supported: overlay, macvlan, bridge, host and none are");
             }
         }
         var dns = isolation.node().defaults().withDns(effective).getDns();
@@ -75,6 +78,7 @@ sealed interface SandboxPlan {
     private static NetworkAttachment withAddress(NetworkAttachment attachment) {
         if (attachment.getAddress().isEmpty()) {
             throw TaskFailure.temporary(
+                    Code.NETWORK_FAILED,
                     "a network of the task is not known on this node yet: " + attachment.getNetworkId());
         }
         return attachment;

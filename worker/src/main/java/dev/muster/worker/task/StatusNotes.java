@@ -1,6 +1,8 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.Explained;
 import dev.muster.api.Listening;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import java.util.List;
@@ -35,10 +37,12 @@ record StatusNotes(
         if (!imageVolumes.isEmpty()) {
             next.getContainerBuilder().clearImageVolumes().addAllImageVolumes(imageVolumes);
         }
-        return next.setListening(listening)
+        var code = portProblem.isEmpty() ? Code.OTHER : Code.PORT_CLOSED;
+        return Explained.of(code, portProblem + between + logProblem)
+                .into(next)
+                .setListening(listening)
                 .clearOpenRoutePorts()
                 .addAllOpenRoutePorts(openRoutePorts)
-                .setErr(portProblem + between + logProblem)
                 .build();
     }
 }

@@ -2,8 +2,10 @@ package dev.muster.worker.task;
 
 import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.Explained;
 import dev.muster.api.Hooks;
 import dev.muster.api.NodeProblem;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
@@ -284,7 +286,7 @@ final class TaskController {
         var ended = TaskEnding.ended(progress.status(), how, progress.unhealthy(), now);
         report(progress.reason()
                 .filter(reason -> progress.unhealthy().isPresent())
-                .map(reason -> TaskEnding.failed(ended, reason, now))
+                .map(reason -> TaskEnding.failed(ended, Explained.of(Code.OTHER, reason), now))
                 .orElse(ended));
     }
 
@@ -347,7 +349,7 @@ final class TaskController {
         var remaining = TIMEOUT.minusNanos(now - failingSinceNanos.get());
         boolean mayRetry = remaining.isPositive();
         boolean decisive = step instanceof TaskStep.Prepare || step instanceof TaskStep.Start;
-        var message = String.valueOf(failure.getMessage());
+
         var reason = step.getClass().getSimpleName() + ": " + thrown.getMessage();
         if (!decisive) {
             lastFailure.report(reason);
@@ -356,14 +358,15 @@ final class TaskController {
         }
         lastFailure.logStart(reason, progress.assigned().task().getRestarts());
         var before = progress.status();
+        var error = failure.explained(hooks.next().container().getImage());
         try {
             if (!(failure.temporary() && mayRetry)) {
-                report(TaskEnding.failed(before, message, node.clock().instant()));
+                report(TaskEnding.failed(before, error, node.clock().instant()));
                 failingSinceNanos = Optional.empty();
                 return;
             }
-            if (!before.getErr().equals(message)) {
-                report(TaskEnding.withError(before, message, node.clock().instant()));
+            if (!Explained.of(before).equals(error)) {
+                report(TaskEnding.withError(before, error, node.clock().instant()));
             }
         } catch (JournalFailure e) {
             // As on a full disk. The step is tried again, until its outcome can be recorded.

@@ -1,6 +1,8 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.ContainerStatus;
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
@@ -16,21 +18,21 @@ final class TaskEnding {
     private TaskEnding() {}
 
     static TaskStatus advanced(TaskStatus before, TaskState state, String message, Instant now) {
-        return before.toBuilder()
+        return Explained.NONE
+                .into(before.toBuilder())
                 .setState(state)
                 .setMessage(message)
-                .clearErr()
                 .setTimestamp(Timestamps.of(now))
                 .build();
     }
 
     /** The same state, with the error that blocks progress. */
-    static TaskStatus withError(TaskStatus before, String error, Instant now) {
-        return before.toBuilder().setErr(error).setTimestamp(Timestamps.of(now)).build();
+    static TaskStatus withError(TaskStatus before, Explained error, Instant now) {
+        return error.into(before.toBuilder()).setTimestamp(Timestamps.of(now)).build();
     }
 
     /** Rejected if nothing was started, otherwise failed. The message still shows how far the task got. */
-    static TaskStatus failed(TaskStatus before, String error, Instant now) {
+    static TaskStatus failed(TaskStatus before, Explained error, Instant now) {
         return withError(before, error, now).toBuilder()
                 .setState(TaskPlan.failed(before.getState()))
                 .build();
@@ -43,24 +45,38 @@ final class TaskEnding {
      */
     static TaskStatus ended(TaskStatus before, ContainerExit exit, Optional<String> unhealthy, Instant now) {
         int code = unhealthy.isPresent() && exit.exitCode() == 0 ? UNHEALTHY_CODE : exit.exitCode();
-        boolean lost = exit.equals(ContainerExit.lost());
+
         var container = container(before, exit).setExitCode(code).build();
         if (code == 0) {
             return advanced(before, TaskState.TASK_COMPLETE, "finished", now).toBuilder()
                     .setContainer(container)
                     .build();
         }
-        var cause = unhealthy.isPresent()
-                ? ": dockerexec: unhealthy container" + (unhealthy.get().isEmpty() ? "" : ": " + unhealthy.get())
-                : lost
-                        ? ": nobody saw the container end, its host or container runtime was restarted"
-                        : exit.oomKilled() ? ": out of memory" : "";
-        return before.toBuilder()
+        return error(code, exit, unhealthy)
+                .into(before.toBuilder())
                 .setState(TaskState.TASK_FAILED)
-                .setErr("task: non-zero exit (" + code + ")" + cause)
                 .setTimestamp(Timestamps.of(now))
                 .setContainer(container)
                 .build();
+    }
+
+    private static Explained error(int code, ContainerExit exit, Optional<String> unhealthy) {
+        var text = "task: non-zero exit (" + code + ")";
+        if (unhealthy.isPresent()) {
+            var output = unhealthy.get();
+            return Explained.of(
+                    Code.UNHEALTHY,
+                    output,
+                    text + ": dockerexec: unhealthy container" + (output.isEmpty() ? "" : ": " + output));
+        }
+        if (exit.equals(ContainerExit.lost())) {
+            return Explained.of(
+                    Code.HOST_RESTARTED,
+                    text + ": nobody saw the container end, its host or container runtime was restarted");
+        }
+        return exit.oomKilled()
+                ? Explained.of(Code.OUT_OF_MEMORY, text + ": out of memory")
+                : Explained.of(Code.EXITED, Integer.toString(code), text);
     }
 
     static ContainerStatus.Builder container(TaskStatus before, ContainerExit exit) {

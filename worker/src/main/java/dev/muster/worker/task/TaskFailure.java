@@ -1,5 +1,8 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.Explained;
+import dev.muster.api.LetterCase;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.gotemplate.TemplateFailure;
 import dev.muster.net.OverlayException;
 import dev.muster.worker.csi.CsiFailure;
@@ -18,26 +21,54 @@ public final class TaskFailure extends RuntimeException {
 
     private final boolean temporary;
     private final Duration notBefore;
+    private final Code code;
 
     private TaskFailure(String message, boolean temporary, Throwable cause) {
         super(message, cause);
         this.temporary = temporary;
         this.notBefore = cause instanceof ImageFailure image ? image.notBefore() : Duration.ZERO;
+        this.code = switch (cause) {
+            case ImageFailure image -> image.code();
+            case OverlayException overlay -> overlay.isPortInUse() ? Code.PORT_IN_USE : Code.NETWORK_FAILED;
+            case VolumeFailure _, CsiFailure _, MountFailure _ -> Code.MOUNT_FAILED;
+            default -> Code.OTHER;
+        };
     }
 
-    private TaskFailure(String message, boolean temporary) {
+    private TaskFailure(Code code, String message, boolean temporary) {
         super(message);
         this.temporary = temporary;
         this.notBefore = Duration.ZERO;
+        this.code = code;
     }
 
     static TaskFailure fatal(String message) {
-        return new TaskFailure(message, false);
+        return fatal(Code.OTHER, message);
+    }
+
+    static TaskFailure fatal(Code code, String message) {
+        return new TaskFailure(code, message, false);
     }
 
     /** A failure that a retry may fix. */
     public static TaskFailure temporary(String message) {
-        return new TaskFailure(message, true);
+        return temporary(Code.OTHER, message);
+    }
+
+    static TaskFailure temporary(Code code, String message) {
+        return new TaskFailure(code, message, true);
+    }
+
+    /** @param image the one that the failed step was to run */
+    Explained explained(String image) {
+        var text = String.valueOf(getMessage());
+        // Java and containerd pass on the kernel's error only as its text.
+        if (LetterCase.lower(text).contains("no space left on device")) {
+            return Explained.of(Code.DISK_FULL, text);
+        }
+        return getCause() instanceof RuntimeFailure runtime
+                ? new Explained(runtime.reason(), text)
+                : Explained.of(code, getCause() instanceof ImageFailure ? image : "", text);
     }
 
     /** True if the same step may succeed later with nothing changed. */

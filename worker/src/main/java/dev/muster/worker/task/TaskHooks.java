@@ -2,9 +2,11 @@ package dev.muster.worker.task;
 
 import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.Explained;
 import dev.muster.api.HookProgress;
 import dev.muster.api.HookSpec;
 import dev.muster.api.Hooks;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
 import dev.muster.worker.image.ImageService;
@@ -118,7 +120,9 @@ record TaskHooks(NodeServices node, TaskProgress progress, Consumer<TaskStatus> 
         }
         var ended = TaskEnding.ended(
                 progress.status(), exit, Optional.empty(), node.clock().instant());
-        report.accept(ended.toBuilder().setErr(preStartFailure(ended.getErr())).build());
+        report.accept(Explained.of(Code.PRE_START_FAILED, preStartFailure(ended.getErr()))
+                .into(ended.toBuilder())
+                .build());
     }
 
     /** Runs the next step of the spec with which the container was created. */

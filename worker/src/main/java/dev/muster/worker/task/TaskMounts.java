@@ -4,6 +4,7 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.Mount;
 import dev.muster.api.NestedMounts;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.VolumeOptions;
 import dev.muster.api.container.DockerDirectory;
 import dev.muster.api.container.MountRules;
@@ -84,6 +85,7 @@ final class TaskMounts {
     private ContainerMount resolve(String taskId, Mount mount, ImageHandle image) {
         if (!mount.getTarget().startsWith("/")) {
             throw TaskFailure.fatal(
+                    Code.MOUNT_FAILED,
                     "invalid mount target, must be an absolute path in the container: " + mount.getTarget());
         }
         return switch (mount.getType()) {
@@ -96,10 +98,17 @@ final class TaskMounts {
                         mount.getTmpfs().getMode(),
                         mount.getTmpfs().getOptionsList(),
                         mount.getReadOnly());
-            case NPIPE -> throw TaskFailure.fatal("mounts of type npipe are for Windows: " + mount.getTarget());
-            case CLUSTER -> throw TaskFailure.fatal("only services can mount cluster volumes: " + mount.getSource());
-            case IMAGE -> throw TaskFailure.fatal("mounts of type image are not supported yet: " + mount.getSource());
-            case UNRECOGNIZED -> throw TaskFailure.fatal("unknown type of mount for " + mount.getTarget());
+            case NPIPE ->
+                throw TaskFailure.fatal(
+                        Code.MOUNT_FAILED, "mounts of type npipe are for Windows: " + mount.getTarget());
+            case CLUSTER ->
+                throw TaskFailure.fatal(
+                        Code.MOUNT_FAILED, "only services can mount cluster volumes: " + mount.getSource());
+            case IMAGE ->
+                throw TaskFailure.fatal(
+                        Code.MOUNT_FAILED, "mounts of type image are not supported yet: " + mount.getSource());
+            case UNRECOGNIZED ->
+                throw TaskFailure.fatal(Code.MOUNT_FAILED, "unknown type of mount for " + mount.getTarget());
         };
     }
 
@@ -113,14 +122,15 @@ final class TaskMounts {
         } else if (mount.getType() == Mount.Type.VOLUME
                 && !MountRules.isLocal(driver)
                 && !volumes.plugins().names().contains(driver.replaceFirst(":latest$", ""))) {
-            throw TaskFailure.fatal("there is no volume plugin " + driver);
+            throw TaskFailure.fatal(Code.MOUNT_FAILED, "there is no volume plugin " + driver);
         }
     }
 
     private ContainerMount bind(Mount mount) {
         var source = Path.of(mount.getSource());
         if (!source.isAbsolute()) {
-            throw TaskFailure.fatal("invalid bind mount source, must be an absolute path: " + mount.getSource());
+            throw TaskFailure.fatal(
+                    Code.MOUNT_FAILED, "invalid bind mount source, must be an absolute path: " + mount.getSource());
         }
         if (!Files.exists(source)) {
             // An empty directory in the place of a link would let a tool run and find nothing.
@@ -128,17 +138,20 @@ final class TaskMounts {
                     .filter(link -> Files.notExists(Path.of(link)))
                     .isPresent();
             if (lacksLink || !mount.getBind().getCreateMountpoint()) {
-                throw TaskFailure.fatal("invalid bind mount source, source path not found: " + mount.getSource()
-                        + DockerDirectory.advice(
-                                        mount.getSource(),
-                                        String.valueOf(volumes.root().getParent()))
-                                .map(advice -> " (" + advice + ")")
-                                .orElse(""));
+                throw TaskFailure.fatal(
+                        Code.MOUNT_FAILED,
+                        "invalid bind mount source, source path not found: " + mount.getSource()
+                                + DockerDirectory.advice(
+                                                mount.getSource(),
+                                                String.valueOf(volumes.root().getParent()))
+                                        .map(advice -> " (" + advice + ")")
+                                        .orElse(""));
             }
             try {
                 Files.createDirectories(source);
             } catch (IOException e) {
-                throw TaskFailure.fatal("could not make bind mount source " + source + ": " + e.getMessage());
+                throw TaskFailure.fatal(
+                        Code.MOUNT_FAILED, "could not make bind mount source " + source + ": " + e.getMessage());
             }
         }
         return new ContainerMount.Bind(
@@ -177,13 +190,14 @@ final class TaskMounts {
                             () -> held(taskId, volume, subpath),
                             late -> late.ifPresent(memory::release))
                     .orElseThrow(() -> TaskFailure.temporary(
+                            Code.MOUNT_FAILED,
                             what + " cannot be read within " + TIMEOUT.toSeconds() + " s: does its server answer?"))
-                    .orElseThrow(() -> TaskFailure.fatal("there is no " + what));
+                    .orElseThrow(() -> TaskFailure.fatal(Code.MOUNT_FAILED, "there is no " + what));
         } catch (MountFailure e) {
-            throw TaskFailure.fatal("cannot use " + what + ": " + e.getMessage());
+            throw TaskFailure.fatal(Code.MOUNT_FAILED, "cannot use " + what + ": " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw TaskFailure.temporary("interrupted while looking for " + what);
+            throw TaskFailure.temporary(Code.MOUNT_FAILED, "interrupted while looking for " + what);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
+import dev.muster.api.Reason.Code;
 import dev.muster.net.OverlayTables;
 import dev.muster.net.PreflightFinding;
 import dev.muster.net.Sandbox;
@@ -131,7 +132,8 @@ public final class TaskNetworks {
     public void program(OverlayTables tables) {
         var target = current();
         if (target.isEmpty()) {
-            throw TaskFailure.temporary("no networks yet: the node has not been told its cluster's settings");
+            throw TaskFailure.temporary(
+                    Code.NETWORK_FAILED, "no networks yet: the node has not been told its cluster's settings");
         }
         try {
             target.get().program(tables);
@@ -165,7 +167,8 @@ public final class TaskNetworks {
     }
 
     private SandboxNetwork required() {
-        return current().orElseThrow(() -> TaskFailure.temporary("the node's networks are being closed"));
+        return current()
+                .orElseThrow(() -> TaskFailure.temporary(Code.NETWORK_FAILED, "the node's networks are being closed"));
     }
 
     /** The overlay networks that this node takes part in, by id. */
@@ -181,11 +184,13 @@ public final class TaskNetworks {
                                 && one.getNetworkId().equals(answer.getNetworkId()))
                         .findFirst())
                 .orElseThrow(() -> TaskFailure.temporary(
+                        Code.NO_ADDRESS,
                         "no address in network " + request.getPlace().getNetworkId() + " within " + TIMEOUT.toSeconds()
                                 + " s: all of them may be in use"));
         var fixed = request.getFixedAddress();
         if (!fixed.isEmpty() && !endpoint.getAddress().startsWith(fixed + "/")) {
             throw TaskFailure.fatal(
+                    Code.NETWORK_FAILED,
                     "--ip in an overlay network needs a newer Muster on the managers: upgrade them first");
         }
         return request.getPlace().toBuilder()
@@ -197,7 +202,8 @@ public final class TaskNetworks {
     /** Waits until the first tables are in force: before that, nothing can be attached. */
     public void awaitTables() throws InterruptedException {
         var _ = await(Optional::of)
-                .orElseThrow(() -> TaskFailure.temporary("this node's networks are not ready: see the log of musterd"));
+                .orElseThrow(() -> TaskFailure.temporary(
+                        Code.NETWORK_FAILED, "this node's networks are not ready: see the log of musterd"));
     }
 
     private <T> Optional<T> await(Function<OverlayTables, Optional<T>> find) throws InterruptedException {
@@ -209,9 +215,12 @@ public final class TaskNetworks {
 
     public Sandbox attach(SandboxSpec spec, CpuGate gate) throws InterruptedException {
         if (!lock.await(() -> network != null && inForce.containsAll(ids(spec)), TIMEOUT)) {
-            throw TaskFailure.fatal("node is missing network attachments, ip addresses may be exhausted: networks "
-                    + String.join(", ", ids(spec)) + " did not become ready on this node within " + TIMEOUT.toSeconds()
-                    + " s");
+            throw TaskFailure.fatal(
+                    Code.NO_ADDRESS,
+                    "node is missing network attachments, ip addresses may be exhausted: networks "
+                            + String.join(", ", ids(spec)) + " did not become ready on this node within "
+                            + TIMEOUT.toSeconds()
+                            + " s");
         }
         var target = required();
         return gate.pass(() -> target.attach(spec));

@@ -3,6 +3,8 @@ package dev.muster.worker.task;
 import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Durations;
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.container.Signals;
 import dev.muster.worker.runtime.ContainerExit;
@@ -73,7 +75,9 @@ final class Teardown {
     TaskStatus withPreStopFailure(TaskStatus status) {
         return preStopFailure
                 .filter(_ -> status.getErr().isEmpty())
-                .map(failure -> status.toBuilder().setErr(failure).build())
+                .map(failure -> Explained.of(Code.OTHER, failure)
+                        .into(status.toBuilder())
+                        .build())
                 .orElse(status);
     }
 

@@ -97,6 +97,10 @@ public record HostUsage(Path proc, Path disk) {
     }
 
     Optional<Disk> fileSystem() {
+        return fileSystem(disk);
+    }
+
+    static Optional<Disk> fileSystem(Path disk) {
         try {
             FileStore store = Files.getFileStore(disk);
             long used = store.getTotalSpace() - store.getUnallocatedSpace();

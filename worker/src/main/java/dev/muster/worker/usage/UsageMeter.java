@@ -5,6 +5,7 @@ import dev.muster.api.NodeUsage;
 import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ContainerStats;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,14 +26,20 @@ public final class UsageMeter implements Supplier<NodeUsage> {
     private final ContainerRuntime runtime;
     private final Supplier<Map<String, String>> running;
     private final LongSupplier nanoTime;
+    private final LowDisks disks;
     private Optional<HostUsage.Ticks> lastTicks = Optional.empty();
     private Map<String, Duration> lastTimes = Map.of();
     private long lastNanos;
 
     /** @param running container ids of running tasks, by task id */
     public UsageMeter(
-            HostUsage host, ContainerRuntime runtime, Supplier<Map<String, String>> running, LongSupplier nanoTime) {
+            HostUsage host,
+            InstantSource clock,
+            ContainerRuntime runtime,
+            Supplier<Map<String, String>> running,
+            LongSupplier nanoTime) {
         this.host = host;
+        this.disks = new LowDisks(host.disk(), clock);
         this.runtime = runtime;
         this.running = running;
         this.nanoTime = nanoTime;
@@ -45,6 +52,7 @@ public final class UsageMeter implements Supplier<NodeUsage> {
         host.fileSystem()
                 .ifPresent(disk -> usage.setDiskMib(rounded(disk.usedBytes() / MIB))
                         .setDiskSizeMib(rounded(disk.sizeBytes() / MIB)));
+        disks.fullest().ifPresent(usage::setLowDisk);
         var ticks = host.ticks();
         usage.setCpuPercent(percent(lastTicks, ticks));
         lastTicks = ticks;

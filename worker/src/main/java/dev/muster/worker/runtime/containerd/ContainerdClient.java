@@ -197,7 +197,7 @@ public final class ContainerdClient implements AutoCloseable {
         if (status.getCode() == Status.Code.UNAVAILABLE) {
             channel.resetConnectBackoff();
         }
-        return new RuntimeFailure(kind, FailureText.of(what, words), e);
+        return new RuntimeFailure(kind, FailureText.explained(what, words), e);
     }
 
     private static Kind kind(Status status) {

@@ -1,5 +1,7 @@
 package dev.muster.worker.runtime.containerd;
 
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -28,7 +30,24 @@ final class FailureText {
             Pattern.compile("exec: \"(.+)\": executable file not found in \\$PATH"),
             Pattern.compile("executable file [`'](.+)[`'] not found in \\$PATH(?:: No such file or directory)?"));
 
+    private static final Pattern NOT_EXECUTABLE = Pattern.compile("exec: \"(.+)\": permission denied");
+
     private FailureText() {}
+
+    /** The reason for the status of a task, with the text of {@link #of}. */
+    static Explained explained(String what, String words) {
+        var text = of(what, words);
+        for (var patterns : List.of(NO_FILE, NO_COMMAND, List.of(NOT_EXECUTABLE))) {
+            var code = patterns.contains(NOT_EXECUTABLE) ? Code.COMMAND_NOT_EXECUTABLE : Code.COMMAND_NOT_FOUND;
+            for (var pattern : patterns) {
+                var found = pattern.matcher(words);
+                if (found.find()) {
+                    return Explained.of(code, found.group(1), text);
+                }
+            }
+        }
+        return Explained.of(Code.OTHER, text);
+    }
 
     /** @param what completes "cannot …" */
     static String of(String what, String words) {
