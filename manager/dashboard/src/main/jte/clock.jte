@@ -1,3 +1,3 @@
-@import dev.muster.manager.dashboard.view.Age
+@import dev.muster.manager.text.Age
 @param Age time
 <time datetime="${time.exact()}">${time.clock()}</time>

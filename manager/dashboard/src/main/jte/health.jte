@@ -1,13 +1,13 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.HealthView
-@import dev.muster.manager.dashboard.view.Mark
+@import dev.muster.manager.health.Mark
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param HealthView view
 !{var may = frame.may(UserRole.ADMIN);}
 !{var lags = view.managers().stream().anyMatch(manager -> !manager.lag().isEmpty());}
 @template.frame(frame = frame, content = @`
-  @template.problems(problems = view.problems())
+  @template.problems(frame = frame, problems = view.problems())
   <section class="section">
     <header>
       <h2>Managers</h2>

@@ -8,7 +8,7 @@
 @template.frame(
   frame = frame,
   content = @`
-    @template.problems(problems = view.problems())
+    @template.problems(frame = frame, problems = view.problems())
     @if(view.isEmpty())
       <section class="section">
         @template.heading(title = "Share an image")

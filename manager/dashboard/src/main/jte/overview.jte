@@ -11,33 +11,12 @@
   @if(view.isEmpty())
     @template.gettingStarted()
   @endif
-  @if(!view.problems().isEmpty())
+  @template.problems(frame = frame, problems = view.problems())
+  @if(view.moreProblems() > 0)
     <section class="section">
-      @template.heading(title = "Problems", note = "longest first")
-      <ol class="problems">
-        @for(var problem : view.problems())
-          <li>
-            @template.age(age = problem.since())
-            <i class="mark ${problem.mark().css()}"></i>
-            <div>
-              <h3><a href="${problem.link()}">${problem.name()}</a> ${problem.text()}</h3>
-              <p>${problem.reason()}</p>
-              @if(!problem.task().isEmpty())
-                <ol class="last-line" id="line-${problem.name()}" data-lines="/lines?tail=1&amp;task=${problem.task()}"
-                    aria-label="Last line of the task that failed"></ol>
-              @endif
-            </div>
-            @template.fixes(frame = frame, fixes = problem.fixes())
-          </li>
-        @endfor
-      </ol>
+      <header></header>
+      <p>And ${view.moreProblems()} more. <a href="/services?state=failing">See all services in trouble</a></p>
     </section>
-    @if(view.moreProblems() > 0)
-      <section class="section">
-        <header></header>
-        <p>And ${view.moreProblems()} more. <a href="/services?state=failing">See all services in trouble</a></p>
-      </section>
-    @endif
   @endif
   @if(!view.updates().isEmpty())
     <section class="section">

@@ -100,7 +100,7 @@
             @else
               ${String.join(", ", view.restarts())}
               @if(view.restarts().size() == 1)
-                gets new tasks, as its update policy says.
+                is updated by its own settings: canaries and pre_start come first.
               @else
                 get new tasks, as their update policies say.
               @endif

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.RouteHealth
+@import dev.muster.manager.health.RouteHealth
 @import java.util.List
 @param List<RouteHealth> routes
 @param boolean withService = true

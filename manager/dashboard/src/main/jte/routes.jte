@@ -3,7 +3,7 @@
 @param Frame frame
 @param RoutesView view
 @template.frame(frame = frame, content = @`
-  @template.problems(problems = view.proxies())
+  @template.problems(frame = frame, problems = view.proxies())
   <section class="section">
     @if(view.isEmpty())
       @template.heading(title = "Add a route")

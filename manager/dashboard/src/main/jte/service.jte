@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.Mark
+@import dev.muster.manager.health.Mark
 @import dev.muster.manager.dashboard.view.ServiceView
 @import dev.muster.rpc.UserRole
 @param Frame frame
@@ -24,6 +24,7 @@
     @template.serviceActions(view = view, may = frame.may(UserRole.RESPONDER), mayChange = frame.may(UserRole.OPERATOR))
   `,
   content = @`
+    @template.problems(frame = frame, problems = view.problems())
     @if(view.why().isPresent())
       @template.why(frame = frame, why = view.why().get())
     @endif
@@ -55,7 +56,6 @@
     @if(!view.extraTasks().isEmpty())
       @template.extraTasks(tasks = view.extraTasks())
     @endif
-    @template.problems(problems = view.imageProblems())
     @if(view.sharedImage().isPresent())
       !{var image = view.sharedImage().get();}
       <section class="section">
@@ -204,6 +204,9 @@
                   </span>
                 @else
                   @template.differences(fields = revision.fields())
+                @endif
+                @if(!revision.rejection().isEmpty())
+                  <p>@template.status(mark = Mark.BAD, text = revision.rejection())</p>
                 @endif
               </td>
               <td>@if(!revision.current())

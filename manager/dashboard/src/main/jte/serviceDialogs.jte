@@ -29,7 +29,12 @@
   command = "muster service start " + name,
   button = "Start",
   fields = view.fields(),
-  content = @`<p>It gets new tasks, with the settings that it has now.</p>`)
+  content = @`
+    <p>It gets new tasks, with the settings that it has now.</p>
+    @if(view.canary().isPresent())
+      <p>Its new version is on trial: only the canaries get it, and the other tasks get the previous version.</p>
+    @endif
+  `)
 @if(view.canary().isPresent())
   @template.dialog(
     id = "promote",

@@ -9,12 +9,20 @@
   crumb = @`<a href="/stacks">stacks</a> / ${view.name()}`,
   actions = @`
     <a class="btn" href="/stacks/${view.name()}/deploy">Change and deploy…</a>
+    @if(view.deploys().size() > 1)
+      <form id="roll-back" data-dialog-from="/do/plan-stack-rollback">
+        <input type="hidden" name="stack" value="${view.name()}">
+        <input type="hidden" name="to" value="0">
+        <button disabled="${!may}">Roll back…</button>
+      </form>
+    @endif
     <button data-dialog="remove" disabled="${!may}">Remove…</button>
     @if(!may)
       <span class="muted">needs the role operator</span>
     @endif
   `,
   content = @`
+    @template.problems(frame = frame, problems = view.problems())
     @if(!view.repository().isEmpty())
       <section class="section">
         @template.heading(title = "Repository", note = "each new commit is deployed")
@@ -48,6 +56,7 @@
         </table>
       </section>
     @endif
+    @template.deploys(deploys = view.deploys(), may = may)
     @if(!view.others().isEmpty())
       <section class="section">
         @template.heading(title = "What they use")

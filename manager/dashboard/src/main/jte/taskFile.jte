@@ -1,7 +1,7 @@
 @import dev.muster.api.TaskFile
 @import dev.muster.api.TaskFileRequest
 @import dev.muster.api.Timestamps
-@import dev.muster.manager.dashboard.view.Age
+@import dev.muster.manager.text.Age
 @import dev.muster.manager.dashboard.view.TaskFilesView
 @import java.time.Instant
 @param TaskFileRequest request

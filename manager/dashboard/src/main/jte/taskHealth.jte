@@ -1,6 +1,6 @@
 @import dev.muster.api.TaskHealth
 @import dev.muster.api.Timestamps
-@import dev.muster.manager.dashboard.view.Age
+@import dev.muster.manager.text.Age
 @import java.time.Instant
 @param TaskHealth health
 @param Instant now

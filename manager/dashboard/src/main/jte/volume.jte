@@ -8,7 +8,7 @@
   frame = frame,
   crumb = @`<a href="/volumes">Volumes</a> / ${view.name()}`,
   content = @`
-    @template.problems(problems = view.problems())
+    @template.problems(frame = frame, problems = view.problems())
     <section class="section">
       <header>
         <h2>Data</h2>

@@ -21,7 +21,7 @@ class DashboardRolesTest {
 
         viewer /services /create /services/{name...}/change
         responder scale restart restart-services rollback pause resume stop start stop-services start-services
-        responder run-job rebalance plan-restart plan-rollback
+        responder run-job rebalance plan-restart plan-rollback dismiss
         deployer image plan-change change promote-service
         operator plan-service create-service reveal remove-service remove-services
 
@@ -32,7 +32,7 @@ class DashboardRolesTest {
         operator GET:/task/{task}/file GET:/task/{task}/download
 
         viewer /stacks /deploy /stacks/{name...}/deploy
-        operator preview deploy remove-stack
+        operator preview deploy remove-stack plan-stack-rollback roll-back-stack
 
         viewer /registries /images
         operator set-registry-login remove-registry-login unshare-image

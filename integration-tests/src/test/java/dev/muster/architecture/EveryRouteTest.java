@@ -34,7 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tries every declared route as every kind of caller. The manual's table holds the roles of the API. */
 class EveryRouteTest {
-    private static final Set<String> READING = Set.of("ServiceHistory", "ServiceLogs", "NodeInfo", "Version");
+    private static final Set<String> READING =
+            Set.of("StackHistory", "ServiceHistory", "ServiceLogs", "NodeInfo", "Version");
 
     /** A request that has nothing in it. */
     private static final Exchange REQUEST = (Exchange) Proxy.newProxyInstance(

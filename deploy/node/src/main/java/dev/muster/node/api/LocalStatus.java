@@ -10,7 +10,7 @@ import dev.muster.api.RootRotation;
 import dev.muster.api.VersionResponse;
 import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.manager.assembly.ManagerNode;
-import dev.muster.manager.notify.NotificationQueue;
+import dev.muster.manager.health.ReceiverHealth;
 import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ImageHealth;
@@ -115,7 +115,7 @@ final class LocalStatus {
      */
     private static void addCluster(NodeInfoResponse.Builder answer, ClusterState state) {
         state.cluster().map(Cluster::getSpec).flatMap(ClusterSettings::warning).ifPresent(answer::addWarnings);
-        state.cluster().flatMap(NotificationQueue::warning).ifPresent(answer::addWarnings);
+        state.cluster().flatMap(ReceiverHealth::warning).ifPresent(answer::addWarnings);
         ImageHealth.warning(ImageHealth.problems(state))
                 .map(text -> "shared images " + text)
                 .ifPresent(answer::addWarnings);

@@ -1,7 +1,9 @@
 package dev.muster.manager.allocator;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Explained;
 import dev.muster.api.Kind;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -112,10 +114,10 @@ public final class AllocatorReconciler implements ControlLoop {
             if (!target.equals(service.getEndpoint())) {
                 changes.update(service.toBuilder().setEndpoint(target).build());
             }
-            var problem = target.getErr();
-            failed |= !problem.isEmpty();
+            var problem = Explained.of(target);
+            failed |= !problem.is(Code.NONE);
             for (var task : waiting) {
-                var allocated = problem.isEmpty()
+                var allocated = problem.is(Code.NONE)
                         ? TaskAllocation.allocate(state, addresses, task, now)
                         : TaskAllocation.waiting(task, problem, now);
                 if (!allocated.equals(task)) {

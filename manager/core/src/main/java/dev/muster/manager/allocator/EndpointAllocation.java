@@ -3,9 +3,11 @@ package dev.muster.manager.allocator;
 import dev.muster.api.DualStack;
 import dev.muster.api.Endpoint;
 import dev.muster.api.EndpointSpec;
+import dev.muster.api.Explained;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.PortConfig;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.VirtualIp;
 import dev.muster.manager.state.ClusterState;
@@ -24,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * address in each of its networks unless it wants none. Mutable, one thread.
  */
 final class EndpointAllocation {
+    static final Explained NO_INGRESS =
+            Explained.of(Code.NO_INGRESS, "service needs ingress network, but no ingress network is present");
+
     private final ClusterState state;
     private final AddressBook addresses;
     private @Nullable PortPool ports;
@@ -47,7 +52,10 @@ final class EndpointAllocation {
         var problem = publish(service, spec, stored, target).or(() -> virtualIps(service, spec, stored, target));
         if (problem.isPresent()) {
             undo(service, stored, target);
-            return stored.toBuilder().setErr(problem.get()).build();
+            return stored.toBuilder()
+                    .setErr(problem.get().text())
+                    .setReason(problem.get().reason())
+                    .build();
         }
         return target.build();
     }
@@ -56,7 +64,7 @@ final class EndpointAllocation {
         return spec.getPortsList().stream().anyMatch(PortPool::isIngress);
     }
 
-    private Optional<String> publish(Service service, EndpointSpec spec, Endpoint stored, Endpoint.Builder target) {
+    private Optional<Explained> publish(Service service, EndpointSpec spec, Endpoint stored, Endpoint.Builder target) {
         if (stored.getSpec().getPortsList().equals(spec.getPortsList())
                 && stored.getErr().isEmpty()) {
             target.addAllPorts(stored.getPortsList());
@@ -74,13 +82,13 @@ final class EndpointAllocation {
                                 .isEmpty())
                         .or(() -> pool.dynamic(port.getProtocol()));
                 if (number.isEmpty()) {
-                    return Optional.of(PortPool.exhaustion(port.getProtocol()));
+                    return Optional.of(Explained.of(Code.PORT_IN_USE, PortPool.exhaustion(port.getProtocol())));
                 }
                 published = withNumber(port, number.get());
             } else {
                 var conflict = pool.conflict(service, port);
                 if (conflict.isPresent()) {
-                    return conflict;
+                    return conflict.map(text -> Explained.of(Code.PORT_IN_USE, text));
                 }
             }
             pool.take(service, List.of(published));
@@ -105,9 +113,10 @@ final class EndpointAllocation {
         return port.toBuilder().setPublishedPort(number).build();
     }
 
-    private Optional<String> virtualIps(Service service, EndpointSpec spec, Endpoint stored, Endpoint.Builder target) {
+    private Optional<Explained> virtualIps(
+            Service service, EndpointSpec spec, Endpoint stored, Endpoint.Builder target) {
         if (usesIngress(spec) && addresses.ingress().isEmpty()) {
-            return Optional.of("service needs ingress network, but no ingress network is present");
+            return Optional.of(NO_INGRESS);
         }
         if (spec.getMode() == EndpointSpec.Mode.DNSRR) {
             return Optional.empty();
@@ -130,7 +139,7 @@ final class EndpointAllocation {
             }
             var address = pool.get().forService();
             if (address.isEmpty()) {
-                return Optional.of(pool.get().exhaustion());
+                return Optional.of(Explained.of(Code.NO_ADDRESS, pool.get().exhaustion()));
             }
             target.addVirtualIps(VirtualIp.newBuilder()
                     .setNetworkId(networkId)
@@ -151,11 +160,13 @@ final class EndpointAllocation {
         return networks;
     }
 
-    static String waitsFor(Network network) {
+    static Explained waitsFor(Network network) {
         var name = network.getSpec().getAnnotations().getName();
-        return network.getErr().isEmpty()
-                ? "network " + name + " has no subnet yet"
-                : "network " + name + ": " + network.getErr();
+        return Explained.of(
+                Code.NETWORK_FAILED,
+                network.getErr().isEmpty()
+                        ? "network " + name + " has no subnet yet"
+                        : "network " + name + ": " + network.getErr());
     }
 
     /** Releases what was allocated for a target that is abandoned. */

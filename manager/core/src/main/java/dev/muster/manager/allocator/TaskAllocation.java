@@ -1,9 +1,11 @@
 package dev.muster.manager.allocator;
 
 import dev.muster.api.DualStack;
+import dev.muster.api.Explained;
 import dev.muster.api.Hooks;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NetworkAttachmentConfig;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
@@ -24,7 +26,7 @@ final class TaskAllocation {
         if (EndpointAllocation.usesIngress(revision.getEndpoint()) || revision.getRoutePortsCount() > 0) {
             var ingress = addresses.ingress();
             if (ingress.isEmpty()) {
-                return waiting(task, "service needs ingress network, but no ingress network is present", now);
+                return waiting(task, EndpointAllocation.NO_INGRESS, now);
             }
             wanted.add(NetworkAttachmentConfig.newBuilder()
                     .setTarget(ingress.get().getId())
@@ -48,30 +50,31 @@ final class TaskAllocation {
                         .setState(TaskState.TASK_PENDING)
                         .setTimestamp(Timestamps.of(now))
                         .setMessage("pending task scheduling")
-                        .clearErr())
+                        .clearErr()
+                        .clearReason())
                 .build();
     }
 
     /** The task with the reason why it waits; unchanged if it says so already. */
-    static Task waiting(Task task, String reason, Instant now) {
-        if (task.getStatus().getErr().equals(reason)) {
+    static Task waiting(Task task, Explained reason, Instant now) {
+        if (Explained.of(task).equals(reason)) {
             return task;
         }
         return task.toBuilder()
-                .setStatus(task.getStatus().toBuilder()
-                        .setTimestamp(Timestamps.of(now))
-                        .setErr(reason))
+                .setStatus(reason.into(task.getStatus().toBuilder()).setTimestamp(Timestamps.of(now)))
                 .build();
     }
 
-    private static Optional<String> attach(
+    private static Optional<Explained> attach(
             ClusterState state,
             AddressBook addresses,
             NetworkAttachmentConfig config,
             List<NetworkAttachment> attached) {
         var network = state.network(config.getTarget());
         if (network.isEmpty()) {
-            return Optional.of("network " + config.getTarget() + " does not exist any more; update the service");
+            return Optional.of(Explained.of(
+                    Code.NETWORK_FAILED,
+                    "network " + config.getTarget() + " does not exist any more; update the service"));
         }
         var attachment =
                 NetworkAttachment.newBuilder().setNetworkId(config.getTarget()).addAllAliases(config.getAliasesList());
@@ -82,7 +85,7 @@ final class TaskAllocation {
             }
             var address = pool.get().forTask();
             if (address.isEmpty()) {
-                return Optional.of(pool.get().exhaustion());
+                return Optional.of(Explained.of(Code.NO_ADDRESS, pool.get().exhaustion()));
             }
             attachment.setAddress(address.get()).setAddress6(DualStack.interfaceAddress(network.get(), address.get()));
         }

@@ -8,8 +8,10 @@ import dev.muster.manager.ca.RootRotationLoop;
 import dev.muster.manager.certificates.CertificateRenewer;
 import dev.muster.manager.control.follow.Follower;
 import dev.muster.manager.csi.CsiReconciler;
+import dev.muster.manager.deploy.DeployReconciler;
 import dev.muster.manager.dispatcher.DispatcherEndpoint;
 import dev.muster.manager.git.Git;
+import dev.muster.manager.health.HealthCache;
 import dev.muster.manager.images.ImageReconciler;
 import dev.muster.manager.logs.LogBroker;
 import dev.muster.manager.loop.LeaderTerm;
@@ -19,12 +21,12 @@ import dev.muster.manager.membership.EpochWatch;
 import dev.muster.manager.membership.FeatureLevelRaiser;
 import dev.muster.manager.membership.FullDiskHandover;
 import dev.muster.manager.membership.KeySender;
+import dev.muster.manager.membership.ManagerCountReconciler;
 import dev.muster.manager.membership.ManagerProbe;
 import dev.muster.manager.membership.MembershipUpdater;
 import dev.muster.manager.metrics.TaskWatch;
 import dev.muster.manager.metrics.TimedLoop;
-import dev.muster.manager.notify.NotificationSender;
-import dev.muster.manager.notify.NotifyReconciler;
+import dev.muster.manager.notify.Notifier;
 import dev.muster.manager.orchestrator.Orchestrators;
 import dev.muster.manager.orchestrator.autoscale.Autoscaler;
 import dev.muster.manager.orchestrator.update.CanaryReconciler;
@@ -48,6 +50,7 @@ record LeaderWork(
         LogBroker logs,
         TaskWatch tasks,
         UsageStore usages,
+        HealthCache health,
         FirstTerm firstTerm) {
     void begin(LeaderTerm term) {
         Stream.of(
@@ -59,7 +62,8 @@ record LeaderWork(
                                 new CsiReconciler(),
                                 new ImageReconciler(),
                                 new RootRotationLoop(),
-                                new NotifyReconciler(),
+                                new DeployReconciler(),
+                                new ManagerCountReconciler(),
                                 new CanaryReconciler(usages.countCanaries()::of)))
                 .flatMap(List::stream)
                 .forEach(loop -> term.register(new TimedLoop(loop, context.meters())));
@@ -86,7 +90,7 @@ record LeaderWork(
         CertificateRenewer.begin(term, context.outbound(), context.sources());
         var git = new Git(context.outbound().environment(), clock);
         Follower.begin(term, context.images(), git, context.sources().secureRandom());
-        NotificationSender.begin(term, context.outbound(), clock);
+        Notifier.begin(term, health, context.outbound(), clock);
         dispatcher.begin(term);
         logs.begin(term);
         firstTerm.begun();

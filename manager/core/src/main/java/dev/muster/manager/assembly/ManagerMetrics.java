@@ -1,7 +1,9 @@
 package dev.muster.manager.assembly;
 
+import dev.muster.manager.health.HealthCache;
 import dev.muster.manager.loop.LeaderTerms;
 import dev.muster.manager.metrics.ClusterMetrics;
+import dev.muster.manager.metrics.HealthMetrics;
 import dev.muster.manager.metrics.ImageMetrics;
 import dev.muster.manager.metrics.RouteMetrics;
 import dev.muster.manager.metrics.ServiceMetrics;
@@ -34,6 +36,7 @@ public record ManagerMetrics(
         LeaderTerms terms,
         TaskWatch tasks,
         ServiceMetrics services,
+        HealthCache health,
         IntSupplier sessions,
         InstantSource clock) {
     private static final double NANOS_PER_SECOND = 1e9;
@@ -51,6 +54,7 @@ public record ManagerMetrics(
             RouteMetrics.add(state, clock.instant(), to);
             ImageMetrics.add(state, to);
             services.add(state, to);
+            HealthMetrics.add(health.of(state), to);
             tasks.add(state, to);
             to.gauge("muster_agent_sessions", "Agents that are connected to the leader")
                     .add(sessions.getAsInt());

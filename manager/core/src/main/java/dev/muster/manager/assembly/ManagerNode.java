@@ -17,6 +17,7 @@ import dev.muster.manager.control.Control;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.LogsEndpoint;
 import dev.muster.manager.dispatcher.DispatcherEndpoint;
+import dev.muster.manager.health.HealthCache;
 import dev.muster.manager.images.ImageStore;
 import dev.muster.manager.logs.LogBroker;
 import dev.muster.manager.logs.LogBrokerEndpoint;
@@ -93,6 +94,7 @@ public final class ManagerNode implements AutoCloseable {
     private final ImageStore images;
     private final Control control;
     private final ClusterUsage usage;
+    private final HealthCache health;
     private final UsageCopier usageCopier;
     private final ManagerMetrics metrics;
     private final ManagerServer server;
@@ -118,13 +120,16 @@ public final class ManagerNode implements AutoCloseable {
         var logs = new LogBroker(states, sources.nanoTime(), sources.secureRandom());
         var dataKeys = new RingKeys(keys, raft, sources.secureRandom());
         var tasks = new TaskWatch(context.meters());
-        var work = new LeaderWork(config, tls, context, members, dataKeys, dispatcher, logs, tasks, usages, firstTerm);
-        this.terms = new LeaderTerms(states, clock, sources.random().split(), work::begin);
-        this.metrics =
-                new ManagerMetrics(raft, states, terms, tasks, new ServiceMetrics(), dispatcher::sessions, clock);
         var peers = new PeerLinks(tls);
         var link = new LeaderLink(peers, otherLeader);
         this.usage = new ClusterUsage(usages, new UsageLink(link), clock, sources.nanoTime());
+        this.health = new HealthCache(usage::latest, clock);
+        var work = new LeaderWork(
+                config, tls, context, members, dataKeys, dispatcher, logs, tasks, usages, health, firstTerm);
+        this.terms = new LeaderTerms(states, clock, sources.random().split(), work::begin);
+        this.metrics = new ManagerMetrics(
+                raft, states, terms, tasks, new ServiceMetrics(), health, dispatcher::sessions, clock);
+
         this.usageCopier = new UsageCopier(usages, new UsageLink(link));
         var log = new PeerLog(raft, stored.epoch());
         this.reads = new LinearizableReads(log, states, link, known::address);
@@ -208,6 +213,7 @@ public final class ManagerNode implements AutoCloseable {
                 Optional.of(images),
                 context.outbound().environment(),
                 () -> usage.latest().traffic(),
+                health,
                 sources.clock(),
                 random,
                 random);

@@ -33,6 +33,7 @@ import dev.muster.manager.control.service.Services;
 import dev.muster.manager.control.service.SharedResolver;
 import dev.muster.manager.control.service.Tasks;
 import dev.muster.manager.control.stack.Stacks;
+import dev.muster.manager.control.status.Status;
 import dev.muster.manager.control.storage.ClusterVolumeRequests;
 import dev.muster.manager.control.storage.VolumeOperations;
 import dev.muster.manager.control.user.Audit;
@@ -41,6 +42,7 @@ import dev.muster.manager.control.user.Invitations;
 import dev.muster.manager.control.user.SharedDashboard;
 import dev.muster.manager.control.user.Users;
 import dev.muster.manager.git.Git;
+import dev.muster.manager.health.HealthCache;
 import dev.muster.manager.images.ImageStore;
 import dev.muster.manager.login.Passwords;
 import dev.muster.manager.registry.LoginCheck;
@@ -49,6 +51,7 @@ import dev.muster.manager.state.Proposer;
 import dev.muster.manager.trust.ApiSigner;
 import dev.muster.manager.trust.ExternalAuthority;
 import dev.muster.manager.trust.RootUpdate;
+import dev.muster.manager.usage.UsageView;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Map;
@@ -91,7 +94,8 @@ public record Control(
         Audit audit,
         Users users,
         Invitations invitations,
-        SharedDashboard dashboard) {
+        SharedDashboard dashboard,
+        Status status) {
     /** Creates an API that cannot reach a backup target, stores no images, and knows no traffic. */
     public static Control of(
             Proposer proposer,
@@ -114,6 +118,7 @@ public record Control(
                 Optional.empty(),
                 Map.of(),
                 Map::of,
+                new HealthCache(() -> UsageView.NOTHING, clock),
                 clock,
                 random,
                 secureRandom);
@@ -139,6 +144,7 @@ public record Control(
             Optional<ImageStore> store,
             Map<String, String> environment,
             Supplier<Map<String, ServiceTraffic>> traffic,
+            HealthCache health,
             InstantSource clock,
             RandomGenerator random,
             SecureRandom secureRandom) {
@@ -176,6 +182,7 @@ public record Control(
                 new Audit(transactions),
                 users,
                 new Invitations(transactions, users, clock, secureRandom),
-                new SharedDashboard(transactions, clock));
+                new SharedDashboard(transactions, clock),
+                new Status(transactions, health));
     }
 }

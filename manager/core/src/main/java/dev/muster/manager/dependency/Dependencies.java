@@ -2,20 +2,23 @@ package dev.muster.manager.dependency;
 
 import dev.muster.api.Canaries;
 import dev.muster.api.Dependency;
+import dev.muster.api.Explained;
 import dev.muster.api.Hooks;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Names;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
-import dev.muster.api.UpdateStatus;
+import dev.muster.api.UpdateMessages;
 import dev.muster.manager.revision.Dirtiness;
 import dev.muster.manager.revision.PreStarts;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -43,35 +46,46 @@ public final class Dependencies {
      * The condition that new tasks of the service wait for, in words: {@code waits for db to be healthy}. Empty if they
      * may start.
      */
-    public static Optional<String> obstacle(ClusterState state, Service service) {
+    public static Optional<Explained> obstacle(ClusterState state, Service service) {
         if (Hooks.hasFailed(service)) {
-            return Optional.of(WAITS + Hooks.PRE_START + FAILED);
+            return Optional.of(Explained.of(Code.PRE_START_FAILED, WAITS + Hooks.PRE_START + FAILED));
         }
         return otherServices(state, service)
-                .or(() -> Optional.of(WAITS + Hooks.PRE_START).filter(_ -> Hooks.isUnfinished(service)));
+                .or(() -> Optional.of(Explained.of(Code.WAITS_FOR_PRE_START, WAITS + Hooks.PRE_START))
+                        .filter(_ -> Hooks.isUnfinished(service)));
     }
 
     /** The same for the tasks of one revision, which may be left over from an update whose pre_start has not succeeded. */
-    public static Optional<String> obstacle(ClusterState state, Service service, ServiceRevision revision) {
+    public static Optional<Explained> obstacle(ClusterState state, Service service, ServiceRevision revision) {
         if (Canaries.isOpen(service)
                 && revision.getRevision() == service.getPreviousRevision()
                 && !service.getPreStart().getUnpreparedRevisionsList().contains(revision.getRevision())) {
             return otherServices(state, service);
         }
         return obstacle(state, service)
-                .or(() -> Optional.of(WAITS + "its replacement: pre_start has not succeeded for its revision")
+                .or(() -> Optional.of(Explained.of(
+                                Code.WAITS_FOR_PRE_START,
+                                WAITS + "its replacement: pre_start has not succeeded for its revision"))
                         .filter(_ -> PreStarts.isUnprepared(service, revision)));
     }
 
     /** The part of the obstacle that pre_start waits for too. */
-    public static Optional<String> otherServices(ClusterState state, Service service) {
+    public static Optional<Explained> otherServices(ClusterState state, Service service) {
         if (service.getSpec().getDependenciesCount() == 0) {
             return Optional.empty();
         }
         var open = service.getSpec().getDependenciesList().stream()
                 .flatMap(dependency -> open(state, service, dependency).stream())
                 .toList();
-        return open.isEmpty() ? Optional.empty() : Optional.of(WAITS + String.join(", and for ", open));
+        var text = WAITS + open.stream().map(Explained::text).collect(Collectors.joining(", and for "));
+        var worstFirst = open.stream()
+                .sorted(Comparator.comparing((Explained one) -> !one.is(Code.SERVICE_FAILED))
+                        .thenComparing(one -> one.is(Code.WAITS_FOR_SERVICE)))
+                .toList();
+        var names = worstFirst.stream()
+                .flatMap(one -> one.reason().getSubjectsList().stream())
+                .toList();
+        return worstFirst.stream().findFirst().map(worst -> Explained.of(worst.code(), names, text));
     }
 
     /** The services that depend on a touched service: their wait may have begun or ended. */
@@ -97,16 +111,28 @@ public final class Dependencies {
     /** Whether the task has no node yet because its service waits for another one. */
     public static boolean isWaiting(Task task) {
         return task.getStatus().getState() == TaskState.TASK_PENDING
-                && task.getStatus().getErr().startsWith(WAITS);
+                && Explained.of(task)
+                        .is(
+                                Code.WAITS_FOR_SERVICE,
+                                Code.SERVICE_FAILED,
+                                Code.SERVICE_UNAVAILABLE,
+                                Code.WAITS_FOR_PRE_START,
+                                Code.PRE_START_FAILED);
     }
 
-    private static Optional<String> open(ClusterState state, Service service, Dependency dependency) {
+    private static Optional<Explained> awaited(String name, String what, boolean failed) {
+        return Optional.of(Explained.of(
+                failed ? Code.SERVICE_FAILED : Code.WAITS_FOR_SERVICE, name, name + what + (failed ? FAILED : "")));
+    }
+
+    private static Optional<Explained> open(ClusterState state, Service service, Dependency dependency) {
         var name = dependency.getService();
         var found = state.serviceNamed(name);
         if (found.isEmpty()) {
             return dependency.getOptional()
                     ? Optional.empty()
-                    : Optional.of(name + ", and there is no service of that name");
+                    : Optional.of(
+                            Explained.of(Code.SERVICE_UNAVAILABLE, name + ", and there is no service of that name"));
         }
         var other = found.get();
         if (Replicas.slots(other.getSpec()) == 0 || JobRuns.isScheduled(other)) {
@@ -116,7 +142,7 @@ public final class Dependencies {
         if (other.hasStopped()) {
             return dependency.getOptional() || dependency.getUnlessFailed()
                     ? Optional.empty()
-                    : Optional.of(name + " to be started: it is stopped");
+                    : Optional.of(Explained.of(Code.SERVICE_UNAVAILABLE, name, name + " to be started: it is stopped"));
         }
         var condition = dependency.getCondition();
         var current = tasks(state, other).filter(task -> !Dirtiness.dirty(state, other, task));
@@ -125,36 +151,35 @@ public final class Dependencies {
             return Optional.empty();
         }
         if (condition == Dependency.Condition.COMPLETED && changedLater && wasRolledBack(other)) {
-            return dependency.getUnlessFailed() ? Optional.empty() : Optional.of(name + " to complete" + FAILED);
+            return dependency.getUnlessFailed() ? Optional.empty() : awaited(name, " to complete", true);
         }
         if (condition == Dependency.Condition.COMPLETED) {
             return missing(condition, other, current);
         }
         if (JointRelease.holds(state, service, other)) {
             boolean failed = Hooks.hasFailed(other) || !JointRelease.isPending(other);
-            return failed && dependency.getUnlessFailed()
-                    ? Optional.empty()
-                    : Optional.of(name + " to be updated" + (failed ? FAILED : ""));
+            return failed && dependency.getUnlessFailed() ? Optional.empty() : awaited(name, " to be updated", failed);
         }
-        if (changedLater || isPaused(other) || JointRelease.isPending(other)) {
+        if (changedLater || UpdateMessages.isPaused(other.getUpdateStatus()) || JointRelease.isPending(other)) {
             return missing(condition, other, tasks(state, other));
         }
         var missing = missing(condition, other, current);
         return missing.isPresent()
                         && missing(condition, other, tasks(state, other)).isEmpty()
-                ? Optional.of(name + " to be updated")
+                ? awaited(name, " to be updated", false)
                 : missing;
     }
 
-    private static Optional<String> missing(Dependency.Condition condition, Service other, Stream<Task> tasks) {
+    private static Optional<Explained> missing(Dependency.Condition condition, Service other, Stream<Task> tasks) {
         var name = other.getSpec().getAnnotations().getName();
         return switch (condition) {
             case STARTED ->
-                tasks.anyMatch(Dependencies::hasStarted) ? Optional.empty() : Optional.of(name + " to start");
+                tasks.anyMatch(Dependencies::hasStarted) ? Optional.empty() : awaited(name, " to start", false);
             // A task counts as running once its health check has passed, or if it has none.
-            case HEALTHY -> tasks.anyMatch(TaskStates::runs) ? Optional.empty() : Optional.of(name + " to be healthy");
+            case HEALTHY ->
+                tasks.anyMatch(TaskStates::runs) ? Optional.empty() : awaited(name, " to be healthy", false);
             case COMPLETED -> incomplete(other, tasks.toList());
-            case UNRECOGNIZED -> Optional.of(name + " in a way that this manager does not know yet: update it");
+            case UNRECOGNIZED -> awaited(name, " in a way that this manager does not know yet: update it", false);
         };
     }
 
@@ -164,11 +189,6 @@ public final class Dependencies {
                 .flatMap(slot -> slot.values().stream())
                 .filter(task -> task.getDesiredState() != TaskState.TASK_REMOVE
                         && task.getJobIteration() == service.getJobStatus().getIteration());
-    }
-
-    private static boolean isPaused(Service service) {
-        var update = service.getUpdateStatus().getState();
-        return update == UpdateStatus.State.PAUSED || update == UpdateStatus.State.ROLLBACK_PAUSED;
     }
 
     /** Whether the service's last update has failed and was undone. Only that leaves no previous spec. */
@@ -192,10 +212,10 @@ public final class Dependencies {
 
     /** A task that waits for a service which is on its way is not in trouble. */
     private static boolean hasNoPlace(Task task) {
-        var problem = task.getStatus().getErr();
+
         return TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED)
-                && !problem.isEmpty()
-                && (!isWaiting(task) || problem.contains(FAILED));
+                && !Explained.of(task)
+                        .is(Code.NONE, Code.WAITS_FOR_SERVICE, Code.SERVICE_UNAVAILABLE, Code.WAITS_FOR_PRE_START);
     }
 
     /** Whether the task's container runs, whatever its health check says, or has completed. */
@@ -208,7 +228,7 @@ public final class Dependencies {
     }
 
     /** Every slot, or every node that has a task, needs a task that has completed successfully. */
-    private static Optional<String> incomplete(Service other, List<Task> tasks) {
+    private static Optional<Explained> incomplete(Service other, List<Task> tasks) {
         boolean perNode = other.getSpec().hasGlobal() || other.getSpec().hasGlobalJob();
         var completed = tasks.stream()
                 .filter(task -> isIn(task, TaskState.TASK_COMPLETE))
@@ -225,7 +245,7 @@ public final class Dependencies {
         var name = other.getSpec().getAnnotations().getName();
         boolean over =
                 tasks.stream().noneMatch(TaskStates::active) && tasks.stream().anyMatch(Dependencies::hasFailed);
-        return Optional.of(name + " to complete" + (over ? FAILED : ""));
+        return awaited(name, " to complete", over);
     }
 
     private static String place(Task task, boolean perNode) {

@@ -3,6 +3,7 @@ package dev.muster.manager.dispatcher;
 import static java.lang.System.Logger.Level.DEBUG;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Explained;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -148,10 +149,10 @@ final class TaskReports {
         }
         // Keep the reason why managers stopped the task, unless the report has more to say.
         boolean stopped = TaskStates.stopRequested(task.get());
-        var err = stopped && status.getErr().isEmpty() ? known.getErr() : status.getErr();
-        var bounded = TaskTimes.merged(known, status).toBuilder()
+        var error = Explained.of(stopped && status.getErr().isEmpty() ? known : status);
+        var bounded = Explained.of(error.code(), bounded(error.subject()), bounded(error.text()))
+                .into(TaskTimes.merged(known, status).toBuilder())
                 .setMessage(bounded(status.getMessage()))
-                .setErr(bounded(err))
                 .clearAppliedAt()
                 .build();
         if (known.toBuilder().clearAppliedAt().build().equals(bounded)) {

@@ -10,6 +10,7 @@ import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.FollowCalls;
+import dev.muster.api.HealthCalls;
 import dev.muster.api.ImageCalls;
 import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RouteCalls;
@@ -66,7 +67,10 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.probeNewHost(), (control, q) -> control.ports().probe(q));
         on(ControlCalls.createService(), (control, q) -> control.services().create(q));
         on(ControlCalls.getService(), (control, q) -> control.services().get(q));
-        on(ControlCalls.listServices(), (control, q) -> control.services().list(q));
+        on(
+                ControlCalls.listServices(),
+                (control, q) ->
+                        control.status().withProblems(q, control.services().list(q)));
         on(ControlCalls.pauseUpdate(), (control, q) -> control.services().pauseUpdate(q));
         on(ReleaseCalls.promoteService(), (control, q) -> control.services().promote(q));
         on(ControlCalls.stopService(), (control, q) -> control.services().stop(q));
@@ -128,6 +132,10 @@ public record Calls(Control control, HttpCaller caller) {
         on(ClusterVolumeCalls.detach(), (control, q) -> control.clusterVolumes().detach(q));
         on(ControlCalls.applyStack(), (control, q) -> control.stacks().apply(q));
         on(ControlCalls.removeStack(), (control, q) -> control.stacks().remove(q));
+        on(ReleaseCalls.stackHistory(), (control, q) -> control.stacks().history(q));
+        on(ReleaseCalls.rollBackStack(), (control, q) -> control.stacks().rollBack(q));
+        on(HealthCalls.getHealth(), (control, q) -> control.status().get(q));
+        on(HealthCalls.dismissProblem(), (control, q) -> control.status().dismiss(q));
         onBehalf(FollowCalls.follow(), (calls, q) -> calls.control.following().follow(q, calls.caller));
         on(FollowCalls.unfollow(), (control, q) -> control.following().unfollow(q));
         on(FollowCalls.list(), (control, _) -> control.following().list());

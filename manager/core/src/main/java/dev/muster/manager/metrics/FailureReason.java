@@ -1,5 +1,6 @@
 package dev.muster.manager.metrics;
 
+import dev.muster.api.Explained;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -7,33 +8,21 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
-import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
-/** Why a task failed, in one word. Nodes report errors as text for people, so the word is derived from that text. */
+/** Why a task failed, in one word, so that a service has few series. */
 enum FailureReason {
     /** The program ended with an error. */
-    EXIT("non-zero exit"),
-    OOM("out of memory"),
-    HEALTH("unhealthy container"),
+    EXIT,
+    OOM,
+    HEALTH,
     /** The host is unreachable, or was restarted. */
-    NODE_LOST("nobody saw the container end"),
-    IMAGE("\\bimages?\\b|\\bregistry\\b|\\blayers?\\b|\\bmanifest\\b"),
-    MOUNT("\\bmounts?\\b|\\bvolumes?\\b"),
-    NETWORK("\\bnetworks?\\b|\\bports?\\b|\\baddress"),
-    RESOURCES("\\bresources?\\b|\\bmemory\\b|no space left|\\bcgroup"),
-    OTHER("");
-
-    /** The more specific reasons come first, because every failed exit also reports its exit code. */
-    private static final List<FailureReason> IN_ORDER =
-            List.of(OOM, HEALTH, NODE_LOST, EXIT, IMAGE, MOUNT, NETWORK, RESOURCES, OTHER);
-
-    private final Pattern words;
-
-    FailureReason(String words) {
-        this.words = Pattern.compile(words);
-    }
+    NODE_LOST,
+    IMAGE,
+    MOUNT,
+    NETWORK,
+    RESOURCES,
+    OTHER;
 
     String label() {
         return LetterCase.lower(name());
@@ -61,9 +50,22 @@ enum FailureReason {
         if (status.getContainer().getOomKilled()) {
             return OOM;
         }
-        return IN_ORDER.stream()
-                .filter(reason -> reason.words.matcher(status.getErr()).find())
-                .findFirst()
-                .orElse(OTHER);
+        return switch (Explained.of(status).code()) {
+            case EXITED, PRE_START_FAILED -> EXIT;
+            case OUT_OF_MEMORY -> OOM;
+            case UNHEALTHY -> HEALTH;
+            case HOST_RESTARTED -> NODE_LOST;
+            case IMAGE_NOT_FOUND,
+                    IMAGE_REFUSED,
+                    LOGIN_REFUSED,
+                    PULL_LIMIT,
+                    REGISTRY_FAILED,
+                    IMAGE_FAILED,
+                    WRONG_PLATFORM -> IMAGE;
+            case MOUNT_FAILED -> MOUNT;
+            case NETWORK_FAILED, NO_ADDRESS, PORT_IN_USE -> NETWORK;
+            case DISK_FULL -> RESOURCES;
+            default -> OTHER;
+        };
     }
 }

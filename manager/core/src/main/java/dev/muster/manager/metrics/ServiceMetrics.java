@@ -1,20 +1,20 @@
 package dev.muster.manager.metrics;
 
+import dev.muster.api.Explained;
 import dev.muster.api.LetterCase;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.UpdateStatus;
-import dev.muster.manager.scheduler.WaitingReason;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
 import dev.muster.metrics.Families;
 import dev.muster.metrics.LabelNames;
 import java.util.Collection;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,11 +102,10 @@ public final class ServiceMetrics {
 
     private void addWaiting(ClusterState state, Families to) {
         var counts = new EnumMap<WaitingReason, Integer>(WaitingReason.class);
-        // Thousands may wait for the same reason.
-        Map<String, WaitingReason> known = new HashMap<>();
+
         var round = waiting.next();
         for (var group : state.taskQueries().waitingTasks().values()) {
-            for (var reason : round.of(group, _ -> true, () -> reasons(group.values(), known))) {
+            for (var reason : round.of(group, _ -> true, () -> reasons(group.values()))) {
                 counts.merge(reason, 1, Integer::sum);
             }
         }
@@ -116,11 +115,11 @@ public final class ServiceMetrics {
         }
     }
 
-    private static List<WaitingReason> reasons(Collection<Task> tasks, Map<String, WaitingReason> known) {
+    private static List<WaitingReason> reasons(Collection<Task> tasks) {
         return tasks.stream()
-                .map(task -> task.getStatus().getErr())
-                .filter(why -> !why.isEmpty())
-                .map(why -> known.computeIfAbsent(why, WaitingReason::of))
+                .map(task -> Explained.of(task).code())
+                .filter(code -> code != Code.NONE)
+                .map(WaitingReason::of)
                 .toList();
     }
 }

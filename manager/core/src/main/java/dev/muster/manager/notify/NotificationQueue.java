@@ -1,21 +1,20 @@
 package dev.muster.manager.notify;
 
-import dev.muster.api.AuditText;
-import dev.muster.api.Cluster;
 import dev.muster.api.Notifications;
 import dev.muster.api.ShownText;
-import java.util.Optional;
 
 /** The replicated queue of messages. Each method changes only its argument. */
 public final class NotificationQueue {
     static final int MAX_MESSAGES = 200;
+    private static final int MAX_LENGTH = 600;
 
     private NotificationQueue() {}
 
     /** A full queue drops its oldest message. Only the first line is taken: others may be a program's output. */
     static void add(Notifications.Builder queue, String text) {
-        queue.addQueue(
-                AuditText.shortened(ShownText.line(text.lines().findFirst().orElse(""))));
+        var line = ShownText.line(text.lines().findFirst().orElse("")).strip();
+        boolean fits = line.codePointCount(0, line.length()) <= MAX_LENGTH;
+        queue.addQueue(fits ? line : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH)) + "…");
         dropBefore(queue, end(queue) - MAX_MESSAGES);
     }
 
@@ -34,21 +33,11 @@ public final class NotificationQueue {
         }
     }
 
-    /** Empty unless the last delivery has failed. */
-    public static Optional<String> warning(Cluster cluster) {
-        var queue = cluster.getNotifications();
-        return queue.getError().isEmpty()
-                ? Optional.empty()
-                : Optional.of("notifications are not delivered to the URL in secret "
-                        + cluster.getSpec().getNotifySecret() + ": " + queue.getError() + " (" + queue.getQueueCount()
-                        + " waiting)");
-    }
-
     private static long end(Notifications.Builder queue) {
         return queue.getFirst() + queue.getQueueCount();
     }
 
-    private static void dropBefore(Notifications.Builder queue, long number) {
+    static void dropBefore(Notifications.Builder queue, long number) {
         if (number > queue.getFirst()) {
             var kept = queue.getQueueList().stream()
                     .skip(number - queue.getFirst())

@@ -26,6 +26,9 @@ import javax.net.ssl.SSLException;
 public record SlackWebhook(Outbound outbound, Duration timeout) {
     private static final int MAX_URL_LENGTH = 4096;
 
+    /** @param refusesText whether the receiver objects to the text, so that it is useless to send it again */
+    record Failure(String text, boolean refusesText) {}
+
     /** Why the secret cannot be used. It quotes none of its content. */
     public static Optional<String> problem(Secret secret) {
         return url(secret).isPresent()
@@ -45,16 +48,20 @@ public record SlackWebhook(Outbound outbound, Duration timeout) {
     }
 
     /** Why the receiver has not taken the text; empty if it has. */
-    Optional<String> post(Secret secret, String text) {
+    Optional<Failure> post(Secret secret, String text) {
         var url = url(secret);
         if (url.isEmpty()) {
-            return secret.hasSpec() ? problem(secret) : Optional.of("the secret does not exist");
+            return failure(secret.hasSpec() ? problem(secret).orElseThrow() : "the secret does not exist");
         }
         try {
             int status = send(url.get(), text);
-            return status / 100 == 2 ? Optional.empty() : Optional.of("the receiver answers with status " + status);
+            return status / 100 == 2
+                    ? Optional.empty()
+                    : Optional.of(new Failure(
+                            "the receiver answers with status " + status,
+                            status == 400 || status == 413 || status == 422));
         } catch (IOException | RuntimeException e) {
-            return Optional.of(
+            return failure(
                     switch (e) {
                         case UnknownHostException _ -> "the host name has no address";
                         case HttpTimeoutException _ -> "no answer in time";
@@ -66,8 +73,12 @@ public record SlackWebhook(Outbound outbound, Duration timeout) {
                     });
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Optional.of("this manager no longer leads");
+            return failure("this manager no longer leads");
         }
+    }
+
+    private static Optional<Failure> failure(String text) {
+        return Optional.of(new Failure(text, false));
     }
 
     private int send(URI url, String text) throws IOException, InterruptedException {

@@ -1,9 +1,7 @@
 /**
- * Reports failures and recoveries to the URL of {@code swarm update --notify}. A control loop puts messages into a
- * replicated queue, and {@link dev.muster.manager.notify.NotificationSender} delivers them.
+ * Reports problems and recoveries to the URL of {@code swarm update --notify}. Messages wait in a replicated queue.
  *
- * <p>May depend on the state, loop and the pure rules of what it watches. Start reading at
- * {@link dev.muster.manager.notify.NotifyReconciler}.
+ * <p>May depend on the state, loop and health. Start reading at {@link dev.muster.manager.notify.Notifier}.
  */
 @NullMarked
 package dev.muster.manager.notify;

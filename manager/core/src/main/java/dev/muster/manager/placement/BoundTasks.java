@@ -1,8 +1,10 @@
 package dev.muster.manager.placement;
 
 import dev.muster.api.Availability;
+import dev.muster.api.Explained;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -36,7 +38,7 @@ public final class BoundTasks {
     }
 
     /** Why the task is kept, for users. Empty if it is not, or its node is not down. */
-    public Optional<String> reason(Task task) {
+    public Optional<Explained> reason(Task task) {
         var node = state.node(task.getNodeId())
                 .filter(found -> found.getStatus().getState() == NodeState.NODE_DOWN
                         && found.getSpec().getAvailability() != Availability.AVAILABILITY_DRAIN);
@@ -49,15 +51,24 @@ public final class BoundTasks {
         return volumes.stream()
                 .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
                 .map(volume -> NewestCopy.of(state, volume))
-                .flatMap(copies ->
-                        copies.advice().map(advice -> copies.rejoined().isPresent() ? advice : advice + KEPT).stream())
+                .flatMap(copies -> copies
+                        .advice()
+                        .map(advice -> Explained.of(
+                                Code.VOLUME_ELSEWHERE,
+                                copies.volume().getName(),
+                                copies.rejoined().isPresent() ? advice : advice + KEPT))
+                        .stream())
                 .findFirst()
                 .or(() -> volumes.stream()
                         .findFirst()
-                        .map(name -> "volume " + name + " is on " + down + "; "
-                                + RejoinedHosts.advice(state, volumes, task.getNodeId())
-                                        .orElse(HomeVolumes.START_EMPTY_ADVICE + KEPT)))
-                .or(() -> Optional.of("its constraints allow only " + down + KEPT)
+                        .map(name -> Explained.of(
+                                Code.VOLUME_ELSEWHERE,
+                                name,
+                                "volume " + name + " is on " + down + "; "
+                                        + RejoinedHosts.advice(state, volumes, task.getNodeId())
+                                                .orElse(HomeVolumes.START_EMPTY_ADVICE + KEPT))))
+                .or(() -> Optional.of(Explained.of(
+                                Code.NODE_DOWN, task.getNodeId(), "its constraints allow only " + down + KEPT))
                         .filter(_ -> isPinned(service, node.get())));
     }
 

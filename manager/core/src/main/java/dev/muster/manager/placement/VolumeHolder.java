@@ -1,5 +1,7 @@
 package dev.muster.manager.placement;
 
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Replicas;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
@@ -37,9 +39,12 @@ public record VolumeHolder(Task task, String volume) {
     }
 
     /** Why a task waits. */
-    public String reason() {
-        return "volume " + volume + " is held for task " + task.getId() + " of " + task.getServiceName()
-                + " until it has ended";
+    public Explained reason() {
+        return Explained.of(
+                Code.VOLUME_HELD,
+                volume,
+                "volume " + volume + " is held for task " + task.getId() + " of " + task.getServiceName()
+                        + " until it has ended");
     }
 
     private static List<String> written(ServiceRevision revision, long slot) {

@@ -2,8 +2,9 @@ package dev.muster.manager.registry;
 
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.Durations;
+import dev.muster.api.Explained;
 import dev.muster.api.LoginStatus;
-import dev.muster.api.RegistryNames;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ClusterState;
@@ -62,7 +63,7 @@ final class LoginSchedule {
     private static Set<String> refusedOnNodes(ClusterState state) {
         var registries = new HashSet<String>();
         for (var task : state.taskQueries().tasksObserved(TaskState.TASK_REJECTED)) {
-            if (task.getStatus().getErr().contains(RegistryNames.LOGIN_TRIED)) {
+            if (Explained.of(task).is(Code.LOGIN_REFUSED)) {
                 var at = Timestamps.instant(task.getStatus().getAppliedAt());
                 state.loginFor(state.revision(task).getTask().getContainer().getImage())
                         .filter(login -> at.isAfter(checked(login.getStatus())))

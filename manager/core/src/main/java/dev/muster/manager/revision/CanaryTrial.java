@@ -17,7 +17,7 @@ public final class CanaryTrial {
 
     /**
      * The changed service with its trial. While the old tasks serve or stand by, their spec stays the target of a
-     * rollback, and scaling outlasts that rollback.
+     * rollback, and scaling outlasts that rollback. A service that has no tasks gets its trial too: it begins with them.
      *
      * @param next with its new spec and revision, and with the spec that a rollback would otherwise return to
      */
@@ -38,8 +38,9 @@ public final class CanaryTrial {
         if (!replaces) {
             return open ? continued(service, settings, now) : service.build();
         }
-        boolean serves = !stored.hasStopped() && Replicas.of(stored.getSpec()) > 0 && Replicas.of(next.getSpec()) > 0;
-        if (settings.isEmpty() || !serves || !Dirtiness.replacesAll(service.getPreviousSpec(), next.getSpec())) {
+        service.clearRejected()
+                .addAllRejected(Rejections.leavingTrial(stored, now).getRejectedList());
+        if (settings.isEmpty() || !Dirtiness.replacesAll(service.getPreviousSpec(), next.getSpec())) {
             return service.clearCanary().build();
         }
         service.setCanary(CanaryStatus.newBuilder().setRun(next.getRevision()));
@@ -57,8 +58,7 @@ public final class CanaryTrial {
                 .clearWaitsForPerson()
                 .clearTrafficPercent();
         settings.trafficPercent().ifPresent(status::setTrafficPercent);
-        return service.setUpdateStatus(updating(service.build(), "update in progress", now))
-                .build();
+        return service.setUpdateStatus(updating(service.build(), now)).build();
     }
 
     /** How many canaries the service needs: at most one for each replica. */
@@ -78,16 +78,15 @@ public final class CanaryTrial {
                 .ifPresent(keep -> status.setKeepUntil(Timestamps.of(now.plus(keep))));
         return service.toBuilder()
                 .setCanary(status)
-                .setUpdateStatus(updating(service, "update in progress", now))
+                .setUpdateStatus(updating(service, now))
                 .build();
     }
 
-    public static UpdateStatus updating(Service service, String message, Instant now) {
+    public static UpdateStatus.Builder updating(Service service, Instant now) {
         return UpdateStatus.newBuilder()
                 .setState(UpdateStatus.State.UPDATING)
                 .setStartedAt(
                         service.hasUpdateStatus() ? service.getUpdateStatus().getStartedAt() : Timestamps.of(now))
-                .setMessage(message)
-                .build();
+                .setMessage("update in progress");
     }
 }

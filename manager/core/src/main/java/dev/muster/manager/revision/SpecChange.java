@@ -1,6 +1,7 @@
 package dev.muster.manager.revision;
 
 import dev.muster.api.Canaries;
+import dev.muster.api.Explained;
 import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
 import dev.muster.api.JobStatus;
@@ -139,7 +140,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
         if (!stored.hasPreviousSpec()) {
             return Optional.empty();
         }
-        var next = RolledBackDigests.noted(stored, stored.getPreviousSpec())
+        var next = RolledBackDigests.noted(Rejections.leavingTrial(stored, now), stored.getPreviousSpec())
                 .setSpec(previous(stored))
                 .setRevision(stored.getPreviousRevision())
                 .setPreviousSpec(stored.getSpec())
@@ -165,10 +166,27 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
      * @param spec the spec with that revision's content
      */
     public static SpecChange rolledBackTo(Service stored, long target, ServiceSpec spec, Instant now) {
-        var change = withSpec(withoutTrial(RolledBackDigests.noted(stored, spec).build()), spec, now)
-                .map(next -> PreStarts.rolledBack(stored, next, target));
+        boolean rejected =
+                Rejections.of(Rejections.leavingTrial(stored, now), target).isPresent();
+        return rolledBackTo(stored, target, rejected, spec, now);
+    }
+
+    /**
+     * The return to the content of an earlier revision.
+     *
+     * @param unproven whether that content has failed or was never promoted: it gets a trial, if the spec asks for one
+     */
+    public static SpecChange rolledBackTo(
+            Service stored, long target, boolean unproven, ServiceSpec spec, Instant now) {
+        var stable = withoutTrial(RolledBackDigests.noted(Rejections.leavingTrial(stored, now), spec)
+                .build());
+        var change = withSpec(stable, spec, now).map(next -> PreStarts.rolledBack(stored, next, target));
         var copy = change.revision()
                 .map(created -> created.toBuilder().setRestores(target).build());
+        var trial = CanaryTrial.after(stable, change.service(), now);
+        if (unproven && Canaries.isOpen(trial)) {
+            return new SpecChange(trial, copy);
+        }
         return isJob(spec)
                 ? new SpecChange(change.service(), copy)
                 : new SpecChange(
@@ -200,13 +218,16 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
      * A rollback because an update failed: there is nothing to come back to afterwards. Empty if there is no previous
      * spec.
      *
-     * @param message why, for users
+     * @param message for the status
+     * @param cause what has failed, for the history
      */
-    public static Optional<SpecChange> abandoned(Service stored, String message) {
+    public static Optional<SpecChange> abandoned(Service stored, Explained message, String cause, Instant now) {
         if (!stored.hasPreviousSpec()) {
             return Optional.empty();
         }
-        var next = RolledBackDigests.noted(stored, stored.getPreviousSpec())
+        var rejected =
+                stored.getRevision() == stored.getPreviousRevision() ? stored : Rejections.with(stored, cause, now);
+        var next = RolledBackDigests.noted(rejected, stored.getPreviousSpec())
                 .setSpec(previous(stored))
                 .setRevision(stored.getPreviousRevision())
                 .clearPreviousSpec()
@@ -216,8 +237,10 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
                 .setSpecChangedAfter(stored.getMeta().getVersion());
         next.getUpdateStatusBuilder()
                 .setState(UpdateStatus.State.ROLLBACK_STARTED)
-                .setMessage(message)
-                .setRollbackCause(message)
+                .setMessage(message.text())
+                .clearReason()
+                .setRollbackCause(message.text())
+                .setRollbackReason(message.reason())
                 .clearCompletedAt();
         return Optional.of(new SpecChange(PreStarts.abandoned(stored, next.build()), Optional.empty()));
     }

@@ -33,6 +33,12 @@ public final class RouteStatuses {
     /** Time for a user to get a new certificate by hand. */
     public static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
+    /** Three in a minute. A single error on a quiet site is not an outage. */
+    private static final double MIN_ERRORS_PER_SECOND = 0.05;
+
+    /** Until then, the latest errors that were counted are the proxy's own, from before the first task was ready. */
+    private static final Duration COUNTED_AFTER = Duration.ofSeconds(20);
+
     private static final String NO_ACME =
             "certificates are off: run 'muster swarm update --acme-email ADDRESS', or set tls=internal";
 
@@ -70,20 +76,35 @@ public final class RouteStatuses {
      *
      * @param byService the requests of the last minute
      */
-    public static RouteStatus withErrors(RouteStatus status, Map<String, ServiceTraffic> byService) {
+    public static RouteStatus withErrors(
+            ClusterState state, RouteStatus status, Map<String, ServiceTraffic> byService, Instant now) {
         var traffic = byService.getOrDefault(status.getRoute().getServiceId(), ServiceTraffic.getDefaultInstance());
         return status.getWorks()
                         && status.getRoute().getRedirect().isEmpty()
                         && !status.getRoute().getPreview()
-                        && 2 * traffic.getErrorsPerSecond() > traffic.getRequestsPerSecond()
+                        && mostlyFails(traffic)
+                        && state.tasksByService(status.getRoute().getServiceId()).stream()
+                                .filter(TaskStates::up)
+                                .anyMatch(task -> !now.isBefore(
+                                        Timestamps.instant(task.getStatus().getAppliedAt())
+                                                .plus(COUNTED_AFTER)))
                 ? status.toBuilder()
-                        .addProblems("most requests to its service failed in the last minute:"
-                                + " check its logs, and the route's protocol")
+                        .setWorks(false)
+                        .clearProblems()
+                        .addProblems(
+                                "most requests to its service failed in the last minute: check its logs, and the route's protocol")
+                        .addAllProblems(status.getProblemsList())
                         .build()
                 : status;
     }
 
-    private static List<RouteStatus> of(ClusterState state, Set<String> hosts, Instant now) {
+    public static boolean mostlyFails(ServiceTraffic traffic) {
+        return 2 * traffic.getErrorsPerSecond() > traffic.getRequestsPerSecond()
+                && traffic.getErrorsPerSecond() >= MIN_ERRORS_PER_SECOND
+                && !traffic.getRecovered();
+    }
+
+    public static List<RouteStatus> of(ClusterState state, Set<String> hosts, Instant now) {
         return hosts.isEmpty()
                 ? List.of()
                 : hosts.stream().flatMap(new RouteStatuses(state, now)::ofHost).toList();

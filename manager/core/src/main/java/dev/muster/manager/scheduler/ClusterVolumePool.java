@@ -5,6 +5,7 @@ import dev.muster.api.ClusterVolumeSpec;
 import dev.muster.api.ClusterVolumes;
 import dev.muster.api.Mount;
 import dev.muster.api.Node;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.placement.VolumeUsers;
@@ -35,6 +36,7 @@ final class ClusterVolumePool {
     NodeFilter filter(TaskGroup group) {
         var writes = writesBySource(group);
         return new NodeFilter(
+                Code.MOUNT_FAILED,
                 (candidate, former) -> writes.entrySet().stream()
                         .allMatch(source -> choose(source.getKey(), source.getValue(), candidate.node(), former)
                                 .isPresent()),

@@ -1,5 +1,7 @@
 package dev.muster.manager.scheduler;
 
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,11 +26,16 @@ final class Explanation {
         this.all = all;
     }
 
-    /** The text for users. */
-    static String of(List<NodeFilter> filters, Collection<Candidate> candidates, Optional<Task> former) {
+    /** The reason is that of the filter that excludes the most nodes that take tasks. */
+    static Explained of(List<NodeFilter> filters, Collection<Candidate> candidates, Optional<Task> former) {
         var explanation = explain(filters, candidates, former);
         var details = explanation.details();
-        return explanation.words() + (details.isEmpty() ? "" : ": " + details);
+        var code = explanation.reasons().stream()
+                .map(NodeFilter::code)
+                .filter(one -> one != Code.NO_NODE_AVAILABLE)
+                .findFirst()
+                .orElse(Code.NO_NODE_AVAILABLE);
+        return Explained.of(code, explanation.words() + (details.isEmpty() ? "" : ": " + details));
     }
 
     /** The same text without the details. */

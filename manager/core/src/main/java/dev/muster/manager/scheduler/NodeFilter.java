@@ -5,6 +5,7 @@ import dev.muster.api.Network;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.Node;
 import dev.muster.api.PortAddresses;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Resources;
 import dev.muster.api.Task;
 import dev.muster.manager.placement.Constraints;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  * @param details a description of the unmet requirement, given the excluded nodes and all nodes; may be empty
  */
 record NodeFilter(
+        Code code,
         Test passes,
         boolean lasting,
         String one,
@@ -138,6 +140,7 @@ record NodeFilter(
 
     private static NodeFilter ready() {
         return new NodeFilter(
+                Code.NO_NODE_AVAILABLE,
                 (candidate, _) -> NodeEligibility.takesTasks(candidate.node()),
                 true,
                 "1 node not available for new tasks",
@@ -147,6 +150,7 @@ record NodeFilter(
 
     static NodeFilter resources(Resources reserved) {
         return new NodeFilter(
+                Code.RESOURCES,
                 (candidate, former) -> candidate.covers(reserved, former),
                 false,
                 "insufficient resources on 1 node",
@@ -171,6 +175,7 @@ record NodeFilter(
             wanted.add(new Plugin("Log", log, false));
         }
         return new NodeFilter(
+                Code.NODES_UNSUITABLE,
                 (candidate, _) -> wanted.stream().allMatch(plugin -> plugin.isOn(candidate.node())),
                 true,
                 "missing plugin on 1 node",
@@ -182,6 +187,7 @@ record NodeFilter(
         var constraints =
                 Constraints.of(group.revision().getTask().getPlacement().getConstraintsList());
         return new NodeFilter(
+                Code.CONSTRAINTS,
                 (candidate, _) -> constraints.matches(candidate.node()),
                 true,
                 "scheduling constraints not satisfied on 1 node",
@@ -192,6 +198,7 @@ record NodeFilter(
     private static NodeFilter platforms(TaskGroup group) {
         var platforms = group.revision().getTask().getPlacement().getPlatformsList();
         return new NodeFilter(
+                Code.WRONG_PLATFORM,
                 (candidate, _) -> Platforms.fits(platforms, candidate.node()),
                 true,
                 "unsupported platform on 1 node",
@@ -201,6 +208,7 @@ record NodeFilter(
 
     private static NodeFilter hostAccess(TaskGroup group) {
         return new NodeFilter(
+                Code.NODES_UNSUITABLE,
                 (candidate, _) -> HostAccess.fits(group.revision().getTask(), candidate.node()),
                 true,
                 "privileged containers not allowed on 1 node",
@@ -213,6 +221,7 @@ record NodeFilter(
 
     private static NodeFilter version(int featureLevel, String feature) {
         return new NodeFilter(
+                Code.NODES_UNSUITABLE,
                 (candidate, _) -> candidate.node().getDescription().getFeatureLevel() >= featureLevel,
                 true,
                 "version too old on 1 node",
@@ -222,6 +231,7 @@ record NodeFilter(
 
     private static NodeFilter hostPorts(TaskGroup group) {
         return new NodeFilter(
+                Code.PORT_IN_USE,
                 (candidate, former) -> candidate.hasFree(group.ports(), former),
                 false,
                 "host-mode port already in use on 1 node",
@@ -231,6 +241,7 @@ record NodeFilter(
 
     private static NodeFilter maxReplicas(TaskGroup group, long limit) {
         return new NodeFilter(
+                Code.MAX_REPLICAS,
                 (candidate, former) -> Long.compareUnsigned(candidate.replicasOf(group.serviceId(), former), limit) < 0,
                 false,
                 "max replicas per node limit exceed",
@@ -241,6 +252,7 @@ record NodeFilter(
     /** For volumes that each node has of its own. A task with volumes of its slot is held back before. */
     private static NodeFilter heldVolumes(ClusterState state, TaskGroup group) {
         return new NodeFilter(
+                Code.VOLUME_HELD,
                 (candidate, _) -> !VolumeRecords.held(
                         state, group.revision(), 0, candidate.node().getId()),
                 true,
@@ -251,6 +263,7 @@ record NodeFilter(
 
     private static NodeFilter addresses(TaskGroup group, NodeAddresses addresses) {
         return new NodeFilter(
+                Code.NO_ADDRESS,
                 (candidate, _) ->
                         addresses.missing(candidate.node(), group.networks()).isEmpty(),
                 false,

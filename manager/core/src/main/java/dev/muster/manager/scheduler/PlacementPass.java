@@ -1,6 +1,7 @@
 package dev.muster.manager.scheduler;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Explained;
 import dev.muster.api.Hooks;
 import dev.muster.api.Node;
 import dev.muster.api.Task;
@@ -327,14 +328,15 @@ final class PlacementPass {
                         .setState(TaskState.TASK_ASSIGNED)
                         .setTimestamp(Timestamps.of(now))
                         .setMessage(message)
-                        .clearErr());
+                        .clearErr()
+                        .clearReason());
         // Separate change sets: if a node has changed in between, only its own placements are rejected.
         var changes = new ChangeSetBuilder(now, origin).require(candidate.node());
         var placed = clusterVolumes.take(group, assigned, candidate.node(), Candidate.formerOf(state, task), changes);
         changeSets.add(changes.update(placed).build());
     }
 
-    private void explain(List<Task> tasks, String reason) {
+    private void explain(List<Task> tasks, Explained reason) {
         remaining -= reasons.explain(tasks, reason, remaining);
     }
 }

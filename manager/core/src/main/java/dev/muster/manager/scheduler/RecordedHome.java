@@ -1,6 +1,8 @@
 package dev.muster.manager.scheduler;
 
+import dev.muster.api.Explained;
 import dev.muster.api.Node;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
 import dev.muster.manager.placement.NewestCopy;
@@ -40,31 +42,42 @@ record RecordedHome(ClusterState state, List<Volume> records) {
     }
 
     /** Why the task cannot be placed anywhere now. */
-    Optional<String> obstacle() {
+    Optional<Explained> obstacle() {
         return records.stream()
                 .flatMap(volume -> held(volume).stream())
                 .findFirst()
                 .or(() -> records.stream()
-                        .flatMap(volume -> NewestCopy.of(state, volume).advice().stream())
+                        .flatMap(volume -> NewestCopy.of(state, volume)
+                                .advice()
+                                .map(text -> Explained.of(Code.VOLUME_ELSEWHERE, volume.getName(), text))
+                                .stream())
                         .findFirst())
                 .or(this::apart);
     }
 
-    private Optional<String> held(Volume volume) {
+    private Optional<Explained> held(Volume volume) {
         return Optional.ofNullable(state.operations().get(volume.getHeldBy()))
-                .map(operation -> "volume " + volume.getName() + " is held for the "
-                        + StorageOperations.title(
-                                operation,
-                                id -> state.node(id).map(FilterDetails::name).orElse(id)));
+                .map(operation -> Explained.of(
+                        Code.VOLUME_HELD,
+                        volume.getName(),
+                        "volume " + volume.getName() + " is held for the "
+                                + StorageOperations.title(
+                                        operation,
+                                        id -> state.node(id)
+                                                .map(FilterDetails::name)
+                                                .orElse(id))));
     }
 
-    private Optional<String> apart() {
+    private Optional<Explained> apart() {
         return records.stream()
                 .filter(volume -> !volume.getHome().equals(records.getFirst().getHome()))
                 .findFirst()
-                .map(other -> "volume " + other.getName() + " is on " + other.getHomeName() + ", but volume "
-                        + records.getFirst().getName() + " is on "
-                        + records.getFirst().getHomeName() + ": muster volume move " + other.getName() + " "
-                        + records.getFirst().getHomeName());
+                .map(other -> Explained.of(
+                        Code.VOLUME_ELSEWHERE,
+                        other.getName(),
+                        "volume " + other.getName() + " is on " + other.getHomeName() + ", but volume "
+                                + records.getFirst().getName() + " is on "
+                                + records.getFirst().getHomeName() + ": muster volume move " + other.getName() + " "
+                                + records.getFirst().getHomeName()));
     }
 }

@@ -1,10 +1,14 @@
 package dev.muster.manager.scheduler;
 
+import dev.muster.api.Explained;
 import dev.muster.api.Hooks;
 import dev.muster.api.Node;
+import dev.muster.api.NodeState;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.HomeVolumes;
 import dev.muster.manager.placement.RejoinedHosts;
@@ -65,7 +69,7 @@ final class VolumeHomes {
     }
 
     /** Why the task has to wait, whatever the nodes are like. */
-    Optional<String> obstacle() {
+    Optional<Explained> obstacle() {
         return recorded.obstacle();
     }
 
@@ -204,7 +208,7 @@ final class VolumeHomes {
     }
 
     /** Why a task waits, given the nodes that have its volumes and cannot take it. */
-    String explain(Collection<Candidate> homes, List<NodeFilter> filters, Optional<Task> former) {
+    Explained explain(Collection<Candidate> homes, List<NodeFilter> filters, Optional<Task> former) {
         if (homes.isEmpty()) {
             return Explanation.of(filters, homes, former);
         }
@@ -212,18 +216,34 @@ final class VolumeHomes {
         var obstacle = FilterDetails.unavailability(home).or(() -> unmetConstraint(home));
         var reasons = obstacle.isPresent()
                 ? Explanation.summary(filters, homes, former) + ": "
-                : Explanation.of(filters, homes, former) + "; ";
+                : Explanation.of(filters, homes, former).text() + "; ";
         var here = volumes.stream()
                 .filter(volume -> has(home, volume))
                 .limit(MAX_NAMED)
                 .toList();
-        return reasons + (here.size() == 1 ? "volume " : "volumes ") + String.join(", ", here)
-                + (here.size() == 1 ? " is on " : " are on ") + FilterDetails.name(home)
-                + obstacle.map(text -> ", " + text).orElse("")
-                + (obstacle.isPresent() && FilterDetails.unavailability(home).isEmpty() && !here.isEmpty()
+        var text = reasons
+                + (here.size() == 1 ? "volume " : "volumes ")
+                + String.join(", ", here)
+                + (here.size() == 1 ? " is on " : " are on ")
+                + FilterDetails.name(home)
+                + obstacle.map(which -> ", " + which).orElse("")
+                + (obstacle.isPresent() && home.getStatus().getState() == NodeState.NODE_READY && !here.isEmpty()
                         ? "; to take the data along: muster volume move " + here.getFirst()
                         : "")
-                + "; " + RejoinedHosts.advice(state, here, home.getId()).orElse(HomeVolumes.START_EMPTY_ADVICE);
+                + RejoinedHosts.advice(state, here, home.getId())
+                        .or(() -> Optional.of(HomeVolumes.START_EMPTY_ADVICE)
+                                .filter(_ -> here.stream().noneMatch(this::hasCopies)))
+                        .map(advice -> "; " + advice)
+                        .orElse("");
+        return Explained.of(Code.VOLUME_ELSEWHERE, here, text);
+    }
+
+    /** Nobody wants to start without data that is worth a backup or a standby copy. */
+    private boolean hasCopies(String volume) {
+        var policy = state.volumes()
+                .getOrDefault(volume, Volume.getDefaultInstance())
+                .getPolicy();
+        return policy.hasStandby() || !policy.getSchedule().isEmpty();
     }
 
     private Optional<String> unmetConstraint(Node home) {

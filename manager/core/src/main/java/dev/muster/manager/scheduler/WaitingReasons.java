@@ -1,6 +1,7 @@
 package dev.muster.manager.scheduler;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Explained;
 import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.loop.Decision;
@@ -34,7 +35,7 @@ final class WaitingReasons {
     }
 
     /** Writes the reason into at most {@code limit} of the tasks, and returns how many it wrote. */
-    int explain(List<Task> tasks, String reason, int limit) {
+    int explain(List<Task> tasks, Explained reason, int limit) {
         var pause = PAUSE_PER_TASK.multipliedBy(tasks.size());
         var changes = new ChangeSetBuilder(now, origin);
         int written = 0;
@@ -47,9 +48,7 @@ final class WaitingReasons {
             }
             written++;
             changes.update(task.toBuilder()
-                    .setStatus(task.getStatus().toBuilder()
-                            .setTimestamp(Timestamps.of(now))
-                            .setErr(reason))
+                    .setStatus(reason.into(task.getStatus().toBuilder()).setTimestamp(Timestamps.of(now)))
                     .build());
             if (changes.size() == CHUNK) {
                 changeSets.add(changes.build());
@@ -65,12 +64,13 @@ final class WaitingReasons {
         return review.nextWakeup();
     }
 
-    private boolean needsWrite(Task task, String reason, Duration pause) {
-        var known = task.getStatus().getErr();
+    private boolean needsWrite(Task task, Explained reason, Duration pause) {
+        var known = Explained.of(task);
         if (known.equals(reason)) {
             return false;
         }
-        if (known.isEmpty() || !withoutNumbers(known).equals(withoutNumbers(reason))) {
+        if (!known.reason().equals(reason.reason())
+                || !withoutNumbers(known.text()).equals(withoutNumbers(reason.text()))) {
             return true;
         }
         var due = Timestamps.instant(task.getStatus().getTimestamp()).plus(pause);

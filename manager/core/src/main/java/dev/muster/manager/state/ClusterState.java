@@ -383,7 +383,7 @@ public final class ClusterState {
     }
 
     /** The ids of the objects of a kind that were written on the way from one of the two states to the other. */
-    List<String> differingIds(ClusterState other, Kind kind) {
+    public List<String> differingIds(ClusterState other, Kind kind) {
         return table(kind).differingKeys(other.table(kind));
     }
 

@@ -77,7 +77,7 @@ public final class FeatureLevels {
     /** Shared images and signatures: an older manager cannot read them, and an older agent would ask a registry. */
     public static final int IMAGES = 11;
 
-    /** Tasks that await their node, and more steps of operations: an older leader or agent knows neither. */
+    /** Tasks that await their node, more steps of operations, and deploys: an older leader or agent knows none. */
     public static final int SAFE_DATA = 12;
 
     private FeatureLevels() {}
@@ -91,6 +91,9 @@ public final class FeatureLevels {
     }
 
     private static int needed(Change change) {
+        if (change.getObject().hasDeploy()) {
+            return SAFE_DATA;
+        }
         if (change.getObject().hasSharedImage()
                 || change.getObject().hasSharedName()
                 || change.getObject().getCluster().getTrustRulesCount() > 0) {

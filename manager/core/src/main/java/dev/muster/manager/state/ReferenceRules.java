@@ -130,6 +130,7 @@ final class ReferenceRules {
                     KIND_CERTIFICATE,
                     KIND_ISSUER,
                     KIND_FOLLOWED_STACK,
+                    KIND_DEPLOY,
                     KIND_SHARED_NAME,
                     KIND_UNSPECIFIED,
                     UNRECOGNIZED -> {}

@@ -7,6 +7,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.Config;
+import dev.muster.api.DeployRecord;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Kind;
@@ -53,6 +54,7 @@ public final class StoredObjects {
             case CERTIFICATE -> stored.getCertificate();
             case ISSUER -> stored.getIssuer();
             case FOLLOWED_STACK -> stored.getFollowedStack();
+            case DEPLOY -> stored.getDeploy();
             case SHARED_IMAGE -> stored.getSharedImage();
             case SHARED_NAME -> stored.getSharedName();
             case OBJECT_NOT_SET -> throw new IllegalArgumentException("a stored object of a kind unknown here");
@@ -81,6 +83,7 @@ public final class StoredObjects {
                 stored.setCertificate(certificate).build();
             case CertificateIssuer issuer -> stored.setIssuer(issuer).build();
             case FollowedStack stack -> stored.setFollowedStack(stack).build();
+            case DeployRecord deploy -> stored.setDeploy(deploy).build();
             case SharedImage image -> stored.setSharedImage(image).build();
             case SharedName name -> stored.setSharedName(name).build();
             default -> throw notStored(object);
@@ -107,6 +110,7 @@ public final class StoredObjects {
             case HostCertificate certificate -> new ObjectKey(Kind.KIND_CERTIFICATE, certificate.getId());
             case CertificateIssuer issuer -> new ObjectKey(Kind.KIND_ISSUER, issuer.getId());
             case FollowedStack stack -> new ObjectKey(Kind.KIND_FOLLOWED_STACK, stack.getId());
+            case DeployRecord deploy -> new ObjectKey(Kind.KIND_DEPLOY, deploy.getId());
             case SharedImage image -> new ObjectKey(Kind.KIND_SHARED_IMAGE, image.getId());
             case SharedName name -> new ObjectKey(Kind.KIND_SHARED_NAME, name.getId());
             default -> throw notStored(object);
@@ -133,6 +137,7 @@ public final class StoredObjects {
             case HostCertificate certificate -> certificate.getMeta();
             case CertificateIssuer issuer -> issuer.getMeta();
             case FollowedStack stack -> stack.getMeta();
+            case DeployRecord deploy -> deploy.getMeta();
             case SharedImage image -> image.getMeta();
             case SharedName name -> name.getMeta();
             default -> throw notStored(object);
@@ -161,6 +166,7 @@ public final class StoredObjects {
                 certificate.toBuilder().setMeta(meta).build();
             case CertificateIssuer issuer -> issuer.toBuilder().setMeta(meta).build();
             case FollowedStack stack -> stack.toBuilder().setMeta(meta).build();
+            case DeployRecord deploy -> deploy.toBuilder().setMeta(meta).build();
             case SharedImage image -> image.toBuilder().setMeta(meta).build();
             case SharedName name -> name.toBuilder().setMeta(meta).build();
             default -> throw notStored(object);

@@ -3,9 +3,11 @@ package dev.muster.manager.storage;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
+import dev.muster.api.Explained;
 import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageFailure;
 import dev.muster.api.StorageOperation;
@@ -70,11 +72,11 @@ public final class OperationStep {
             result.abandonStandby();
             changes.delete(operation);
         } else if (!report.getError().isEmpty()) {
-            fail(report.getError(), Works.reporter(operation));
+            fail(Explained.of(Code.WORK_FAILED, Works.reporter(operation), report.getError()));
         } else if (operation.hasReport()) {
             workDone(report);
         } else if (obstacle.isPresent()) {
-            fail(obstacle.get(), "");
+            fail(obstacle.get());
         } else if (operation.getStep() == Step.WAITING) {
             awaited.map(other -> Operations.title(state, other))
                     .or(this::runningPreStart)
@@ -93,31 +95,38 @@ public final class OperationStep {
                         !volume.getHeldBy().isEmpty() || !volume.getHome().equals(operation.getFrom()));
     }
 
-    private Optional<String> obstacle() {
+    private Optional<Explained> obstacle() {
         var type = operation.getType();
         if (operation.getStep() == Step.STARTING || irreversible(operation)) {
-            return Operations.obstacle(state, operation.getTo())
+            return obstacle(operation.getTo())
                     .filter(_ -> operation.getStep() == Step.STARTING
                             || state.node(operation.getTo()).isEmpty());
         }
         if (Set.of(StorageOperation.Type.BACKUP, StorageOperation.Type.RESTORE, StorageOperation.Type.PRUNE)
                         .contains(type)
                 && !state.cluster().orElseThrow().hasBackupTarget()) {
-            return Optional.of("the backup target was removed");
+            return Optional.of(Explained.of(Code.OTHER, "the backup target was removed"));
         }
         if (operation.getHomeLost()
                 && operation.getStep() != Step.SWITCHING
                 && !NodeEligibility.unreachable(state.node(operation.getFrom()))) {
-            return Optional.of(Operations.hostname(state, operation.getFrom())
-                    + " is back with newer data, so nothing was replaced");
+            return Optional.of(Explained.of(
+                    Code.OTHER,
+                    Operations.hostname(state, operation.getFrom())
+                            + " is back with newer data, so nothing was replaced"));
         }
         boolean readsHome = Set.of(
                         StorageOperation.Type.BACKUP, StorageOperation.Type.MOVE, StorageOperation.Type.STANDBY)
                 .contains(type);
         return Stream.of(readsHome ? operation.getFrom() : "", operation.getTo())
                 .filter(id -> !id.isEmpty())
-                .flatMap(id -> Operations.obstacle(state, id).stream())
+                .flatMap(id -> obstacle(id).stream())
                 .findFirst();
+    }
+
+    private Optional<Explained> obstacle(String nodeId) {
+        var code = NodeEligibility.unreachable(state.node(nodeId)) ? Code.NODE_DOWN : Code.NODES_UNSUITABLE;
+        return Operations.obstacle(state, nodeId).map(text -> Explained.of(code, nodeId, text));
     }
 
     /** The title of a step that uses the volumes. It is never interrupted, so the other tasks serve until it has ended. */
@@ -170,7 +179,7 @@ public final class OperationStep {
     private void hold(StorageOperation.Builder next) {
         var obstacle = new Destinations(state, changes.at()).obstacle(operation);
         if (obstacle.isPresent()) {
-            fail(obstacle.get(), "");
+            fail(Explained.of(Code.NODES_UNSUITABLE, obstacle.get()));
             return;
         }
         if (operation.getType() == StorageOperation.Type.PROMOTE) {
@@ -183,7 +192,8 @@ public final class OperationStep {
                         .standby()
                         .orElse(StandbyCopy.getDefaultInstance());
                 if (!copy.getNodeId().equals(operation.getTo())) {
-                    fail("the standby copy of " + volume.getName() + " is no longer on that node", "");
+                    fail(Explained.of(
+                            Code.OTHER, "the standby copy of " + volume.getName() + " is no longer on that node"));
                     return;
                 }
                 volume.setDirectory(copy.getDirectory()).setAside(copy.getAside());
@@ -220,7 +230,7 @@ public final class OperationStep {
                         .min(Comparator.comparing(Timestamps::instant))
                         .ifPresent(next::setDataAt);
             }
-            obstacle().ifPresentOrElse(obstacle -> fail(obstacle, ""), () -> prepare(next));
+            obstacle().ifPresentOrElse(this::fail, () -> prepare(next));
             return;
         }
         result.succeeded();
@@ -239,17 +249,14 @@ public final class OperationStep {
     private void awaitTasks() {
         switch (Startup.of(state, operation, changes.at())) {
             case Startup.Running _ -> end(operation.toBuilder(), Step.DONE);
-            case Startup.Failed(var reason) -> fail(reason, "");
+            case Startup.Failed(var reason) -> fail(reason);
             case Startup.Pending _ -> {}
         }
     }
 
-    /**
-     * Ends the operation.
-     *
-     * @param nodeId the node that has said so; empty if there is none
-     */
-    private void fail(String error, String nodeId) {
+    private void fail(Explained failure) {
+        var error = failure.text();
+        var nodeId = failure.is(Code.WORK_FAILED) ? failure.subject() : "";
         var node = Operations.hostname(state, nodeId.isEmpty() ? operation.getFrom() : nodeId);
         var text = nodeId.isEmpty() || error.startsWith(node + " ") ? error : node + ": " + error;
         if (operation.getStep() == Step.STARTING) {
@@ -261,15 +268,18 @@ public final class OperationStep {
                     .setNode(node)
                     .build());
         }
-        end(operation.toBuilder().setError(text), Step.FAILED);
+        end(operation.toBuilder().setError(text).setReason(failure.reason()), Step.FAILED);
     }
 
     /** A scheduled backup counts as failed, so that it does not begin again at once. */
     public void cancel() {
+        var cancelled = Explained.of(
+                Code.ON_REQUEST,
+                operation.getStep() == Step.STARTING ? "the wait for the tasks was cancelled" : "cancelled");
         if (operation.getType() == StorageOperation.Type.BACKUP && operation.getRequested()) {
-            end(operation.toBuilder().setError("cancelled"), Step.FAILED);
+            end(operation.toBuilder().setError(cancelled.text()).setReason(cancelled.reason()), Step.FAILED);
         } else {
-            fail(operation.getStep() == Step.STARTING ? "the wait for the tasks was cancelled" : "cancelled", "");
+            fail(cancelled);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.muster.manager.storage;
 
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
@@ -35,7 +37,7 @@ sealed interface Startup {
 
     record Pending() implements Startup {}
 
-    record Failed(String reason) implements Startup {}
+    record Failed(Explained reason) implements Startup {}
 
     static Startup of(ClusterState state, StorageOperation operation, Instant now) {
         Startup all = new Running();
@@ -74,11 +76,14 @@ sealed interface Startup {
                     .anyMatch(away.get().getId()::equals);
             return comes
                     ? new Pending()
-                    : new Failed("service " + use.serviceName() + " still waits: "
-                            + NewestCopy.of(state, away.get())
-                                    .advice()
-                                    .orElse("volume " + away.get().getName() + " is on "
-                                            + away.get().getHomeName()));
+                    : new Failed(Explained.of(
+                            Code.VOLUME_ELSEWHERE,
+                            away.get().getName(),
+                            "service " + use.serviceName() + " still waits: "
+                                    + NewestCopy.of(state, away.get())
+                                            .advice()
+                                            .orElse("volume " + away.get().getName() + " is on "
+                                                    + away.get().getHomeName())));
         }
         var since = volumes.stream()
                 .map(volume -> Timestamps.instant(volume.getHomedAt()))
@@ -113,12 +118,14 @@ sealed interface Startup {
                 && (failed.size() < MAX_FAILURES || wanted.stream().anyMatch(TaskStates::up))) {
             return new Pending();
         }
-        return new Failed("service " + use.serviceName() + " does not run: "
-                + Stream.concat(wanted.stream(), failed.reversed().stream())
-                        .map(task -> task.getStatus().getErr())
-                        .filter(error -> !error.isEmpty())
-                        .findFirst()
-                        .orElse("no task has stayed up within " + RUNNING_WITHIN.toMinutes() + " minutes"));
+        var error = Stream.concat(wanted.stream(), failed.reversed().stream())
+                .map(Explained::of)
+                .filter(one -> !one.is(Code.NONE))
+                .findFirst()
+                .orElse(Explained.of(
+                        Code.NO_TASK_HAS_RUN,
+                        "no task has stayed up within " + RUNNING_WITHIN.toMinutes() + " minutes"));
+        return new Failed(error.withText("service " + use.serviceName() + " does not run: " + error.text()));
     }
 
     private static Instant reported(Task task) {

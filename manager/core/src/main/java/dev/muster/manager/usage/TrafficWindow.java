@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The requests that all nodes have reported for each service in the last minute. Thread-safe. */
 final class TrafficWindow {
@@ -34,12 +35,15 @@ final class TrafficWindow {
             return new Sum(requests + other.requests, errors + other.errors, millis + other.millis);
         }
 
-        ServiceTraffic over(int seconds) {
+        boolean mostlyFails() {
+            return 2 * errors > requests;
+        }
+
+        ServiceTraffic.Builder over(int seconds) {
             return ServiceTraffic.newBuilder()
                     .setRequestsPerSecond(requests / seconds)
                     .setErrorsPerSecond(errors / seconds)
-                    .setLatencyMs(millis / requests)
-                    .build();
+                    .setLatencyMs(millis / requests);
         }
     }
 
@@ -80,8 +84,21 @@ final class TrafficWindow {
         var sums = new HashMap<String, Sum>();
         steps.subMap(begin, end).values().forEach(step -> step.forEach((id, sum) -> add(sums, id, sum)));
         var rates = new HashMap<String, ServiceTraffic>();
-        sums.forEach((id, sum) -> rates.put(id, sum.over((end - begin) * STEP_SECONDS)));
+        sums.forEach((id, sum) -> rates.put(
+                id,
+                sum.over((end - begin) * STEP_SECONDS)
+                        .setRecovered(
+                                sum.mostlyFails() && !latest(id, begin, end).mostlyFails())
+                        .build()));
         return rates;
+    }
+
+    /** The last two steps in which the service had requests. */
+    private Sum latest(String id, int begin, int end) {
+        return steps.subMap(begin, true, end, false).descendingMap().values().stream()
+                .flatMap(step -> Stream.ofNullable(step.get(id)))
+                .limit(2)
+                .reduce(new Sum(0, 0, 0), Sum::plus);
     }
 
     private static void add(Map<String, Sum> sums, String id, Sum sum) {

@@ -8,6 +8,7 @@ import dev.muster.api.Change;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
+import dev.muster.api.DeployRecord;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
@@ -36,7 +37,7 @@ final class Audit {
     private static final int MAX_SUBJECTS = 16;
 
     /** Kinds that follow from users' actions. Users name a task only to replace it. */
-    private static final Set<Kind> CONSEQUENCES = Set.of(Kind.KIND_TASK, Kind.KIND_REVISION);
+    private static final Set<Kind> CONSEQUENCES = Set.of(Kind.KIND_TASK, Kind.KIND_REVISION, Kind.KIND_DEPLOY);
 
     private static final Set<String> SESSIONS = Set.of("Login", "Logout", "ChangePassword");
 
@@ -47,7 +48,7 @@ final class Audit {
         var entry = AuditEntry.newBuilder().setActor(actor).setAction(changeSet.getOrigin());
         var changes = changeSet.getChangesList().stream()
                 .filter(change -> !CONSEQUENCES.contains(key(change).kind())
-                        || changeSet.getOrigin().equals("ReplaceTask"))
+                        || Set.of("ReplaceTask", "DismissProblem").contains(changeSet.getOrigin()))
                 .filter(change -> !change.getObject().hasSharedImage())
                 .limit(MAX_SUBJECTS)
                 .toList();
@@ -114,6 +115,7 @@ final class Audit {
             case Task task -> SlotNames.of(state, task);
             case Stack stack -> stack.getId();
             case FollowedStack stack -> stack.getId();
+            case DeployRecord deploy -> deploy.getId();
             case Volume volume -> volume.getId();
             case ClusterVolume volume -> volume.getId();
             case StorageOperation operation ->

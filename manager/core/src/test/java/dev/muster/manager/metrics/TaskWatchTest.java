@@ -5,12 +5,12 @@ import static dev.muster.manager.metrics.ClusterMetricsTest.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Timestamp;
+import dev.muster.api.Explained;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
-import dev.muster.manager.scheduler.WaitingReason;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;
@@ -155,6 +155,9 @@ class TaskWatchTest {
         "OTHER,no suitable node (1 node not available for new tasks)"
     })
     void readsWhatATaskWaitsForFromWhatTheSchedulerWrote(WaitingReason reason, String err) {
-        assertThat(WaitingReason.of(err)).isEqualTo(reason);
+        assertThat(WaitingReason.of(
+                        Explained.of(TaskStatus.newBuilder().setErr(err).build())
+                                .code()))
+                .isEqualTo(reason);
     }
 }

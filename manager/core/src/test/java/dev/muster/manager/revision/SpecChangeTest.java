@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.DnsConfig;
 import dev.muster.api.Durations;
+import dev.muster.api.Explained;
 import dev.muster.api.HealthConfig;
 import dev.muster.api.Limits;
 import dev.muster.api.Node;
 import dev.muster.api.Placement;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PullOptions;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.ResourceRequirements;
 import dev.muster.api.Resources;
@@ -85,13 +87,15 @@ class SpecChangeTest {
         var second = SpecChange.updated(created(), change(spec -> Specs.image(spec, "v2")), NOW)
                 .service();
         assertThat(second.getRevision()).isEqualTo(2);
-        var back = SpecChange.abandoned(second, "why").orElseThrow();
+        var back = SpecChange.abandoned(second, Explained.of(Code.OTHER, "why"), "why", Instant.EPOCH)
+                .orElseThrow();
         assertThat(back.revision()).isEmpty();
         assertThat(back.service().getRevision()).isEqualTo(1);
         assertThat(back.service().getSpec()).isEqualTo(V1);
         assertThat(back.service().hasPreviousSpec()).isFalse();
         assertThat(back.service().getUpdateStatus().getMessage()).isEqualTo("why");
-        assertThat(SpecChange.abandoned(back.service(), "again")).isEmpty();
+        assertThat(SpecChange.abandoned(back.service(), Explained.of(Code.OTHER, "again"), "again", Instant.EPOCH))
+                .isEmpty();
         var third = SpecChange.updated(back.service(), change(spec -> Specs.image(spec, "v3")), NOW);
         assertThat(third.service().getRevision()).isEqualTo(3);
     }

@@ -23,9 +23,10 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.csi.CsiReconciler;
+import dev.muster.manager.deploy.DeployReconciler;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.LoopDriver;
-import dev.muster.manager.notify.NotifyReconciler;
+import dev.muster.manager.membership.ManagerCountReconciler;
 import dev.muster.manager.orchestrator.Orchestrators;
 import dev.muster.manager.orchestrator.update.CanaryReconciler;
 import dev.muster.manager.revision.SpecChange;
@@ -154,7 +155,11 @@ public final class Simulation {
                         Allocators.loops(),
                         Schedulers.loops(),
                         StorageLoops.loops(),
-                        List.<ControlLoop>of(new CsiReconciler(), new CanaryReconciler(counts), new NotifyReconciler()))
+                        List.<ControlLoop>of(
+                                new CsiReconciler(),
+                                new CanaryReconciler(counts),
+                                new DeployReconciler(),
+                                new ManagerCountReconciler()))
                 .flatMap(List<ControlLoop>::stream)
                 .toList();
     }

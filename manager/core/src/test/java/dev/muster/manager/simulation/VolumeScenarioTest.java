@@ -114,6 +114,20 @@ class VolumeScenarioTest {
     }
 
     @Test
+    void aDatabaseOnADrainedNodeSaysHowItsDataCanMove() {
+        cluster.nodes(1);
+        cluster.create(database(1));
+        cluster.run(LONG);
+        hasData("node1");
+        cluster.availability("node1", Availability.AVAILABILITY_DRAIN);
+        cluster.run(LONG);
+        assertThat(reasons())
+                .singleElement()
+                .asString()
+                .contains("is drained; to take the data along: muster volume move dbdata");
+    }
+
+    @Test
     void aDatabaseThatIsSentElsewhereSaysWhereItsVolumeIs() {
         cluster.nodes(2);
         label("node1", "database");

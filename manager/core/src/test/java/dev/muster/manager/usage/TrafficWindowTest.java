@@ -44,6 +44,14 @@ class TrafficWindowTest {
     }
 
     @Test
+    void theLatestRequestsShowARecovery() {
+        assertThat(after(60, traffic("web", 10, 10, 1)).get("web").getRecovered())
+                .isFalse();
+        assertThat(after(10, traffic("web", 10, 0, 1)).get("web").getRecovered())
+                .isTrue();
+    }
+
+    @Test
     void countsOnlyTheTimeInWhichHeartbeatsArrived() {
         after(60, traffic("web", 500, 0, 1));
         second += 20;

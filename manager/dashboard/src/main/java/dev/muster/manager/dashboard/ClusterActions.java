@@ -5,10 +5,12 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterName;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.ControlCalls;
+import dev.muster.api.DismissProblemRequest;
 import dev.muster.api.Durations;
 import dev.muster.api.ExternalCa;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetClusterResponse;
+import dev.muster.api.HealthCalls;
 import dev.muster.api.Kind;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Node;
@@ -37,9 +39,17 @@ record ClusterActions(Calls calls) {
                         "join-commands",
                         Rule.of(UserRole.ADMIN, "JoinCommands", ObjectType.OBJECT),
                         (own, _) -> own.joinCommands())
+                .add("dismiss", HealthCalls.dismissProblem().rule(), ClusterActions::dismiss)
                 .add("rotate-token", ControlCalls.updateCluster().rule(), ClusterActions::rotateToken)
                 .add("rotate-root", ControlCalls.updateCluster().rule(), ClusterActions::rotateRoot)
                 .add("settings", ControlCalls.updateCluster().rule(), ClusterActions::settings);
+    }
+
+    private Done dismiss(Form form) {
+        calls.call(
+                HealthCalls.dismissProblem(),
+                DismissProblemRequest.newBuilder().setName(form.text("name")).build());
+        return new Done("The problem is dismissed.");
     }
 
     private GetClusterResponse cluster() {

@@ -2,14 +2,19 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ListServicesRequest;
+import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RemoveStackRequest;
+import dev.muster.api.RollBackStackRequest;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JteplanGenerated;
 import dev.muster.manager.dashboard.page.JtestackInputsGenerated;
+import dev.muster.manager.dashboard.page.JtestackRollbackGenerated;
+import dev.muster.manager.dashboard.view.PlanView;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.Recorded;
+import java.util.List;
 
 /** Actions on stacks. One request. */
 record StackActions(Calls calls) {
@@ -18,6 +23,11 @@ record StackActions(Calls calls) {
         actions.of(StackActions::new, "stack")
                 .add("preview", ControlCalls.applyStack().rule().recording(Recorded.NOTHING), StackActions::preview)
                 .add("deploy", ControlCalls.applyStack().rule(), StackActions::deploy)
+                .add(
+                        "plan-stack-rollback",
+                        ReleaseCalls.rollBackStack().rule().recording(Recorded.NOTHING),
+                        StackActions::planRollback)
+                .add("roll-back-stack", ReleaseCalls.rollBackStack().rule(), StackActions::rollBack)
                 .add("remove-stack", ControlCalls.removeStack().rule(), StackActions::remove);
     }
 
@@ -31,6 +41,26 @@ record StackActions(Calls calls) {
 
     private Done deploy(Form form) {
         return new Done(new Deployment(calls).deploy(form));
+    }
+
+    private static RollBackStackRequest.Builder rollback(Form form) {
+        return RollBackStackRequest.newBuilder().setName(form.text("stack")).setTo(form.number("to"));
+    }
+
+    private Html planRollback(Form form) {
+        var shown = calls.call(
+                ReleaseCalls.rollBackStack(), rollback(form).setDryRun(true).build());
+        var plan = PlanView.of(
+                shown.getPlan(), List.of(), List.of(), shown.getPlan().getPlanId());
+        return new Html(Pages.write(
+                out -> JtestackRollbackGenerated.render(out, null, form.text("stack"), shown.getTo(), plan)));
+    }
+
+    private Done rollBack(Form form) {
+        var done = calls.call(
+                ReleaseCalls.rollBackStack(),
+                rollback(form).setPlanId(form.text("plan")).build());
+        return new Done(form.text("stack") + " goes back to deploy " + done.getTo() + ".");
     }
 
     Done remove(Form form) {

@@ -144,7 +144,7 @@ class ImagesPageTest {
         name(NEW);
 
         for (var path : List.of("", "health", "images", "services/web")) {
-            assertThat(page(path)).as(path).contains("The shared image app:1 " + text + ".", "app:1</a> " + text);
+            assertThat(page(path)).as(path).contains("The shared image app:1</a> " + text);
         }
         var metrics = new Families();
         ImageMetrics.add(cluster.state(), metrics);

@@ -232,7 +232,7 @@ class ReleasePagesTest {
         create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=1"));
         cluster.update("web", spec -> Specs.constrained(Specs.image(spec, "v2"), "node.labels.a==b"));
         cluster.run(Duration.ofSeconds(30));
-        assertThat(page("")).contains("web needs attention", "A canary task waits");
+        assertThat(page("")).contains("web cannot start new tasks", "A canary task waits");
     }
 
     @Test

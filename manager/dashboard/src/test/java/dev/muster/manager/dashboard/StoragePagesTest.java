@@ -196,7 +196,7 @@ class StoragePagesTest {
         for (String path : List.of("", "health")) {
             assertThat(page(path))
                     .as(path)
-                    .contains("have 4 problems", "elm: wrong password", "elm: no rsync", "elm: locked", "elm: away");
+                    .contains("elm: wrong password", "elm: no rsync", "elm: locked", "elm: away");
         }
     }
 

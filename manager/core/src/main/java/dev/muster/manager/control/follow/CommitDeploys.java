@@ -185,7 +185,7 @@ record CommitDeploys(Transactions transactions, Stacks stacks, Git git, InstantS
     List<String> deploy(CommitFiles.Read read, Writer.Decision<FollowedStack> followed) {
         var request =
                 read.request().orElseThrow(() -> ControlFailure.invalid(String.join("\n", bounded(read.problems()))));
-        var response = stacks.apply(request, (state, changes) -> {
+        var response = stacks.apply(request, read.commit(), (state, changes) -> {
             var stack = followed.decide(state, changes).toBuilder()
                     .clearFailure()
                     .setDeployed(StackDrift.baseline(state, changes, request.getStack())

@@ -24,7 +24,7 @@ public record Routes(Transactions transactions, Supplier<Map<String, ServiceTraf
         var requests = traffic.get();
         return ListRoutesResponse.newBuilder()
                 .addAllRoutes(routes.stream()
-                        .map(one -> RouteStatuses.withErrors(one, requests))
+                        .map(one -> RouteStatuses.withErrors(state, one, requests, now))
                         .toList())
                 .setInternalRootPem(HostCertificates.issuer(state, HostCertificates.INTERNAL)
                         .getRootPem())

@@ -24,10 +24,10 @@ final class CanaryRules {
         if (request.getRun() != 0 && request.getRun() != service.getCanary().getRun()) {
             throw refusal(service, "has been updated again: look at its new canaries first");
         }
-        if (service.hasStopped() || !service.getCanary().hasRunningSince()) {
+        if (!service.hasStopped() && !service.getCanary().hasRunningSince()) {
             throw refusal(service, "cannot be promoted before all its canaries run and have opened their ports");
         }
-        return CanaryTrial.promoted(service, now);
+        return StoppedServices.withoutUpdate(CanaryTrial.promoted(service, now));
     }
 
     /** Ports and addresses belong to the whole service, so the stable tasks would lose their clients during the trial. */

@@ -1,5 +1,7 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -15,7 +17,7 @@ public final class PausedUpdates {
     private PausedUpdates() {}
 
     public static boolean isOnRequest(UpdateStatus status) {
-        return status.getMessage().endsWith(UpdateMessages.PAUSED_ON_REQUEST);
+        return Explained.of(status).is(Code.ON_REQUEST);
     }
 
     /** The service after a user has paused its update or rollback. */
@@ -23,10 +25,13 @@ public final class PausedUpdates {
         var status = service.getUpdateStatus().toBuilder();
         switch (status.getState()) {
             case UPDATING ->
-                status.setState(UpdateStatus.State.PAUSED).setMessage("update" + UpdateMessages.PAUSED_ON_REQUEST);
+                Explained.of(Code.ON_REQUEST, "update paused on request")
+                        .into(status)
+                        .setState(UpdateStatus.State.PAUSED);
             case ROLLBACK_STARTED ->
-                status.setState(UpdateStatus.State.ROLLBACK_PAUSED)
-                        .setMessage("rollback" + UpdateMessages.PAUSED_ON_REQUEST);
+                Explained.of(Code.ON_REQUEST, "rollback paused on request")
+                        .into(status)
+                        .setState(UpdateStatus.State.ROLLBACK_PAUSED);
             case PAUSED, ROLLBACK_PAUSED -> {}
             case UNKNOWN, COMPLETED, ROLLBACK_COMPLETED, UNRECOGNIZED ->
                 throw ControlFailure.precondition("service "
@@ -39,8 +44,7 @@ public final class PausedUpdates {
      * Adds details that the update loop does not store: why the update or rollback is paused, its progress, and what to do.
      */
     static Service explained(ClusterState state, Service service) {
-        var update = service.getUpdateStatus().getState();
-        if (update != UpdateStatus.State.PAUSED && update != UpdateStatus.State.ROLLBACK_PAUSED) {
+        if (!UpdateMessages.isPaused(service.getUpdateStatus())) {
             return service;
         }
         var explained = service.toBuilder();

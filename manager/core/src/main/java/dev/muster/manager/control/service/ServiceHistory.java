@@ -9,6 +9,7 @@ import dev.muster.api.ServiceVersion;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.difference.Differences;
+import dev.muster.manager.revision.Rejections;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -67,6 +68,9 @@ public final class ServiceHistory {
                     .setRevision(revision.getRevision())
                     .setCreatedAt(revision.getMeta().getCreatedAt())
                     .setCurrent(revision.getRevision() == service.getRevision());
+            Rejections.of(service, revision.getRevision())
+                    .filter(_ -> !version.getCurrent())
+                    .ifPresent(version::setRejected);
             if (revision.hasActor()) {
                 version.setActor(revision.getActor());
             }

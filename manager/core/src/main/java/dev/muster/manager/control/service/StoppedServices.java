@@ -1,5 +1,6 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.JobRun;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Replicas;
@@ -91,7 +92,10 @@ public final class StoppedServices {
         var stop = service.getStopped();
         return Optional.of("service " + name(service) + " was stopped by " + stop.getBy() + " at "
                 + Timestamps.instant(stop.getAt()).truncatedTo(ChronoUnit.SECONDS)
-                + ". Changes are stored, but no task runs until `muster service start " + name(service) + "`");
+                + ". Changes are stored, but no task runs until `muster service start " + name(service) + "`"
+                + (Canaries.isOpen(service)
+                        ? ". It then runs its previous version, and the new one as canaries, unless you promote them first"
+                        : ""));
     }
 
     private static String name(Service service) {

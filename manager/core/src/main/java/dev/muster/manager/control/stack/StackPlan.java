@@ -18,7 +18,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
-import dev.muster.api.UpdateStatus;
+import dev.muster.api.UpdateMessages;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.payload.PayloadVersions;
@@ -33,6 +33,7 @@ import dev.muster.manager.control.service.ServiceAdmission;
 import dev.muster.manager.control.service.Services;
 import dev.muster.manager.control.storage.ClusterVolumeRequests;
 import dev.muster.manager.difference.Differences;
+import dev.muster.manager.revision.Rejections;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -42,6 +43,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -69,12 +71,15 @@ final class StackPlan {
 
     private final Differences differences;
     private final ServiceActions serviceActions;
+    private final Optional<StackRollback> rollback;
+    private final List<Service> deployed = new ArrayList<>();
 
     /**
      * @param actions in the order in which people expect them to be carried out
      * @param notes effects that the user may not expect
+     * @param services the stack's, as the deploy leaves them
      */
-    record Decided(List<StackAction> actions, List<String> notes) {}
+    record Decided(List<StackAction> actions, List<String> notes, List<Service> services) {}
 
     /** @param showsValues whether to show values that may be passwords */
     StackPlan(
@@ -82,11 +87,13 @@ final class StackPlan {
             ChangeSetBuilder changes,
             StackSpec stack,
             boolean showsValues,
+            Optional<StackRollback> rollback,
             Instant now,
             RandomGenerator random) {
         this.state = state;
         this.changes = changes;
         this.stack = stack;
+        this.rollback = rollback;
         this.now = now;
         this.random = random;
         this.versions = new PayloadVersions(state, changes);
@@ -138,19 +145,33 @@ final class StackPlan {
         followers(services);
         dependencies(services);
         if (!prune) {
-            return new Decided(actions, notes);
+            return decided();
         }
         // Done last, because only now is it known which objects the services use.
-        var leftovers = new StackPrune(state, changes, stack, staying.values());
+        var leftovers = new StackPrune(state, changes, stack, staying.values(), this::mayRemove);
         actions.addAll(leftovers.decide());
         notes.addAll(leftovers.kept());
-        return new Decided(actions, notes);
+        return decided();
+    }
+
+    private Decided decided() {
+        return new Decided(
+                actions,
+                notes,
+                deployed.stream()
+                        .filter(service -> ownership.owns(service.getSpec().getAnnotations()))
+                        .toList());
+    }
+
+    private boolean mayRemove(String name) {
+        return rollback.map(back -> back.removes(name)).orElse(true);
     }
 
     private void pruneServices() {
         for (var service : state.services().values()) {
             var name = service.getSpec().getAnnotations().getName();
             if (!service.getPendingDelete()
+                    && mayRemove(name)
                     && StackCheck.in(stack.getNamespace(), service.getSpec().getAnnotations())
                     && stack.getServicesList().stream()
                             .noneMatch(spec -> spec.getAnnotations().getName().equalsIgnoreCase(name))) {
@@ -249,7 +270,7 @@ final class StackPlan {
             boolean stays = state.idNamed(Kind.KIND_SERVICE, name)
                     .filter(staying::containsKey)
                     .isPresent();
-            if (stays && done.add(Names.key(name))) {
+            if (stays && rollback.filter(back -> back.leaves(name)).isEmpty() && done.add(Names.key(name))) {
                 service(spec);
             }
         }
@@ -278,8 +299,12 @@ final class StackPlan {
             var stored = state.serviceNamed(name);
             new ServiceAdmission(state, staying.values(), references, hasIngress()).require(resolved, stored);
             if (stored.isEmpty()) {
-                var created =
-                        Services.put(state, changes, SpecChange.created(state, Ids.create(random), resolved, now));
+                var change = SpecChange.created(state, Ids.create(random), resolved, now);
+                var created = Services.put(
+                        state,
+                        changes,
+                        rollback.map(back -> back.created(change)).orElse(change));
+                deployed.add(created);
                 staying.put(created.getId(), created);
                 actions.add(serviceActions.of(StackAction.Action.CREATE, created));
             } else {
@@ -308,20 +333,26 @@ final class StackPlan {
             next.clearEndpoint();
         }
         staying.put(stored.getId(), next.build());
-        if (Replicas.sameSpec(wanted, stored.getSpec()) && !paused(stored)) {
+        // From now on, the result of the deploy says whether an earlier rollback is still a problem.
+        var closed = Rejections.closed(stored);
+        if (Replicas.sameSpec(wanted, stored.getSpec()) && (!paused(stored) || rollback.isPresent())) {
+            if (Rejections.open(stored).isPresent()) {
+                changes.update(closed);
+            }
+            deployed.add(stored);
             actions.add(serviceActions.of(StackAction.Action.UNCHANGED, stored));
             return;
         }
-        var changed = Services.put(state, changes, Services.changed(state, stored, wanted, now));
+        var change = rollback.flatMap(back -> back.change(closed, wanted, now))
+                .orElseGet(() -> Services.changed(state, closed, wanted, now));
+        var changed = Services.put(state, changes, change);
+        deployed.add(changed);
         actions.add(serviceActions.of(StackAction.Action.UPDATE, changed));
     }
 
     /** Deploying again resumes a paused update, and tries a failed pre_start again. */
     private static boolean paused(Service service) {
-        var update = service.getUpdateStatus().getState();
-        return update == UpdateStatus.State.PAUSED
-                || update == UpdateStatus.State.ROLLBACK_PAUSED
-                || Hooks.hasFailed(service);
+        return UpdateMessages.isPaused(service.getUpdateStatus()) || Hooks.hasFailed(service);
     }
 
     private void create(Message object, Kind kind, String name, String id) {

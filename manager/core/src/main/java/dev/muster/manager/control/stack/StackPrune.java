@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,15 +37,22 @@ final class StackPrune {
     private final StackSpec stack;
 
     private final Collection<Service> staying;
+    private final Predicate<String> removable;
     private final List<StackAction> actions = new ArrayList<>();
     private final List<String> kept = new ArrayList<>();
 
     /** @param staying the services that exist after the deploy */
-    StackPrune(ClusterState state, ChangeSetBuilder changes, StackSpec stack, Collection<Service> staying) {
+    StackPrune(
+            ClusterState state,
+            ChangeSetBuilder changes,
+            StackSpec stack,
+            Collection<Service> staying,
+            Predicate<String> removable) {
         this.state = state;
         this.changes = changes;
         this.stack = stack;
         this.staying = staying;
+        this.removable = removable;
     }
 
     List<StackAction> decide() {
@@ -77,6 +85,7 @@ final class StackPrune {
 
     private boolean isLeftOver(ObjectKey key, Annotations annotations) {
         if (!StackCheck.in(stack.getNamespace(), annotations)
+                || !removable.test(annotations.getName())
                 || named(key.kind()).contains(Names.key(annotations.getName()))) {
             return false;
         }

@@ -6,6 +6,7 @@ import dev.muster.api.Stack;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;
+import dev.muster.manager.state.StackDeploys;
 import dev.muster.stack.StackTexts;
 import java.util.Optional;
 
@@ -16,36 +17,41 @@ final class StackRecords {
     private StackRecords() {}
 
     /**
-     * A deploy without files is recorded only if an older record exists, whose files would otherwise seem to belong to
-     * it.
+     * Returns the files and their inputs. A deploy without files is recorded only if an older record exists, whose files
+     * would otherwise seem to belong to it.
      */
-    static void keep(ClusterState state, ChangeSetBuilder changes, ApplyStackRequest request) {
+    static Stack keep(ClusterState state, ChangeSetBuilder changes, ApplyStackRequest request) {
         var name = request.getStack().getNamespace();
-        var stored = Optional.ofNullable(state.stacks().get(name));
-        if (!FeatureLevels.keepsStackFiles(state) || (request.getFilesCount() == 0 && stored.isEmpty())) {
-            return;
-        }
-        var record = stored.map(Stack::toBuilder)
-                .orElseGet(() -> Stack.newBuilder().setId(name))
-                .clearFiles()
-                .clearVariables()
-                .clearInputs()
-                .addAllFiles(StackTexts.bounded(request.getFilesList()))
-                .setActor(changes.actor().orElseGet(Actor::getDefaultInstance));
+        var sources = Stack.newBuilder().addAllFiles(StackTexts.bounded(request.getFilesList()));
         if (request.hasVariables() && request.getVariables().getSerializedSize() <= StackTexts.MAX_BYTES) {
-            record.setVariables(request.getVariables());
+            sources.setVariables(request.getVariables());
         }
         if (request.hasInputs() && FeatureLevels.keepsStackInputs(state) && StackTexts.fits(request.getInputs())) {
-            record.setInputs(request.getInputs());
+            sources.setInputs(request.getInputs());
         }
-        if (stored.isPresent()) {
-            changes.update(record.build());
-        } else {
+        if (FeatureLevels.keepsStackFiles(state)
+                && (request.getFilesCount() > 0 || state.stacks().containsKey(name))) {
+            restore(state, changes, name, sources.build());
+        }
+        return sources.build();
+    }
+
+    /** Makes these the stack's files, from which the next edit begins. */
+    static void restore(ClusterState state, ChangeSetBuilder changes, String name, Stack sources) {
+        var record = sources.toBuilder()
+                .setId(name)
+                .clearMeta()
+                .setActor(changes.actor().orElseGet(Actor::getDefaultInstance));
+        var stored = state.stacks().get(name);
+        if (stored == null) {
             changes.create(record.build());
+        } else {
+            changes.update(record.setMeta(stored.getMeta()).build());
         }
     }
 
     static void forget(ClusterState state, ChangeSetBuilder changes, String name) {
         Optional.ofNullable(state.stacks().get(name)).ifPresent(changes::delete);
+        StackDeploys.of(state, name).forEach(changes::delete);
     }
 }

@@ -2,12 +2,17 @@ package dev.muster.manager.control.stack;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackResponse;
+import dev.muster.api.DeployRecord;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.RemoveStackResponse;
+import dev.muster.api.RollBackStackRequest;
+import dev.muster.api.RollBackStackResponse;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
+import dev.muster.api.StackHistoryRequest;
+import dev.muster.api.StackHistoryResponse;
 import dev.muster.api.StackSpec;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.payload.Payload;
@@ -22,11 +27,13 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.storage.VolumePolicies;
+import dev.muster.manager.write.Writer;
 import dev.muster.stack.label.LabelPlace;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -47,7 +54,7 @@ public final class Stacks {
 
     /** A deploy by hand. */
     public ApplyStackResponse apply(ApplyStackRequest request) {
-        var response = apply(request, (_, _) -> {}).toBuilder();
+        var response = apply(request, "", (_, _) -> {}).toBuilder();
         if (response.getActionsList().stream().anyMatch(action -> action.getAction() != StackAction.Action.UNCHANGED)) {
             UndoneChanges.ofStack(transactions.afterwards(), request.getStack().getNamespace())
                     .ifPresent(response::addWarnings);
@@ -55,8 +62,9 @@ public final class Stacks {
         return response.build();
     }
 
-    /** The same with an addition to the deploy's change set, which may also refuse the deploy by throwing. */
-    public ApplyStackResponse apply(ApplyStackRequest request, BiConsumer<ClusterState, ChangeSetBuilder> addition) {
+    /** The same for a commit, with an addition to the change set, which may also refuse the deploy by throwing. */
+    public ApplyStackResponse apply(
+            ApplyStackRequest request, String commit, BiConsumer<ClusterState, ChangeSetBuilder> addition) {
         var labelled =
                 request.toBuilder().setStack(labelled(request.getStack())).build();
         StackCheck.check(labelled.getStack());
@@ -76,10 +84,22 @@ public final class Stacks {
                         (state, changes) ->
                                 plan(state, changes, labelled).decide(decided.services(), labelled.getPrune()))
                 : transactions.commit("ApplyStack", (state, changes) -> {
-                    StackRecords.keep(state, changes, labelled);
+                    var sources = StackRecords.keep(state, changes, labelled);
                     var done = plan(state, changes, labelled).decide(decided.services(), labelled.getPrune());
                     PlanIds.require(state, labelled, done.actions(), decided.services());
                     addition.accept(state, changes);
+                    var spec = labelled.getStack().toBuilder()
+                            .clearSecrets()
+                            .clearConfigs()
+                            .clearServices()
+                            .addAllServices(decided.services());
+                    new DeployHistory(state, changes, spec.getNamespace())
+                            .add(
+                                    DeployRecord.newBuilder()
+                                            .setSpec(spec)
+                                            .setSources(sources)
+                                            .setCommit(commit),
+                                    done);
                     return done;
                 });
         var response = ApplyStackResponse.newBuilder()
@@ -127,7 +147,8 @@ public final class Stacks {
     }
 
     private StackPlan plan(ClusterState state, ChangeSetBuilder changes, ApplyStackRequest request) {
-        return new StackPlan(state, changes, request.getStack(), request.getShowValues(), clock.instant(), random);
+        return new StackPlan(
+                state, changes, request.getStack(), request.getShowValues(), Optional.empty(), clock.instant(), random);
     }
 
     private ChangeSetBuilder scratch() {
@@ -207,6 +228,23 @@ public final class Stacks {
                 .setName(name)
                 .setId(id)
                 .build();
+    }
+
+    public StackHistoryResponse history(StackHistoryRequest request) {
+        StackCheck.namespace(request.getName());
+        return StackHistoryResponse.newBuilder()
+                .addAllDeploys(DeployHistory.shown(transactions.read(), request.getName(), clock.instant()))
+                .build();
+    }
+
+    public RollBackStackResponse rollBack(RollBackStackRequest request) {
+        StackCheck.namespace(request.getName());
+        Writer.Decision<RollBackStackResponse> decision =
+                (state, changes) -> StackRollback.to(state, request.getName(), request.getTo())
+                        .decide(changes, request.getPlanId(), random);
+        return request.getDryRun()
+                ? transactions.dryRun(transactions.read(), this::scratch, decision)
+                : transactions.commit("RollbackStack", decision);
     }
 
     public KeptStack kept(String stack) {

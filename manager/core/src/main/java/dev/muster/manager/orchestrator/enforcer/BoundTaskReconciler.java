@@ -1,6 +1,7 @@
 package dev.muster.manager.orchestrator.enforcer;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Explained;
 import dev.muster.api.Kind;
 import dev.muster.api.Task;
 import dev.muster.manager.loop.ControlLoop;
@@ -44,7 +45,7 @@ public final class BoundTaskReconciler implements ControlLoop {
             var reason = bound.reason(task);
             var next = task.toBuilder().setAwaitsNode(reason.isPresent());
             if (reason.isPresent() || task.getAwaitsNode()) {
-                next.getStatusBuilder().setErr(reason.orElse(""));
+                reason.orElse(Explained.NONE).into(next.getStatusBuilder());
             }
             if (!next.build().equals(task)) {
                 changeSets.add(

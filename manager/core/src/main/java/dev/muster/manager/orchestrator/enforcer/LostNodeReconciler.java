@@ -1,8 +1,10 @@
 package dev.muster.manager.orchestrator.enforcer;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Explained;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -102,12 +104,12 @@ public final class LostNodeReconciler implements ControlLoop {
 
     private static Task orphaned(Task task, Instant now) {
         return task.toBuilder()
-                .setStatus(task.getStatus().toBuilder()
+                .setStatus(Explained.of(Code.NODE_DOWN, task.getNodeId(), "its node has been down for 24 hours")
+                        .into(task.getStatus().toBuilder())
                         .setState(TaskState.TASK_ORPHANED)
                         .setTimestamp(Timestamps.of(now))
                         .setAppliedAt(Timestamps.of(now))
-                        .setMessage("orphaned")
-                        .setErr("its node has been down for 24 hours"))
+                        .setMessage("orphaned"))
                 .build();
     }
 }

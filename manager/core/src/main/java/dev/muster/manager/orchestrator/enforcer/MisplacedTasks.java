@@ -1,9 +1,11 @@
 package dev.muster.manager.orchestrator.enforcer;
 
 import dev.muster.api.Availability;
+import dev.muster.api.Explained;
 import dev.muster.api.GenericResource;
 import dev.muster.api.Hooks;
 import dev.muster.api.Node;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
 import dev.muster.manager.orchestrator.slot.Mode;
@@ -26,13 +28,14 @@ import java.util.TreeMap;
  * same way. Caches its results; one thread, one pass.
  */
 final class MisplacedTasks {
-    private static final String DRAINED = "";
-    private static final String REQUESTED = "";
-    private static final String CONSTRAINTS = "assigned node no longer meets constraints";
-    private static final String RESOURCES = "assigned node no longer has the resources that are reserved";
+
+    private static final Explained CONSTRAINTS =
+            Explained.of(Code.CONSTRAINTS_NO_LONGER_MET, "assigned node no longer meets constraints");
+    private static final Explained RESOURCES =
+            Explained.of(Code.RESOURCES_NO_LONGER_FREE, "assigned node no longer has the resources that are reserved");
 
     private final ClusterState state;
-    private final Map<String, Map<String, String>> byNode = new HashMap<>();
+    private final Map<String, Map<String, Explained>> byNode = new HashMap<>();
     private final Map<List<String>, Constraints> constraints = new HashMap<>();
 
     MisplacedTasks(ClusterState state) {
@@ -43,17 +46,13 @@ final class MisplacedTasks {
      * The ids of the node's tasks that have to go, each with the reason; the reason is empty if the node is drained, or
      * if a user has asked for the replacement.
      */
-    Map<String, String> on(String nodeId) {
+    Map<String, Explained> on(String nodeId) {
         return byNode.computeIfAbsent(nodeId, this::find);
     }
 
     /** Whether a user or a rebalancing wants the task replaced. */
     static boolean isRequested(Task task) {
         return task.getReplaceRequested() || !task.getMoveTo().isEmpty();
-    }
-
-    static boolean isReason(String text) {
-        return text.equals(CONSTRAINTS) || text.equals(RESOURCES);
     }
 
     boolean include(Task task) {
@@ -81,27 +80,27 @@ final class MisplacedTasks {
                 || isExcluded(task, node);
     }
 
-    private Map<String, String> find(String nodeId) {
+    private Map<String, Explained> find(String nodeId) {
         var node = state.node(nodeId);
         if (NodeEligibility.unreachable(node)) {
             return Map.of();
         }
-        var misplaced = new TreeMap<String, String>();
+        var misplaced = new TreeMap<String, Explained>();
         switch (node.orElseThrow().getSpec().getAvailability()) {
             case AVAILABILITY_DRAIN ->
                 state.tasksByNode(nodeId).values().stream()
                         .filter(task -> SlotTasks.isPlaced(task) && !staysWithNode(task))
-                        .forEach(task -> misplaced.put(task.getId(), DRAINED));
+                        .forEach(task -> misplaced.put(task.getId(), Explained.NONE));
             case AVAILABILITY_ACTIVE -> measure(node.orElseThrow(), misplaced);
             case AVAILABILITY_PAUSE, UNRECOGNIZED -> {}
         }
         state.tasksByNode(nodeId).values().stream()
                 .filter(task -> isRequested(task) && SlotTasks.isPlaced(task))
-                .forEach(task -> misplaced.putIfAbsent(task.getId(), REQUESTED));
+                .forEach(task -> misplaced.putIfAbsent(task.getId(), Explained.NONE));
         return misplaced;
     }
 
-    private void measure(Node node, Map<String, String> misplaced) {
+    private void measure(Node node, Map<String, Explained> misplaced) {
         // A node that has not said what it has is not known to have too little.
         boolean described = node.getDescription().hasResources();
         var free = FreeResources.of(node);

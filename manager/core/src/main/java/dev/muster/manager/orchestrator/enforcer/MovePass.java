@@ -2,6 +2,8 @@ package dev.muster.manager.orchestrator.enforcer;
 
 import dev.muster.api.Canaries;
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -116,9 +118,9 @@ final class MovePass {
                 && task.getJobIteration() == service.getJobStatus().getIteration();
     }
 
-    private void move(Service service, Task task, String reason) {
+    private void move(Service service, Task task, Explained reason) {
         var earliest = Timestamps.instant(task.getMeta().getCreatedAt()).plus(MIN_STAY);
-        if (!reason.isEmpty() && earliest.isAfter(now)) {
+        if (!reason.is(Code.NONE) && earliest.isAfter(now)) {
             wakeAt(earliest);
             return;
         }
@@ -151,7 +153,7 @@ final class MovePass {
     }
 
     /** The start loop stops the task when its successor is prepared. This method only ends a wait that is in vain. */
-    private void prepareFirst(Service service, Task task, List<Task> others, String reason) {
+    private void prepareFirst(Service service, Task task, List<Task> others, Explained reason) {
         if (others.isEmpty() && task.getSuccessor().isEmpty() && StopFirst.canWait(state, task)) {
             var successor = replacements.after(service, task, now).build();
             propose(change().create(successor)
@@ -168,7 +170,7 @@ final class MovePass {
         }
     }
 
-    private void stopFirst(Service service, Task task, List<Task> others, String reason) {
+    private void stopFirst(Service service, Task task, List<Task> others, Explained reason) {
         var changes = change().update(stopped(task, reason));
         var stuck = replacements.stuckBeside(service, task);
         boolean covered = others.stream()
@@ -223,7 +225,7 @@ final class MovePass {
                                         .isAfter(now)));
     }
 
-    private void awaitSuccessor(Service service, Task task, Task successor, String reason) {
+    private void awaitSuccessor(Service service, Task task, Task successor, Explained reason) {
         boolean placed = !TaskStates.before(successor.getStatus().getState(), TaskState.TASK_ASSIGNED);
         var until = Timestamps.instant(successor.getMeta().getCreatedAt())
                 .plus(placed ? TIMEOUT_FOR_NODE : TIMEOUT_FOR_SCHEDULER);
@@ -243,8 +245,8 @@ final class MovePass {
             return;
         }
         var staying = task.toBuilder().clearSuccessor().clearStopsFirstSince();
-        if (MisplacedTasks.isReason(task.getStatus().getErr())) {
-            staying.getStatusBuilder().clearErr();
+        if (Explained.of(task).is(Code.CONSTRAINTS_NO_LONGER_MET, Code.RESOURCES_NO_LONGER_FREE)) {
+            Explained.NONE.into(staying.getStatusBuilder());
         }
         var changes = change().update(staying.build());
         others.forEach(other -> changes.update(NewTasks.desire(other, TaskState.TASK_SHUTDOWN)));
@@ -266,15 +268,15 @@ final class MovePass {
                 && (!misplaced.include(other) || other.getId().compareTo(task.getId()) < 0);
     }
 
-    private static Task stopped(Task task, String reason) {
+    private static Task stopped(Task task, Explained reason) {
         return explained(NewTasks.desire(task, TaskState.TASK_SHUTDOWN), reason);
     }
 
-    private static Task explained(Task task, String reason) {
-        return reason.isEmpty()
+    private static Task explained(Task task, Explained reason) {
+        return reason.is(Code.NONE)
                 ? task
                 : task.toBuilder()
-                        .setStatus(task.getStatus().toBuilder().setErr(reason))
+                        .setStatus(reason.into(task.getStatus().toBuilder()))
                         .build();
     }
 

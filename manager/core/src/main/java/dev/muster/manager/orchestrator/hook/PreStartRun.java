@@ -1,7 +1,10 @@
 package dev.muster.manager.orchestrator.hook;
 
+import dev.muster.api.Explained;
 import dev.muster.api.Hooks;
 import dev.muster.api.PreStartStatus;
+import dev.muster.api.Reason.Code;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -20,6 +23,7 @@ import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.stack.grammar.GoDuration;
+import dev.muster.stack.label.AutoscaleSpec;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -99,9 +103,9 @@ final class PreStartRun {
             changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE));
             write(status.toBuilder().clearTaskId());
         } else if (isLost(task)) {
-            stop(task, "its node was lost, so its result is unknown");
+            stop(task, Explained.of(Code.NODE_DOWN, task.getNodeId(), "its node was lost, so its result is unknown"));
         } else if (service.hasStopped()) {
-            stop(task, "the service was stopped");
+            stop(task, Explained.of(Code.ON_REQUEST, "the service was stopped"));
         } else if (started && !task.hasHookStartedAt()) {
             changes.update(task.toBuilder().setHookStartedAt(Timestamps.of(now)).build());
         } else {
@@ -124,16 +128,18 @@ final class PreStartRun {
         var error = task.getStatus().getErr();
         stop(
                 task,
-                "it did not " + (started ? "end" : "start") + " within " + GoDuration.format(limit)
-                        + (error.isEmpty() ? "" : ": " + error));
+                Explained.of(
+                        Code.PRE_START_FAILED,
+                        "it did not " + (started ? "end" : "start") + " within " + GoDuration.format(limit)
+                                + (error.isEmpty() ? "" : ": " + error)));
     }
 
-    private void stop(Task task, String reason) {
+    private void stop(Task task, Explained reason) {
         var stopped = task.toBuilder().setDesiredState(TaskState.TASK_SHUTDOWN);
-        stopped.getStatusBuilder().setErr(reason);
+        reason.into(stopped.getStatusBuilder());
         changes.update(stopped.build());
         if (isCurrent(task)) {
-            fail(reason);
+            fail(reason.text());
         }
     }
 
@@ -181,13 +187,20 @@ final class PreStartRun {
 
     private void pause(UpdateStatus.State paused, String message) {
         var next = service.toBuilder();
-        next.getUpdateStatusBuilder().setState(paused).setMessage(message);
+        Explained.of(Code.PRE_START_FAILED, message)
+                .into(next.getUpdateStatusBuilder())
+                .setState(paused);
         changes.update(next.build());
     }
 
     private void rollBack() {
-        var message = "update rolled back: " + status.getErr();
-        changes.update(SpecChange.abandoned(service, message).orElseThrow().service())
+        long replicas = Replicas.of(service.getPreviousSpec());
+        boolean scales = replicas != Replicas.of(service.getSpec()) && !AutoscaleSpec.LABEL.isIn(service.getSpec());
+        var message = "update rolled back: " + status.getErr()
+                + (scales ? "; the number of replicas is " + replicas + " again" : "");
+        changes.update(SpecChange.abandoned(service, Explained.of(Code.PRE_START_FAILED, message), status.getErr(), now)
+                        .orElseThrow()
+                        .service())
                 .automatic(ACTION, service, message);
     }
 

@@ -1,7 +1,9 @@
 package dev.muster.manager.orchestrator.job;
 
 import dev.muster.api.Availability;
+import dev.muster.api.Explained;
 import dev.muster.api.Hooks;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -83,7 +85,9 @@ record RunOutcome(String failure, String failedTask, Optional<Instant> at) {
     private static String reason(ClusterState state, Task task) {
         var status = task.getStatus();
         var what = SlotTasks.endedByItself(task)
-                ? status.getErr().lines().findFirst().orElse(TaskStates.display(status.getState()))
+                ? Explained.of(status).is(Code.EXITED)
+                        ? "exit code " + Explained.of(status).subject()
+                        : status.getErr().lines().findFirst().orElse(TaskStates.display(status.getState()))
                 : "the task lost its node";
         return "on " + NodeName.of(state, task.getNodeId()) + ": " + what;
     }

@@ -2,13 +2,16 @@ package dev.muster.manager.orchestrator.reaper;
 
 import com.google.protobuf.Message;
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Config;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
+import dev.muster.api.Secret;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.StackDeploys;
 import dev.muster.manager.state.StoredObjects;
 import dev.muster.manager.state.Touched;
 import java.time.Instant;
@@ -20,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Deletes earlier versions of secrets and configs that nothing needs any more: no service uses them, none would after a
- * rollback, and no task is made from a revision that names them. Older revisions do not keep them: a rollback to such a
+ * rollback, no task is made from a revision that names them, and no deploy in the history of their stack has them. Older revisions do not keep them: a rollback to such a
  * revision gets the current versions. The current version of each name stays, used or not, because a user created it.
  */
 public final class VersionReconciler implements ControlLoop {
@@ -46,6 +49,7 @@ public final class VersionReconciler implements ControlLoop {
     private static Collection<Message> candidates(ClusterState state, Touched touched) {
         if (touched.touches(Kind.KIND_REVISION)
                 || touched.touches(Kind.KIND_SERVICE)
+                || touched.touches(Kind.KIND_DEPLOY)
                 || touched.touches(Kind.KIND_SECRET)
                 || touched.touches(Kind.KIND_CONFIG)) {
             return Stream.of(Kind.KIND_SECRET, Kind.KIND_CONFIG)
@@ -69,7 +73,11 @@ public final class VersionReconciler implements ControlLoop {
             return false;
         }
         ObjectKey key = StoredObjects.key(object);
+        var annotations = object instanceof Secret secret
+                ? secret.getSpec().getAnnotations()
+                : ((Config) object).getSpec().getAnnotations();
         return state.servicesUsing(key).isEmpty()
+                && !StackDeploys.keep(state, annotations, key.id())
                 && state.revisionsUsing(key).values().stream()
                         .noneMatch(revision -> state.service(revision.getServiceId())
                                 .filter(service -> KeptRevisions.inUse(state, service, revision))

@@ -3,7 +3,9 @@ package dev.muster.manager.orchestrator.update;
 import dev.muster.api.Canaries;
 import dev.muster.api.CanaryCounts;
 import dev.muster.api.CanaryStatus;
+import dev.muster.api.Explained;
 import dev.muster.api.Listening;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
@@ -16,6 +18,7 @@ import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.PassLimit;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.revision.CanaryTrial;
+import dev.muster.manager.revision.Rejections;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -101,8 +104,9 @@ final class CanaryRun {
         var obstacle = canaries.values().stream()
                 .filter(SlotTasks::isPlaceless)
                 .findFirst()
-                .map(task -> (Dependencies.isWaiting(task) ? "" : "waits for a node: ")
-                        + task.getStatus().getErr());
+                .map(task -> Explained.of(task)
+                        .withText((Dependencies.isWaiting(task) ? "" : "waits for a node: ")
+                                + task.getStatus().getErr()));
         return report(UpdateMessages.withObstacle("update starts its canaries", obstacle));
     }
 
@@ -124,23 +128,26 @@ final class CanaryRun {
                         .build()));
     }
 
-    private Optional<String> failure(Task task) {
+    private Optional<Explained> failure(Task task) {
         if (SlotTasks.endedByItself(task)) {
-            return Optional.of("failure or early termination of task " + task.getId());
+            return Optional.of(Explained.of(
+                    Code.TASK_FAILED, task.getId(), "failure or early termination of task " + task.getId()));
         }
         // Such a canary gets no clients, so it would never show an error.
         boolean deaf = task.getStatus().getListening() == Listening.LISTENING_CLOSED
                 && SlotTasks.around(state, service, task).living().stream()
                         .anyMatch(old ->
                                 TaskStates.up(old) && old.getStatus().getListening() == Listening.LISTENING_OPEN);
-        return deaf ? Optional.of("closed ports of task " + task.getId()) : Optional.empty();
+        return deaf
+                ? Optional.of(Explained.of(Code.TASK_FAILED, task.getId(), "closed ports of task " + task.getId()))
+                : Optional.empty();
     }
 
-    private Optional<String> tooManyErrors() {
+    private Optional<Explained> tooManyErrors() {
         double excess = percent(counts.getErrors(), counts.getRequests())
                 - percent(counts.getStableErrors(), counts.getStableRequests());
         return counts.getRequests() >= MIN_REQUESTS && excess > settings.errorsPercent()
-                ? Optional.of("errors: " + comparison())
+                ? Optional.of(Explained.of(Code.CANARY_ERRORS, "errors: " + comparison()))
                 : Optional.empty();
     }
 
@@ -153,17 +160,21 @@ final class CanaryRun {
                 + counts.getStableErrors() + " of " + counts.getStableRequests();
     }
 
-    private Decision rollBack(String fault) {
+    private Decision rollBack(Explained fault) {
         tasks.living().forEach(task -> changes.update(CanaryTasks.stopped(task)));
         var obstacle = RollbackObstacle.of(state, service);
         if (obstacle.isEmpty()) {
-            var back = SpecChange.abandoned(service, "update rolled back due to " + fault)
+            var cause = fault.is(Code.TASK_FAILED) ? Rejections.ofTask(state, fault.subject()) : comparison();
+            var back = SpecChange.abandoned(
+                            service, fault.withText("update rolled back due to " + fault.text()), cause, now)
                     .orElseThrow();
-            return Decision.propose(changes.update(back.service()).automatic("RollbackService", service, fault));
+            return Decision.propose(changes.update(back.service()).automatic("RollbackService", service, fault.text()));
         }
-        var reason = fault + ": cannot roll back service because " + obstacle.get();
+        var reason = fault.text() + ": cannot roll back service because " + obstacle.get();
         var next = service.toBuilder().setCanary(status.clearRunningSince());
-        next.getUpdateStatusBuilder().setState(UpdateStatus.State.PAUSED).setMessage("update paused due to " + reason);
+        fault.withText("update paused due to " + reason)
+                .into(next.getUpdateStatusBuilder())
+                .setState(UpdateStatus.State.PAUSED);
         return Decision.propose(changes.update(next.build()).automatic("PauseUpdate", service, reason));
     }
 
@@ -195,13 +206,17 @@ final class CanaryRun {
     }
 
     private Decision report(String message) {
+        return report(Explained.NONE.withText(message));
+    }
+
+    private Decision report(Explained message) {
         if (!counts.equals(status.getCounts())
                 && !now.isBefore(Timestamps.instant(status.getCountedAt()).plus(STORE_INTERVAL))) {
             status.setCounts(counts).setCountedAt(Timestamps.of(now));
         }
         var next = service.toBuilder().setCanary(status);
         if (!paused) {
-            next.setUpdateStatus(CanaryTrial.updating(service, message, now));
+            next.setUpdateStatus(message.into(CanaryTrial.updating(service, now)));
         }
         if (!next.build().equals(service)) {
             changes.update(next.build());

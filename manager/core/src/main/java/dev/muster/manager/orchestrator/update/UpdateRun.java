@@ -1,5 +1,7 @@
 package dev.muster.manager.orchestrator.update;
 
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -14,6 +16,7 @@ import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.update.SlotProgress.Stage;
+import dev.muster.manager.revision.Rejections;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -107,9 +110,9 @@ final class UpdateRun {
         if (started.failedTooOften()) {
             return giveUp(started);
         }
-        var obstacle = dirty.isEmpty() ? Optional.<String>empty() : Dependencies.obstacle(state, service);
+        var obstacle = dirty.isEmpty() ? Optional.<Explained>empty() : Dependencies.obstacle(state, service);
         boolean more = beginSlots(started, dirty, obstacle.isPresent());
-        var awaited = more ? obstacle : Optional.<String>empty();
+        var awaited = more ? obstacle : Optional.<Explained>empty();
         if (!more && isDone(started, slots)) {
             if (!hasOnlyFailed(started, slots)) {
                 return complete(started);
@@ -117,9 +120,8 @@ final class UpdateRun {
             awaited = Optional.of(UpdateMessages.NONE_HAS_RUN);
         }
         started.nextRetry(now).ifPresent(retry -> decision = decision.orWakeAt(retry));
-        var status = service.getUpdateStatus().toBuilder()
-                .setMessage(
-                        UpdateMessages.withObstacle(service.getUpdateStatus().getMessage(), awaited))
+        var status = UpdateMessages.withObstacle(service.getUpdateStatus().getMessage(), awaited)
+                .into(service.getUpdateStatus().toBuilder())
                 .build();
         return status.equals(service.getUpdateStatus()) ? decided() : write(status, service.getUpdateProgress());
     }
@@ -259,15 +261,20 @@ final class UpdateRun {
             return pause(failures, "update paused" + cause + ": cannot roll back service because " + obstacle.get());
         }
         var message = "update rolled back" + cause;
-        var back = SpecChange.abandoned(service, message).orElseThrow();
+        var back = SpecChange.abandoned(
+                        service,
+                        Explained.of(Code.TASK_FAILED, failures.getLast(), message),
+                        Rejections.ofTask(state, failures.getLast()),
+                        now)
+                .orElseThrow();
         return act("RollbackService", back.service(), message);
     }
 
     private Decision pause(List<String> failures, String message) {
         var paused = service.toBuilder();
-        paused.getUpdateStatusBuilder()
-                .setState(rollback ? UpdateStatus.State.ROLLBACK_PAUSED : UpdateStatus.State.PAUSED)
-                .setMessage(message);
+        Explained.of(Code.TASK_FAILED, failures.getLast(), message)
+                .into(paused.getUpdateStatusBuilder())
+                .setState(rollback ? UpdateStatus.State.ROLLBACK_PAUSED : UpdateStatus.State.PAUSED);
         paused.getUpdateProgressBuilder().clearFailedTasks().addAllFailedTasks(failures);
         return act("PauseUpdate", paused.build(), message);
     }
@@ -288,11 +295,10 @@ final class UpdateRun {
             return decided().orWakeAt(until.get());
         }
         return write(
-                service.getUpdateStatus().toBuilder()
+                UpdateMessages.withFailures(rollback ? "rollback completed" : "update completed", started.failedSlots())
+                        .into(service.getUpdateStatus().toBuilder())
                         .setState(rollback ? UpdateStatus.State.ROLLBACK_COMPLETED : UpdateStatus.State.COMPLETED)
                         .setCompletedAt(Timestamps.of(now))
-                        .setMessage(UpdateMessages.withFailures(
-                                rollback ? "rollback completed" : "update completed", started.failedSlots()))
                         .build(),
                 service.getUpdateProgress());
     }
@@ -302,10 +308,8 @@ final class UpdateRun {
      * service being unchanged.
      */
     private Decision write(UpdateStatus status, UpdateProgress progress) {
-        var written = service.toBuilder()
-                .setUpdateStatus(status)
-                .setUpdateProgress(progress)
-                .build();
+        var written = (status.getState() == UpdateStatus.State.COMPLETED ? Rejections.closed(service) : service)
+                .toBuilder().setUpdateStatus(status).setUpdateProgress(progress).build();
         return decided().and(Decision.propose(new ChangeSetBuilder(now, ORIGIN).update(written)));
     }
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.AuditEntry;
+import dev.muster.api.Explained;
 import dev.muster.api.PauseUpdateRequest;
 import dev.muster.api.Platform;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
@@ -18,6 +20,7 @@ import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.git.Git;
 import dev.muster.manager.revision.SpecChange;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +142,9 @@ class TagUpdatesTest {
         switch (rollback) {
             case "automatic" ->
                 cluster.change(changes -> changes.update(
-                        SpecChange.abandoned(web(), "failed").orElseThrow().service()));
+                        SpecChange.abandoned(web(), Explained.of(Code.OTHER, "failed"), "failed", Instant.EPOCH)
+                                .orElseThrow()
+                                .service()));
             case "previous" -> update(UpdateServiceRequest.newBuilder().setRollback(true));
             default ->
                 update(UpdateServiceRequest.newBuilder().setRollback(true).setToRevision(1));

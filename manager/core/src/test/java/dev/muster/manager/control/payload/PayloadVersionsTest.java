@@ -26,6 +26,7 @@ import dev.muster.manager.orchestrator.reaper.VersionReconciler;
 import dev.muster.manager.state.Touched;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PayloadVersionsTest {
@@ -141,9 +142,9 @@ class PayloadVersionsTest {
         tidy();
         assertThat(names()).as("a rollback needs the first one").containsExactly("s_conf", "s_conf@1");
 
-        deploy("3");
+        IntStream.rangeClosed(3, 12).forEach(version -> deploy("" + version));
         tidy();
-        assertThat(names()).containsExactly("s_conf", "s_conf@2");
+        assertThat(names()).as("those of the stack's history").hasSize(10).doesNotContain("s_conf@1", "s_conf@2");
 
         control.stacks()
                 .remove(RemoveStackRequest.newBuilder().setNamespace("s").build());

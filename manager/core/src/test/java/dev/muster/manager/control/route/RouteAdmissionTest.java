@@ -11,8 +11,10 @@ import dev.muster.api.Actor;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.EndpointSpec;
+import dev.muster.api.Explained;
 import dev.muster.api.ListAuditRequest;
 import dev.muster.api.PortConfig;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSettings;
@@ -30,6 +32,7 @@ import dev.muster.pki.Pem;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,8 +149,10 @@ class RouteAdmissionTest {
         routes.put("web", "a.example,tls=off,redirect=b.example");
 
         var failed = cluster.state().serviceNamed("s_web").orElseThrow();
-        cluster.change(changes -> changes.update(
-                SpecChange.abandoned(failed, "failed").orElseThrow().service()));
+        cluster.change(changes ->
+                changes.update(SpecChange.abandoned(failed, Explained.of(Code.OTHER, "failed"), "failed", Instant.EPOCH)
+                        .orElseThrow()
+                        .service()));
 
         assertThat(routes.status("web").getProblemsList())
                 .containsExactly("service s_web publishes port 80 and gets its requests");

@@ -3,10 +3,12 @@ package dev.muster.manager.control.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.AcmeSettings;
+import dev.muster.api.Explained;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.ListRoutesRequest;
 import dev.muster.api.Listening;
 import dev.muster.api.ProxyStatus;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSettings;
 import dev.muster.api.ServiceTraffic;
@@ -18,6 +20,7 @@ import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.route.RouteStatuses;
 import dev.muster.manager.state.FeatureLevels;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -116,8 +119,10 @@ class RoutesTest {
         routes.put("old", "a.example,tls=off");
 
         var failed = cluster.state().serviceNamed("web").orElseThrow();
-        cluster.change(changes -> changes.update(
-                SpecChange.abandoned(failed, "failed").orElseThrow().service()));
+        cluster.change(changes ->
+                changes.update(SpecChange.abandoned(failed, Explained.of(Code.OTHER, "failed"), "failed", Instant.EPOCH)
+                        .orElseThrow()
+                        .service()));
 
         assertThat(routes.host("a.example").getRoutesList())
                 .extracting(Route::getServiceName)

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.EndpointSpec;
+import dev.muster.api.Explained;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.SecretReference;
 import dev.muster.api.Service;
@@ -26,6 +28,7 @@ import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.rpc.RpcCode;
+import java.time.Instant;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -230,7 +233,9 @@ class ServicesTest {
         assertRefused(late, RpcCode.UNKNOWN, "update out of sequence");
         var readAgain = stored("web");
         fixture.change(changes -> changes.update(
-                SpecChange.abandoned(stored("web"), "failed").orElseThrow().service()));
+                SpecChange.abandoned(stored("web"), Explained.of(Code.OTHER, "failed"), "failed", Instant.EPOCH)
+                        .orElseThrow()
+                        .service()));
         assertRefused(
                 () -> update(readAgain, spec("web", "nginx:2").build()), RpcCode.UNKNOWN, "update out of sequence");
     }

@@ -102,7 +102,7 @@ class StackPruneTest {
         assertThat(left()).containsExactly("s_net", "s_key", "s_conf");
 
         assertThat(removed(deploy(bare("s_api")))).containsExactly("s_web", "s_key", "s_conf", "s_net");
-        assertThat(left()).isEmpty();
+        assertThat(left()).as("kept for a rollback of the stack").containsExactly("s_key@1", "s_conf@1");
     }
 
     @Test

@@ -54,6 +54,7 @@ final class ScaleBench {
         UsageCost.measure(nodes, tasks, cpuTime, figures);
         var state = LargeCluster.of(nodes, tasks);
         fullPass(state);
+        new HealthCost(state, cpuTime).measure(figures);
         figures.accept(new AutoscaleCost(state).measure(cpuTime));
         placement("scale.place", "anywhere", state, spec -> spec);
         placement("scale.place.picky", "with 2 constraints, spread over 2 labels", state, ScaleBench::picky);

@@ -1,10 +1,14 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Explained;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceTraffic;
+import dev.muster.manager.health.UpdateTexts;
 import dev.muster.manager.placement.RebalanceRule;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
 import dev.muster.manager.usage.ServiceLoad;
 import dev.muster.stack.label.AutoscaleSpec;
 import dev.muster.stack.label.FollowSpec;
@@ -28,8 +32,7 @@ public record Automation(
         var facts = new Facts()
                 .add(
                         "Last update",
-                        UpdateView.message(
-                                        model.state(), service.getUpdateStatus().getRollbackCause())
+                        UpdateTexts.message(model.state(), Explained.ofRollback(service.getUpdateStatus()))
                                 .replaceFirst("^update ", ""))
                 .add(
                         "Next run",

@@ -3,6 +3,8 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Cluster;
 import dev.muster.api.LastBackup;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.text.Age;
 import java.time.Duration;
 
 /** The last backup of the cluster, for the health page. Pure. */

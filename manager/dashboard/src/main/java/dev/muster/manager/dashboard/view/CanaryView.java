@@ -3,13 +3,16 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Canaries;
 import dev.muster.api.CanaryCounts;
 import dev.muster.api.CanaryStatus;
+import dev.muster.api.Explained;
 import dev.muster.api.ReleaseText;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.health.UpdateTexts;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
+import dev.muster.manager.text.Words;
 import dev.muster.stack.label.CanarySpec;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +96,7 @@ public record CanaryView(
         CanaryStatus trial = service.getCanary();
         String state = trial.hasPromotesAt()
                 ? "the promotion is due in " + model.age(trial.getPromotesAt()).ahead()
-                : UpdateView.message(model.state(), service.getUpdateStatus().getMessage());
+                : UpdateTexts.message(model.state(), Explained.of(service.getUpdateStatus()));
         return Words.sentence(state)
                 + (model.state().routes().ofService(service.getId()).isEmpty()
                         ? " Requests are not counted: the service has no route."

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.ApiClient;
 import dev.muster.api.LetterCase;
+import dev.muster.manager.text.Age;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;

@@ -4,6 +4,7 @@ import dev.muster.api.ClusterName;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.ExternalCa;
 import dev.muster.manager.settings.ClusterSettings;
+import dev.muster.manager.text.Words;
 import dev.muster.stack.grammar.GoDuration;
 import java.util.Map;
 import java.util.stream.Collectors;

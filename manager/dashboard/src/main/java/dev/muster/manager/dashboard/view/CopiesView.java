@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.CopyStatus;
 import dev.muster.manager.storage.BackupStatus;
+import dev.muster.manager.text.Age;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

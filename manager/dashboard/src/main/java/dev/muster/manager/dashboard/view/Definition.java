@@ -12,6 +12,7 @@ import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.difference.Differences;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NetworkUse;
+import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;

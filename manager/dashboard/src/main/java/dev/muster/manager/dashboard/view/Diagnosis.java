@@ -1,14 +1,20 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.FieldChange;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceVersion;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.service.ServiceHistory;
+import dev.muster.manager.health.Cause;
+import dev.muster.manager.health.ExitTexts;
+import dev.muster.manager.health.ServiceHealth;
+import dev.muster.manager.health.SlotHealth;
 import dev.muster.manager.state.ClusterState;
-import java.util.Comparator;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,9 +43,9 @@ public record Diagnosis(
         if (!health.mark().isTrouble()) {
             return Optional.empty();
         }
-        Optional<SlotHealth> slot = ServiceHealth.failing(ServiceHealth.slots(state, service, model.now()));
-        Optional<Task> task = failed(state, service, health, slot);
-        if (task.isEmpty() && health.cause().kind() == Cause.Kind.UNKNOWN) {
+        Optional<SlotHealth> slot = SlotHealth.failing(SlotHealth.all(state, service, model.now()));
+        Optional<Task> task = health.failedTask(state, slot);
+        if (task.isEmpty() && (health.cause().isUnknown() || health.cause().is(Code.ON_REQUEST))) {
             return Optional.empty();
         }
         Cause cause = task.map(one -> ExitTexts.cause(state, one)).orElse(health.cause());
@@ -53,23 +59,9 @@ public record Diagnosis(
                 task.map(one -> where(model, one)).orElse(""),
                 Words.sentence((shown ? cause.brief() : cause.text()) + often),
                 hint(state, service, health),
-                cause.original().equals(cause.text()) ? "" : cause.original(),
+                cause.stored().text().equals(cause.text()) ? "" : cause.stored().text(),
                 Fix.of(state, service, slot, cause),
-                cause.kind() == Cause.Kind.LABEL ? MissingLabel.of(state, service) : Optional.empty()));
-    }
-
-    /** The task whose failure is the reason of a service's trouble; empty if it has another reason. */
-    static Optional<Task> failed(ClusterState state, Service service, ServiceHealth health, Optional<SlotHealth> slot) {
-        // A paused update may have left the old task running.
-        return slot.flatMap(SlotHealth::last)
-                .or(() -> state.tasksByService(service.getId()).stream()
-                        .filter(task -> task.getRevision() == service.getRevision() && ExitTexts.isFailure(state, task))
-                        .filter(task -> health.cause().equals(Cause.NONE)
-                                || health.cause()
-                                        .original()
-                                        .equals(task.getStatus().getErr()))
-                        .max(Comparator.comparing(
-                                task -> Timestamps.instant(task.getStatus().getTimestamp()))));
+                cause.is(Code.CONSTRAINTS) ? MissingLabel.of(state, service) : Optional.empty()));
     }
 
     /** A rejected task had no container, and so has no log. */

@@ -6,7 +6,11 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.dependency.Dependencies;
+import dev.muster.manager.health.Cause;
+import dev.muster.manager.health.ExitTexts;
+import dev.muster.manager.health.Mark;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Age;
 import java.util.Comparator;
 import java.util.List;
 
@@ -39,7 +43,7 @@ public record ExtraTaskRow(String id, String name, Mark mark, String status, Str
                     Mark.WARN,
                     Dependencies.isWaiting(task)
                             ? error
-                            : dot.word() + ": " + ErrorTexts.of(error).brief());
+                            : dot.word() + ": " + Cause.of(task).brief());
         } else if (task.getPurpose() == Task.Purpose.STANDBY
                 && dot.mark() == Mark.OK
                 && service.getCanary().hasKeepUntil()) {

@@ -5,6 +5,8 @@ import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.health.NodeHealth;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.placement.HostAccess;
 import dev.muster.manager.state.ClusterState;
@@ -61,7 +63,8 @@ public record FailureTolerance(Kind kind, String node, String service) {
         if (full.kind() != Kind.NOTHING) {
             return full;
         }
-        boolean majority = Overview.answering(state) > state.managers().size() / 2 + 1;
+        boolean majority =
+                NodeHealth.answeringManagers(state) > state.managers().size() / 2 + 1;
         return new FailureTolerance(majority ? Kind.NOTHING : Kind.MAJORITY, "", "");
     }
 

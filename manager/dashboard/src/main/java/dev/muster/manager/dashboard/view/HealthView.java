@@ -1,12 +1,17 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Node;
 import dev.muster.api.Reachability;
 import dev.muster.manager.dashboard.view.Facts.Fact;
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.health.NodeHealth;
 import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.StateBounds;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
 import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;
 import java.util.ArrayList;
@@ -14,7 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,13 +64,11 @@ public record HealthView(
                 .map(node -> manager(model, node, freshness))
                 .toList();
         Cluster cluster = state.cluster().orElse(Cluster.getDefaultInstance());
-        List<Problem> problems = StorageProblems.of(model);
-        List<Problem> routes = RouteHealth.problems(model.routes().stream(), model.now());
-        List<Problem> images = ImagesView.problems(model);
+        var problems =
+                model.problems(problem -> !Set.of(Topic.NODE, Topic.SERVICE, Topic.UPDATE, Topic.DEPLOY, Topic.STACK)
+                        .contains(problem.getTopic()));
         return new HealthView(
-                ImagesView.added(StorageProblems.added(summary(state), problems), images)
-                        .with(routes, RouteHealth.SEVERAL)
-                        .with(NotifyHealth.problems(model), ""),
+                summary(state).with(problems),
                 managers,
                 state.managers().values().stream()
                         .filter(node -> node.getManagerStatus().getLeader() && !freshness.readOnly())
@@ -74,9 +77,7 @@ public record HealthView(
                         .findFirst(),
                 size(state),
                 BackupView.of(model, cluster),
-                Stream.of(routes, problems, images, NotifyHealth.problems(model))
-                        .flatMap(List::stream)
-                        .toList(),
+                problems,
                 certificates(model, cluster),
                 facts(model, cluster, ClusterSettingsView.of(ClusterSettings.inForce(cluster))),
                 ClusterSettingsView.of(ClusterSettings.inForce(cluster)),
@@ -165,7 +166,7 @@ public record HealthView(
 
     private static Summary summary(ClusterState state) {
         int all = state.managers().size();
-        long answering = Overview.answering(state);
+        long answering = NodeHealth.answeringManagers(state);
         long mayFail = answering - (all / 2 + 1);
         String managers = Words.count(all, "manager", "managers");
         if (answering < all) {

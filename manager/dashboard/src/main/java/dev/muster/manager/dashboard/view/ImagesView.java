@@ -1,19 +1,22 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.ImageReference;
 import dev.muster.api.SharedImage;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.health.Mark;
 import dev.muster.manager.images.ImageReconciler;
 import dev.muster.manager.state.ImageHealth;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.SharedImages;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
 import java.util.Comparator;
 import java.util.List;
 
 /** The shared images: those with problems first, then those with names, then the newest. Pure. */
 public record ImagesView(Summary summary, List<Problem> problems, boolean isEmpty, Page<Row> images)
         implements PageView {
-    private static final int MAX_PROBLEMS = 20;
 
     /**
      * One image.
@@ -52,9 +55,9 @@ public record ImagesView(Summary summary, List<Problem> problems, boolean isEmpt
                         .thenComparing(row -> row.names().isEmpty())
                         .thenComparing(row -> row.stored().at(), Comparator.reverseOrder()))
                 .toList();
-        var problems = problems(model);
+        var problems = model.problems(Topic.SHARED_IMAGE);
         return new ImagesView(
-                added(summary(model, rows), problems), problems, rows.isEmpty(), Page.of(rows, Row::text, query));
+                summary(model, rows).with(problems), problems, rows.isEmpty(), Page.of(rows, Row::text, query));
     }
 
     private static Summary summary(PageModel model, List<Row> rows) {
@@ -111,33 +114,5 @@ public record ImagesView(Summary summary, List<Problem> problems, boolean isEmpt
             return Mark.OK;
         }
         return !image.isCurrent() ? Mark.OFF : image.isUnavailable() ? Mark.BAD : Mark.WARN;
-    }
-
-    /** The images that services run and that have too few copies. */
-    static List<Problem> problems(PageModel model) {
-        return ImageHealth.problems(model.state()).stream()
-                .limit(MAX_PROBLEMS)
-                .map(image -> problem(model, image))
-                .toList();
-    }
-
-    static Problem problem(PageModel model, ImageHealth image) {
-        var users = UsedBy.of(image.entry().getServicesList()).text();
-        var effect = image.isUnavailable()
-                ? "Tasks of " + users + " start only on nodes that have it. "
-                : "It is needed by " + users + ". ";
-        return new Problem(
-                model.age(image.image().getMeta().getUpdatedAt()),
-                mark(image),
-                "The shared image " + image.name(),
-                "/images?q=" + Words.shortDigests(image.image().getId()),
-                image.condition(),
-                effect + Words.sentence(image.advice()),
-                List.of(),
-                "");
-    }
-
-    static Summary added(Summary summary, List<Problem> problems) {
-        return summary.with(problems, "Shared images in use have too few copies.");
     }
 }

@@ -4,6 +4,7 @@ import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
 import dev.muster.api.Timestamps;
 import dev.muster.api.log.LogPattern;
+import dev.muster.manager.text.Words;
 import dev.muster.stack.grammar.SyntaxFailure;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

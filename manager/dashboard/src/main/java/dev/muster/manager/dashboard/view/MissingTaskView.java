@@ -1,5 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.manager.health.Mark;
+
 /**
  * The page of a task that is not kept, or of a slot without a task. Pure.
  *

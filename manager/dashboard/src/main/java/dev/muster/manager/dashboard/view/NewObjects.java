@@ -5,6 +5,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
 import dev.muster.manager.dashboard.view.PlanView.Field;
+import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

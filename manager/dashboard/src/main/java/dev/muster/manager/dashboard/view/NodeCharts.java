@@ -5,6 +5,7 @@ import dev.muster.api.NodeUsage;
 import dev.muster.manager.dashboard.view.ChartLines.Value;
 import dev.muster.manager.dashboard.view.UsageCharts.Chart;
 import dev.muster.manager.dashboard.view.UsageCharts.Line;
+import dev.muster.manager.text.Words;
 import dev.muster.manager.usage.ClusterUsage.Point;
 import java.time.Duration;
 import java.time.Instant;

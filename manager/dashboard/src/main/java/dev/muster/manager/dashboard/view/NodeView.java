@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
@@ -8,7 +9,11 @@ import dev.muster.api.NodeState;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.dashboard.view.Facts.Fact;
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.health.NodeHealth;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
 import dev.muster.manager.usage.ClusterUsage.Point;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -96,7 +101,7 @@ public record NodeView(
                 .toList();
         Actions actions = actions(state, node);
         return new NodeView(
-                summary(model, node, tasks.size()),
+                summary(model, node, tasks.size()).with(model.problems(node.getId(), Topic.DISK)),
                 Nodes.name(node),
                 Nodes.reference(state, node),
                 actions,
@@ -119,15 +124,15 @@ public record NodeView(
         String name = Nodes.name(node);
         boolean trouble = Nodes.mark(node).isTrouble();
         String there = Words.count(tasks, "task is", "tasks are") + " there.";
-        String problems = Nodes.problems(node);
+        String problems = NodeHealth.reported(node);
         if (!problems.isEmpty()) {
-            return new Summary(Mark.WARN, name + " " + Nodes.FAILING + ".", problems + " " + there, name);
+            return new Summary(Mark.WARN, name + " " + NodeHealth.FAILING + ".", problems + " " + there, name);
         }
         return new Summary(
                 Nodes.mark(node),
                 name + " is " + Nodes.status(node)
                         + (trouble ? " since " + Nodes.since(node, model.now()).dateTime() : "") + ".",
-                trouble ? Nodes.reason(node) + " " + there : there,
+                trouble ? Nodes.reason(node, model.now()) + " " + there : there,
                 name);
     }
 

@@ -2,11 +2,13 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Node;
-import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeState;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.health.NodeHealth;
 import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Age;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,8 +21,6 @@ final class Nodes {
      */
     private static final int LAST_PART = 10;
 
-    static final String FAILING = "cannot apply what it was given";
-
     private Nodes() {}
 
     static String name(Node node) {
@@ -29,20 +29,6 @@ final class Nodes {
 
     static List<String> names(List<Node> nodes) {
         return nodes.stream().map(Nodes::name).toList();
-    }
-
-    /** The connected nodes that report problems. */
-    static List<Node> failing(ClusterState state) {
-        return state.nodes().values().stream()
-                .filter(node -> node.getDescription().getProblemsCount() > 0
-                        && !NodeProblems.of(node).isEmpty())
-                .toList();
-    }
-
-    /** The node's problems as sentences. */
-    static String problems(Node node) {
-        return String.join(
-                " ", NodeProblems.of(node).stream().map(Words::sentence).toList());
     }
 
     static Mark mark(Node node) {
@@ -67,8 +53,8 @@ final class Nodes {
     }
 
     /** Why it is down, as a sentence; empty if it is not. */
-    static String reason(Node node) {
-        return mark(node).isTrouble() ? NodeTrouble.reason(node) : "";
+    static String reason(Node node, Instant now) {
+        return mark(node).isTrouble() ? NodeHealth.why(node, now) : "";
     }
 
     static Age since(Node node, Instant now) {

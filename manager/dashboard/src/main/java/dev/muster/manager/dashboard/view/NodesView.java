@@ -3,7 +3,9 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Architectures;
 import dev.muster.api.Availability;
 import dev.muster.api.Node;
+import dev.muster.manager.health.Mark;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Words;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -98,7 +100,7 @@ public record NodesView(Summary summary, Page<Row> nodes) implements PageView {
                         ? ready + " " + first.getDescription().getHostname() + " is " + Nodes.status(first) + " since "
                                 + Nodes.since(first, now).dateTime() + "."
                         : ready,
-                down.size() == 1 ? Nodes.reason(first) : names(down) + " do not answer.",
+                down.size() == 1 ? Nodes.reason(first, now) : names(down) + " do not answer.",
                 Words.count(down.size(), "node down", "nodes down"));
     }
 

@@ -3,6 +3,8 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Kind;
 import dev.muster.api.LetterCase;
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.stack.schema.Suggestions;
 import java.util.List;

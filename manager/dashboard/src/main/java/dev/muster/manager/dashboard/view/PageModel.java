@@ -1,20 +1,21 @@
 package dev.muster.manager.dashboard.view;
 
 import com.google.protobuf.Timestamp;
-import dev.muster.api.Node;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Timestamps;
-import dev.muster.manager.state.ChangedServices;
+import dev.muster.manager.health.Health;
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.health.RouteHealth;
+import dev.muster.manager.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Age;
 import dev.muster.manager.usage.UsageView;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -25,50 +26,56 @@ import java.util.stream.Stream;
  * @param failures task failures of the last hour, by service id
  */
 public record PageModel(
-        ClusterState state,
+        Health health,
         UsageView usage,
-        Instant now,
         List<ServiceHealth> services,
         List<RouteHealth> routes,
         Map<String, Failures> failures) {
-
+    private static final int MAX_PROBLEMS = 50;
     private static final Comparator<ServiceHealth> TROUBLE_FIRST =
             Comparator.comparingInt(PageModel::rank).thenComparing(ServiceHealth::name);
 
     public static PageModel of(ClusterState state, UsageView usage, Instant now) {
-        return new PageModel(ClusterState.EMPTY, usage, now, List.of(), List.of(), Map.of())
-                .next(state, usage, now, Map.of());
+        return of(Health.NONE.next(state, usage, now), usage, Map.of());
     }
 
-    /** A later moment. Unchanged services are not evaluated again. */
+    private static PageModel of(Health health, UsageView usage, Map<String, Failures> failures) {
+        return new PageModel(
+                health, usage, health.services().sorted(TROUBLE_FIRST).toList(), health.routes(), failures);
+    }
+
+    /** A later moment. Unchanged objects are not judged again. */
     public PageModel next(ClusterState later, UsageView usageThen, Instant then, Map<String, Failures> failuresThen) {
-        Set<String> changed = ChangedServices.between(state, later);
-        Set<Node> failedBefore = new HashSet<>(Nodes.failing(state));
-        Set<Node> failing = new HashSet<>(Nodes.failing(later));
-        Stream.concat(failedBefore.stream(), failing.stream())
-                .filter(node -> failedBefore.contains(node) != failing.contains(node))
-                .flatMap(node -> later.tasksByNode(node.getId()).values().stream())
-                .forEach(task -> changed.add(task.getServiceId()));
-        List<ServiceHealth> health = new ArrayList<>(services.size());
-        for (ServiceHealth known : services) {
-            if (!then.isBefore(known.validUntil())) {
-                changed.add(known.id());
-            } else if (!changed.contains(known.id())) {
-                health.add(known);
-            }
-        }
-        for (String id : changed) {
-            later.service(id)
-                    .filter(service -> !service.getPendingDelete())
-                    .ifPresent(service -> health.add(ServiceHealth.of(later, service, then)));
-        }
-        List<RouteHealth> routesThen = RouteHealth.all(later, usageThen, health, then);
-        Map<String, List<RouteHealth>> byService = routesThen.stream()
-                .collect(Collectors.groupingBy(one -> one.route().getServiceId()));
-        health.replaceAll(service -> service.with(byService.getOrDefault(service.id(), List.of())));
-        // Those that were kept are in order already, which the sort makes use of.
-        health.sort(TROUBLE_FIRST);
-        return new PageModel(later, usageThen, then, Collections.unmodifiableList(health), routesThen, failuresThen);
+        return of(health.next(later, usageThen, then), usageThen, failuresThen);
+    }
+
+    public ClusterState state() {
+        return health.state();
+    }
+
+    public Instant now() {
+        return health.now();
+    }
+
+    /** The worst of those problems that a page is about. */
+    List<Problem> problems(Predicate<HealthProblem> shown) {
+        return health.problems().stream()
+                .filter(shown)
+                .limit(MAX_PROBLEMS)
+                .map(problem -> Problem.of(this, problem))
+                .toList();
+    }
+
+    List<Problem> problems(Topic... topics) {
+        return problems(problem -> List.of(topics).contains(problem.getTopic()));
+    }
+
+    /** The problems of one object. */
+    List<Problem> problems(String id, Topic... topics) {
+        return Stream.of(topics)
+                .flatMap(topic -> health.problems(topic, id).stream())
+                .map(problem -> Problem.of(this, problem))
+                .toList();
     }
 
     /** By mark, then those that are short of tasks, then those that are healthy. */
@@ -83,7 +90,7 @@ public record PageModel(
     }
 
     Age age(Timestamp at) {
-        return new Age(Timestamps.instant(at), now);
+        return new Age(Timestamps.instant(at), now());
     }
 
     /** The failures of one service. */

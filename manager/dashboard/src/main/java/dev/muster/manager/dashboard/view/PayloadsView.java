@@ -1,7 +1,10 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Kind;
+import dev.muster.manager.health.Mark;
 import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
 import java.util.Comparator;
 import java.util.List;
 

@@ -5,6 +5,8 @@ import dev.muster.api.NodeItem;
 import dev.muster.api.NodeItems;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.PrunePlan;
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.stream.Stream;
 

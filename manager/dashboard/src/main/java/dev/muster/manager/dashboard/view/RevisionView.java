@@ -1,8 +1,11 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.ReleaseText;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceVersion;
 import dev.muster.manager.control.service.ServiceHistory;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Map;
 
@@ -14,7 +17,13 @@ import java.util.Map;
  * @param back the form fields that roll back to it
  */
 public record RevisionView(
-        long number, boolean current, Age made, String by, List<PlanView.Field> fields, Map<String, String> back) {
+        long number,
+        boolean current,
+        Age made,
+        String by,
+        String rejection,
+        List<PlanView.Field> fields,
+        Map<String, String> back) {
     private static final int MAX = 10;
 
     /** Newest first. Values that may be passwords are left out. */
@@ -39,6 +48,7 @@ public record RevisionView(
                 version.getCurrent(),
                 model.age(version.getCreatedAt()),
                 version.getActor().getName(),
+                ReleaseText.rejection(version),
                 version.getChangesList().stream()
                         .map(PlanView::field)
                         .map(RevisionView::shortened)

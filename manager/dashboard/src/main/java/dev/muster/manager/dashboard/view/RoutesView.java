@@ -1,8 +1,11 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.health.RouteHealth;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Words;
 import java.util.List;
 
 /**
@@ -41,9 +44,7 @@ public record RoutesView(
                                     Nodes.name(node),
                                     "/nodes/" + node.getId(),
                                     proxy.getRunning() ? "cannot update its routes" : "serves no routes",
-                                    Words.sentence(proxy.getProblem()),
-                                    List.of(),
-                                    "");
+                                    Words.sentence(proxy.getProblem()));
                         })
                         .toList(),
                 settings(state),
@@ -61,8 +62,10 @@ public record RoutesView(
                     "routes");
         }
         long working = routes.stream().filter(one -> one.status().getWorks()).count();
-        List<RouteHealth> others =
-                routes.stream().filter(one -> one.mark() != Mark.OK).toList();
+        List<RouteHealth> others = routes.stream()
+                .filter(one -> one.mark() != Mark.OK
+                        && !(one.mark() == Mark.OFF && one.route().getPreview()))
+                .toList();
         if (others.isEmpty()) {
             return new Summary(
                     Mark.OK,

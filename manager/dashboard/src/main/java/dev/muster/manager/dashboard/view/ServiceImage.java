@@ -3,9 +3,8 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Service;
 import dev.muster.api.SharedName;
-import dev.muster.manager.state.ImageHealth;
 import dev.muster.manager.state.SharedImages;
-import java.util.List;
+import dev.muster.manager.text.Words;
 import java.util.Optional;
 
 /**
@@ -44,12 +43,5 @@ public record ServiceImage(String name, String link, String text, String command
                 : "was shared " + when + ". The service takes the shared image at its next deploy.";
         return Optional.of(new ServiceImage(
                 name, link, text, "muster service update --image " + name + " " + UsedBy.name(service)));
-    }
-
-    static List<Problem> problems(PageModel model, Service service) {
-        return ImageHealth.problems(model.state()).stream()
-                .filter(image -> image.entry().getServicesList().contains(UsedBy.name(service)))
-                .map(image -> ImagesView.problem(model, image))
-                .toList();
     }
 }

@@ -6,6 +6,7 @@ import dev.muster.api.Service;
 import dev.muster.api.TaskTurnover;
 import dev.muster.manager.control.service.PreparedChange;
 import dev.muster.manager.dashboard.form.ServiceForm;
+import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,7 @@ public record ServicePlanView(
                 fields);
     }
 
-    /** @param revision 0 for the previous spec */
+    /** Revision 0 stands for the previous spec. */
     public static ServicePlanView ofRollback(
             PreparedChange.Plan plan, Service service, long revision, Map<String, String> fields) {
         var annotations = service.getSpec().getAnnotations();

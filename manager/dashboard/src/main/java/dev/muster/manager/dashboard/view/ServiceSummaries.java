@@ -1,5 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.health.ServiceHealth;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,18 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.DeployRecord.Result;
+import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.health.DeployHealth;
+import dev.muster.manager.health.ServiceHealth;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.text.Words;
 import dev.muster.manager.usage.ClusterUsage.TaskPoint;
 import java.time.Duration;
 import java.util.Comparator;
@@ -14,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A service's page: why it does not run as desired, and what has changed. Pure. Values of environment variables are
@@ -35,7 +42,7 @@ public record ServiceView(
         Optional<UpdateView> update,
         Optional<CanaryView> canary,
         Optional<ServiceImage> sharedImage,
-        List<Problem> imageProblems,
+        List<Problem> problems,
         Automation automation,
         List<RunRow> runs,
         List<ExtraTaskRow> extraTasks,
@@ -82,10 +89,10 @@ public record ServiceView(
                 .filter(task -> !task.getNodeId().isEmpty())
                 .limit(MAX_SLOTS)
                 .toList();
-        List<Problem> imageProblems = ServiceImage.problems(model, service);
+        List<Problem> problems = problems(model, service);
         return new ServiceView(
-                ImagesView.added(
-                        ServiceSummaries.of(health, update.map(UpdateView::risk).orElse("")), imageProblems),
+                ServiceSummaries.of(health, update.map(UpdateView::risk).orElse(""))
+                        .with(problems),
                 health,
                 Stacks.of(service.getSpec().getAnnotations()),
                 fields(service),
@@ -96,7 +103,7 @@ public record ServiceView(
                 update,
                 CanaryView.of(model, service),
                 ServiceImage.of(model, service),
-                imageProblems,
+                problems,
                 Automation.of(model, service),
                 RunRow.of(model, service),
                 ExtraTaskRow.of(model, service),
@@ -137,5 +144,22 @@ public record ServiceView(
 
     public static Map<String, String> fields(Service service) {
         return FormFields.of(service.getId(), service.getMeta());
+    }
+
+    /** What is wrong beside its tasks: a rollback of its update or of its deploy, or its shared image. */
+    private static List<Problem> problems(PageModel model, Service service) {
+        var stack = StackDeploys.stackOf(service);
+        var image = StackDeploys.image(service.getSpec());
+        boolean affected = DeployHealth.openRollback(model.state(), stack).stream()
+                .flatMap(deploy -> deploy.getServicesList().stream())
+                .anyMatch(part -> part.getResult() == Result.ROLLED_BACK
+                        && (part.getId().equals(service.getId())
+                                || part.getImage().equals(image)));
+        return Stream.of(
+                        model.problems(image, Topic.SHARED_IMAGE),
+                        model.problems(service.getId(), Topic.UPDATE),
+                        affected ? model.problems(stack, Topic.DEPLOY) : List.<Problem>of())
+                .flatMap(List::stream)
+                .toList();
     }
 }

@@ -7,6 +7,7 @@ import dev.muster.api.ListedSession;
 import dev.muster.manager.dashboard.session.Reader;
 import dev.muster.manager.login.SessionLists;
 import dev.muster.manager.state.FeatureLevels;
+import dev.muster.manager.text.Age;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

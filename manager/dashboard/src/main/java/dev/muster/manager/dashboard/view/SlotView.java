@@ -1,10 +1,16 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Explained;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.health.Cause;
+import dev.muster.manager.health.ExitTexts;
+import dev.muster.manager.health.Mark;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -95,7 +101,7 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
                 dot.word()
                         + again(task, model.now())
                         + (dot.mark() == Mark.WARN && !status.getErr().isEmpty()
-                                ? ": " + ErrorTexts.of(status.getErr()).brief()
+                                ? ": " + Cause.of(Explained.of(status)).brief()
                                 : ""),
                 Images.version(image),
                 Images.name(image),

@@ -2,13 +2,19 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Annotations;
 import dev.muster.api.FollowedStack;
+import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Names;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.health.ServiceHealth;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +31,8 @@ import java.util.stream.Collectors;
  */
 public record StackView(
         Summary summary,
+        List<Problem> problems,
+        List<DeployRow> deploys,
         String name,
         List<ServicesView.Row> services,
         List<Resource> others,
@@ -64,10 +72,13 @@ public record StackView(
         }
         List<ServiceHealth> health =
                 services.stream().map(ServicesView.Row::health).toList();
+        var problems = model.problems(name, Topic.DEPLOY, Topic.STACK);
         return Optional.of(new StackView(
-                Repository.added(
-                        summary(name, health),
-                        Repository.problem(model, name).stream().toList()),
+                summary(name, health).with(problems),
+                problems,
+                StackDeploys.of(state, name).stream()
+                        .map(deploy -> DeployRow.of(model, deploy))
+                        .toList(),
                 name,
                 services,
                 others,

@@ -1,7 +1,12 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Stack;
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,8 +53,9 @@ public record StacksView(Summary summary, Page<Row> stacks) implements PageView 
 
     private static Row row(PageModel model, String name, List<ServiceHealth> services) {
         Optional<Stack> record = Optional.ofNullable(model.state().stacks().get(name));
-        Optional<Problem> problem =
-                Repository.problem(model, name).filter(_ -> !mark(services).isTrouble());
+        Optional<Problem> problem = model.problems(name, Topic.DEPLOY, Topic.STACK).stream()
+                .findFirst()
+                .filter(_ -> !mark(services).isTrouble());
         return new Row(
                 name,
                 problem.map(Problem::mark).orElse(mark(services)),
@@ -78,10 +84,7 @@ public record StacksView(Summary summary, Page<Row> stacks) implements PageView 
                         .orElse(mark(services) == Mark.OK ? "healthy" : "stopped")
                 : Words.list(troubled.stream()
                         .limit(3)
-                        .map(one -> one.name() + " "
-                                + (one.isRouteTrouble() || one.desired() == 0
-                                        ? one.predicate()
-                                        : "has " + one.counts()))
+                        .map(one -> one.name() + " " + one.predicate())
                         .toList());
     }
 

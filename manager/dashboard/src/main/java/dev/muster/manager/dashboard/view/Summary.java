@@ -1,5 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.text.Words;
 import java.util.List;
 
 /**
@@ -10,20 +12,28 @@ import java.util.List;
  */
 public record Summary(Mark mark, String sentence, String more, String title) {
     /**
-     * A page with further problems does not say that all is well. Trouble that is as bad stays first.
+     * A page with further problems does not say that all is well. The worst thing comes first.
      *
-     * @param several the sentence for more than one problem
+     * @param problems worst first
      */
-    Summary with(List<Problem> problems, String several) {
+    Summary with(List<Problem> problems) {
         if (problems.isEmpty()) {
             return this;
         }
-        String added = problems.size() == 1
-                ? problems.getFirst().name() + " " + problems.getFirst().text() + "."
-                : several;
-        Mark worst = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD) ? Mark.BAD : Mark.WARN;
-        return mark == Mark.BAD || mark == worst
+        var worst = problems.getFirst();
+        var added = worst.name() + " " + worst.text() + ".";
+        return mark == Mark.BAD || mark == worst.mark()
                 ? new Summary(mark, sentence, (more + " " + added).strip(), title)
-                : new Summary(worst, added, sentence, Words.count(problems.size(), "problem", "problems"));
+                : new Summary(
+                        worst.mark(),
+                        added,
+                        (further(problems.size() - 1) + " " + sentence).strip(),
+                        Words.count(problems.size(), "problem", "problems"));
+    }
+
+    static String further(long problems) {
+        return problems == 0
+                ? ""
+                : problems == 1 ? "There is 1 more problem." : "There are " + problems + " more problems.";
     }
 }

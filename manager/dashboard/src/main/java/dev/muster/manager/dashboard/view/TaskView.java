@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Explained;
 import dev.muster.api.LetterCase;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortConfig;
@@ -10,10 +11,15 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
+import dev.muster.manager.health.Cause;
+import dev.muster.manager.health.ExitTexts;
+import dev.muster.manager.health.Mark;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.placement.ReplaceRule;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SlotNames;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
 import dev.muster.manager.usage.ClusterUsage.TaskPoint;
 import java.util.Collection;
 import java.util.Comparator;
@@ -132,7 +138,7 @@ public record TaskView(
         Age since = model.age(status.getTimestamp());
         String error = status.getErr().isEmpty()
                 ? ""
-                : Words.sentence(ErrorTexts.of(status.getErr()).brief());
+                : Words.sentence(Cause.of(Explained.of(status)).brief());
         if (TaskStates.ended(task)) {
             boolean failed = ExitTexts.isFailure(state, task);
             String how = task.getReplaceRequested() && status.getState() == TaskState.TASK_SHUTDOWN

@@ -2,22 +2,25 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Canaries;
 import dev.muster.api.Durations;
-import dev.muster.api.ReleaseText;
+import dev.muster.api.Explained;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateStatus;
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.health.UpdateTexts;
 import dev.muster.manager.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The progress of a service's update. Pure.
@@ -41,8 +44,6 @@ public record UpdateView(
         String message) {
     private static final int MAX_SLOTS = 60;
     private static final String ONE_MORE = " if one more slot fails.";
-    private static final Pattern TASK = Pattern.compile("task ([0-9a-z]{25})");
-    private static final Pattern FAILURE = Pattern.compile("due to failure or early termination of (task \\w+)");
     private static final UpdateConfig DEFAULT =
             UpdateConfig.newBuilder().setParallelism(1).build();
 
@@ -54,16 +55,14 @@ public record UpdateView(
     }
 
     static boolean isRollback(Service service) {
-        var state = service.getUpdateStatus().getState();
-        return state == UpdateStatus.State.ROLLBACK_STARTED || state == UpdateStatus.State.ROLLBACK_PAUSED;
+        return UpdateMessages.isRollback(service.getUpdateStatus());
     }
 
     /** Empty if none is under way. */
     static Optional<UpdateView> of(PageModel model, Service service) {
         UpdateStatus status = service.getUpdateStatus();
         boolean back = isRollback(service);
-        boolean paused = status.getState() == UpdateStatus.State.PAUSED
-                || status.getState() == UpdateStatus.State.ROLLBACK_PAUSED;
+        boolean paused = UpdateMessages.isPaused(status);
         if (!back && !paused && status.getState() != UpdateStatus.State.UPDATING) {
             return Optional.empty();
         }
@@ -84,16 +83,7 @@ public record UpdateView(
                 rule(config, slots.size(), back),
                 paused ? "" : risk(config, failed, slots.size(), back),
                 paused,
-                paused ? Words.sentence(message(state, status.getMessage())) : ""));
-    }
-
-    /** Replaces the task ids in a message with slots, which users recognize. */
-    static String message(ClusterState state, String message) {
-        return TASK.matcher(FAILURE.matcher(message).replaceFirst("because $1 failed"))
-                .replaceAll(found -> state.task(found.group(1))
-                        .filter(task -> task.getSlot() > 0)
-                        .map(task -> "slot " + task.getSlot() + ReleaseText.suffix(task))
-                        .orElse("a task"));
+                paused ? Words.sentence(UpdateTexts.message(state, Explained.of(status))) : ""));
     }
 
     private static String by(ClusterState state, Service service) {

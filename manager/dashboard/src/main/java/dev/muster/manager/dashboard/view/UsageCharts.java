@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Words;
 import dev.muster.manager.usage.ClusterUsage.TaskPoint;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,6 +3,8 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.health.StorageHealth;
 import dev.muster.manager.placement.NewestCopy;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
@@ -10,6 +12,8 @@ import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.OperationStep;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +70,7 @@ public record VolumeCopies(
         var group = VolumeGroup.of(state, uses, volume.getName(), volume.getHome());
         boolean readable = Operations.obstacle(state, volume.getHome()).isEmpty();
         boolean lost = NodeEligibility.unreachable(state.node(volume.getHome()));
-        boolean target = StorageProblems.hasTarget(state);
+        boolean target = StorageHealth.hasTarget(state);
         List<String> destinations = state.nodes().values().stream()
                 .filter(node -> Nodes.mark(node) == Mark.OK && !node.getId().equals(volume.getHome()))
                 .limit(MAX_DESTINATIONS)

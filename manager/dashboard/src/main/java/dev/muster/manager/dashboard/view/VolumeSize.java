@@ -3,6 +3,8 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.NodeVolume;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.dashboard.view.Facts.Fact;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,11 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Volume;
+import dev.muster.manager.health.Mark;
 import dev.muster.manager.placement.NewestCopy;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.VolumeGroup;
+import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +60,7 @@ public record VolumeView(
                 .toList();
         var uses = VolumeGroup.uses(state);
         return Optional.of(new VolumeView(
-                StorageProblems.added(summary(row, locations, advice(state, use)), row.problems()),
+                summary(row, locations, advice(state, use)).with(row.problems()),
                 name,
                 row.driver(),
                 row.users(),
@@ -103,7 +105,18 @@ public record VolumeView(
 
     private static Summary summary(VolumesView.Row row, List<VolumesView.Location> locations, Optional<String> advice) {
         if (advice.isPresent()) {
-            return new Summary(Mark.WARN, row.name() + " is not available.", Words.sentence(advice.get()), row.name());
+            return new Summary(Mark.BAD, row.name() + " is not available.", Words.sentence(advice.get()), row.name());
+        }
+        if (row.driver().startsWith("local")
+                && !locations.isEmpty()
+                && locations.stream().allMatch(location -> location.mark() == Mark.BAD)) {
+            var nodes =
+                    Words.few(locations.stream().map(VolumesView.Location::name).toList());
+            return new Summary(
+                    Mark.BAD,
+                    row.name() + " is not available.",
+                    "It is on " + nodes + ", which " + (locations.size() == 1 ? "is" : "are") + " down.",
+                    row.name());
         }
         String where = !row.driver().startsWith("local")
                 ? "The driver " + row.driver() + " keeps the data of " + row.name() + "."

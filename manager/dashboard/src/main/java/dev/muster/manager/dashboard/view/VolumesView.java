@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Mount;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
@@ -8,8 +9,10 @@ import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Volume;
+import dev.muster.manager.health.Mark;
 import dev.muster.manager.placement.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -68,9 +71,10 @@ public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolume
                         page.rows().stream().map(Row::name), ofCluster.stream().map(ClusterVolumeRow::name))
                 .collect(Collectors.toSet());
         return new VolumesView(
-                StorageProblems.added(
-                        ClusterVolumeRow.summary(ofCluster, summary(rows), rows.isEmpty()),
-                        rows.stream().flatMap(row -> row.problems().stream()).toList()),
+                ClusterVolumeRow.summary(ofCluster, summary(rows), rows.isEmpty())
+                        .with(rows.stream()
+                                .flatMap(row -> row.problems().stream())
+                                .toList()),
                 page,
                 ofCluster,
                 CopiesView.of(model, shown::contains));
@@ -146,7 +150,7 @@ public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolume
                 Math.max(0, locations.size() - MAX_NODES),
                 UsedBy.of(services.stream().map(UsedBy::name).toList()),
                 use.records().stream()
-                        .flatMap(volume -> StorageProblems.of(model, volume).stream())
+                        .flatMap(volume -> model.problems(volume.getId(), Topic.BACKUP, Topic.STANDBY).stream())
                         .toList());
     }
 

@@ -13,6 +13,7 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
+import dev.muster.manager.health.Mark;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
@@ -194,7 +195,7 @@ class HeadlineTest {
             node.getManagerStatusBuilder().setReachability(Reachability.REACHABILITY_UNREACHABLE);
             return node;
         });
-        assertThat(overview().summary().sentence()).isEqualTo("The manager node2 does not answer.");
+        assertThat(overview().summary().sentence()).isEqualTo("node2 does not answer as a manager.");
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.muster.manager.dashboard.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.TaskState;
+import dev.muster.manager.health.Mark;
+import dev.muster.manager.health.ServiceHealth;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;

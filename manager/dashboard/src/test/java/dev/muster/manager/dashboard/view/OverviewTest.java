@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Listening;
 import dev.muster.api.NodeState;
+import dev.muster.manager.health.Mark;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.text.Age;
 import dev.muster.manager.usage.UsageView;
 import java.time.Duration;
 import java.util.List;
@@ -72,10 +74,10 @@ class OverviewTest {
         cluster.run(Duration.ofSeconds(10));
 
         closePort(0);
-        assertThat(Overview.of(model(), NO_QUERY).summary().more()).isEqualTo("Every published port is still served.");
+        assertThat(Overview.of(model(), NO_QUERY).summary().mark()).isEqualTo(Mark.WARN);
         closePort(1);
-        assertThat(Overview.of(model(), NO_QUERY).summary().more())
-                .isEqualTo("Nobody answers at a published port of wp.");
+        assertThat(Overview.of(model(), NO_QUERY).summary())
+                .isEqualTo(new Summary(Mark.BAD, "wp has a closed port.", "", "1 problem"));
     }
 
     private void closePort(int index) {

@@ -149,7 +149,7 @@ class ProblemsTest {
                         Dependency.newBuilder().setService("migrate").setCondition(Dependency.Condition.COMPLETED)));
         cluster.run(MINUTE);
         assertThat(problem("migrate").text()).isEqualTo("has failed");
-        assertThat(problem("web").reason()).isEqualTo("It waits for migrate, which has failed.");
+        assertThat(problem("web").reason()).isEqualTo("It waits for migrate to complete, which has failed.");
         assertThat(problem("web").fixes()).extracting(Fix::address).containsExactly("/services/migrate");
     }
 
@@ -173,7 +173,7 @@ class ProblemsTest {
         cluster.run(MINUTE);
         assertThat(problem("node2").reason())
                 .startsWith("No heartbeat since ")
-                .endsWith(". 1 of its tasks does not run on another node.");
+                .contains(". db lacks tasks without it.");
         assertThat(problem("node2").fixes()).extracting(Fix::label).containsExactly("Drain…", "Remove…");
 
         cluster.remove("db");

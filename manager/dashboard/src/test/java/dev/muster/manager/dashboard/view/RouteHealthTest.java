@@ -2,10 +2,14 @@ package dev.muster.manager.dashboard.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.Explained;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Listening;
 import dev.muster.api.Network;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.ServiceTraffic;
+import dev.muster.manager.health.Cause;
+import dev.muster.manager.health.Mark;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ClusterState;
@@ -82,11 +86,8 @@ class RouteHealthTest {
         proxy("install haproxy");
         assertThat(marks()).containsOnly(Mark.BAD);
         var overview = Overview.of(model(), ALL);
-        assertThat(overview.summary().sentence()).isEqualTo("web needs attention.");
-        assertThat(overview.summary().more()).isEqualTo("a.test does not work.");
-        assertThat(overview.problems())
-                .map(Problem::reason)
-                .containsExactly("a.test does not work: node1: install haproxy.");
+        assertThat(overview.summary().sentence()).isEqualTo("a.test does not work.");
+        assertThat(overview.problems()).map(Problem::reason).containsExactly("Reason: node1: install haproxy.");
         assertThat(RoutesView.of(model(), ALL).proxies()).map(Problem::name).containsExactly("node1");
         var health = HealthView.of(model(), Freshness.of(cluster.state(), Contacts.withLeader("node1"), cluster.now()));
         assertThat(health.summary().sentence()).isEqualTo("a.test does not work.");
@@ -98,7 +99,7 @@ class RouteHealthTest {
     void aClosedPortLeadsToTheRoutesLabel() {
         var web = cluster.state().serviceNamed("web").orElseThrow();
 
-        var fixes = Fix.of(cluster.state(), web, Optional.empty(), ErrorTexts.of("nothing listens on port 80/tcp"));
+        var fixes = Fix.of(cluster.state(), web, Optional.empty(), Cause.of(Explained.of(Code.PORT_CLOSED, "closed")));
 
         assertThat(fixes.getFirst().address()).isEqualTo("/services/web/change#labels");
     }
@@ -110,7 +111,7 @@ class RouteHealthTest {
                 .build());
         assertThat(marks()).containsOnly(Mark.WARN);
         assertThat(service().summary().more()).contains("a.test", "refused");
-        assertThat(Overview.of(model(), ALL).summary().more()).isEqualTo("Every route still works.");
+        assertThat(Overview.of(model(), ALL).summary().sentence()).isEqualTo("a.test needs attention.");
     }
 
     @Test
@@ -144,10 +145,11 @@ class RouteHealthTest {
 
     @Test
     void aRouteWhoseRequestsFailIsNotGreen() {
+        cluster.run(Duration.ofSeconds(30));
         var traffic = ServiceTraffic.newBuilder().setRequestsPerSecond(2).setErrorsPerSecond(2);
         usage = new UsageView(Map.of(), Map.of(), Map.of(cluster.service("web").getId(), traffic.build()));
 
-        assertThat(marks()).containsOnly(Mark.WARN);
+        assertThat(marks()).containsOnly(Mark.BAD);
     }
 
     @Test
@@ -159,7 +161,9 @@ class RouteHealthTest {
                 .putLabels("muster.route.c", "c.test");
         cluster.replace(service.build());
 
-        assertThat(Overview.of(model(), ALL).problems()).map(Problem::name).containsExactlyInAnyOrder("web", "c.test");
+        assertThat(Overview.of(model(), ALL).problems())
+                .map(Problem::name)
+                .containsExactlyInAnyOrder("b.test", "c.test");
     }
 
     @Test

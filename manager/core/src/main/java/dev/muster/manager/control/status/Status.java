@@ -1,0 +1,92 @@
+package dev.muster.manager.control.status;
+
+import dev.muster.api.DismissProblemRequest;
+import dev.muster.api.DismissProblemResponse;
+import dev.muster.api.GetHealthRequest;
+import dev.muster.api.GetHealthResponse;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.ListServicesRequest;
+import dev.muster.api.ListServicesResponse;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.health.DeployHealth;
+import dev.muster.manager.health.HealthCache;
+import dev.muster.manager.revision.Rejections;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+
+/** The calls about the cluster's health. Any thread. */
+public record Status(Transactions transactions, HealthCache health) {
+    private static final int MAX_PROBLEMS = 1000;
+    private static final int MAX_IN_PROGRESS = 10;
+    private static final String MANAGERS = "managers";
+
+    public GetHealthResponse get(GetHealthRequest request) {
+        var now = health.of(transactions.read());
+        var problems = now.problems();
+        return GetHealthResponse.newBuilder()
+                .addAllProblems(problems.subList(0, Math.min(problems.size(), MAX_PROBLEMS)))
+                .setMoreProblems(Math.max(0, problems.size() - MAX_PROBLEMS))
+                .setNodes(now.state().nodes().size())
+                .setServices(now.serviceCount())
+                .setFeatureLevel(now.state().featureLevel())
+                .addAllInProgress(now.inProgress()
+                        .limit(MAX_IN_PROGRESS)
+                        .map(service -> service.name() + " is " + service.status() + ": " + service.counts())
+                        .toList())
+                .build();
+    }
+
+    /** Adds what is wrong with the listed services, if the request asks for it. */
+    public ListServicesResponse withProblems(ListServicesRequest request, ListServicesResponse listed) {
+        if (!request.getWithProblems()) {
+            return listed;
+        }
+        var now = health.of(transactions.afterwards());
+        var response = listed.toBuilder();
+        listed.getServicesList()
+                .forEach(one -> now.brief(one.getId()).ifPresent(brief -> response.putProblems(one.getId(), brief)));
+        return response.build();
+    }
+
+    public DismissProblemResponse dismiss(DismissProblemRequest request) {
+        return transactions.commit("DismissProblem", (state, changes) -> {
+            var response = DismissProblemResponse.newBuilder();
+            health.of(state).problems().stream()
+                    .filter(problem -> dismiss(state, changes, problem, request.getName()))
+                    .toList()
+                    .forEach(response::addDismissed);
+            if (response.getDismissedCount() == 0) {
+                throw ControlFailure.precondition(request.getName() + " has no problem that can be dismissed: only"
+                        + " a rollback of a stack or a service can, and a smaller number of " + MANAGERS);
+            }
+            return response.build();
+        });
+    }
+
+    private static boolean dismiss(ClusterState state, ChangeSetBuilder changes, HealthProblem problem, String name) {
+        var topic = problem.getTopic();
+        if (topic == Topic.DEPLOY && problem.getName().equals(name)) {
+            var deploy = DeployHealth.openRollback(state, name).orElseThrow();
+            changes.update(deploy.toBuilder().setDismissed(true).build());
+            deploy.getServicesList().stream()
+                    .flatMap(part -> state.service(part.getId()).stream())
+                    .filter(service -> Rejections.open(service).isPresent())
+                    .forEach(service -> changes.update(Rejections.closed(service)));
+            return true;
+        }
+        if (topic == Topic.UPDATE && problem.getName().equals(name)) {
+            changes.update(Rejections.closed(state.service(problem.getId()).orElseThrow()));
+            return true;
+        }
+        int managers = state.managers().size();
+        if (topic == Topic.MANAGERS && name.equals(MANAGERS) && managers < 3) {
+            changes.update(
+                    Lookup.cluster(state).toBuilder().setMostManagers(managers).build());
+            return true;
+        }
+        return false;
+    }
+}

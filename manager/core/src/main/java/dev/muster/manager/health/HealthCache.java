@@ -1,0 +1,23 @@
+package dev.muster.manager.health;
+
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.usage.UsageView;
+import java.time.InstantSource;
+import java.util.function.Supplier;
+
+/** A manager's latest {@link Health}, which all its readers share. Any thread; blocks for a moment. */
+public final class HealthCache {
+    private final Supplier<UsageView> usage;
+    private final InstantSource clock;
+    private Health latest = Health.NONE;
+
+    public HealthCache(Supplier<UsageView> usage, InstantSource clock) {
+        this.usage = usage;
+        this.clock = clock;
+    }
+
+    public synchronized Health of(ClusterState state) {
+        latest = latest.next(state, usage.get(), clock.instant());
+        return latest;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.muster.manager.text;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+
+/** A point in time for display: how long ago it was, and the exact time. */
+public record Age(Instant at, Instant now) {
+    private static final DateTimeFormatter CLOCK =
+            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter DAY =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
+
+    private static final int DAYS_IN_YEAR = 365;
+
+    private static final DateTimeFormatter MINUTE =
+            DateTimeFormatter.ofPattern("HH:mm").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("d MMM yyyy", Locale.ENGLISH).withZone(ZoneOffset.UTC);
+
+    /** {@code 11 min}. */
+    public String text() {
+        return text(Duration.between(at, now));
+    }
+
+    /** The time left until a future moment: {@code 80 days}. */
+    public String ahead() {
+        return text(Duration.between(now, at));
+    }
+
+    /** For the end of a validity: {@code ends in 80 days}, {@code ended 2 h ago}. */
+    public String ends() {
+        return at.isAfter(now) ? "ends in " + ahead() : "ended " + text() + " ago";
+    }
+
+    private static String text(Duration age) {
+        if (age.toSeconds() < 60) {
+            return Math.max(0, age.toSeconds()) + " s";
+        }
+        if (age.toMinutes() < 60) {
+            return age.toMinutes() + " min";
+        }
+        if (age.toHours() < 48) {
+            return age.toHours() + " h";
+        }
+        return age.toDays() < 2 * DAYS_IN_YEAR ? age.toDays() + " days" : age.toDays() / DAYS_IN_YEAR + " years";
+    }
+
+    /** The time of day, with the date if that was not today; in UTC. */
+    public String clock() {
+        boolean today = at.truncatedTo(ChronoUnit.DAYS).equals(now.truncatedTo(ChronoUnit.DAYS));
+        return (today ? CLOCK : DAY).format(at);
+    }
+
+    /** For sentences: {@code 03:01}, or the day if that was not today; in UTC. */
+    public String dateTime() {
+        boolean today = at.truncatedTo(ChronoUnit.DAYS).equals(now.truncatedTo(ChronoUnit.DAYS));
+        return (today ? MINUTE : DATE).format(at);
+    }
+
+    /** The same, with a precision of one minute. */
+    public String minute() {
+        return clock().replaceFirst("^(..:..):..$", "$1");
+    }
+
+    /** For the {@code datetime} attribute. */
+    public String exact() {
+        return at.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}
