@@ -31,6 +31,7 @@ import dev.muster.cli.system.BuilderCommands;
 import dev.muster.cli.system.DashboardCommand;
 import dev.muster.cli.system.EventsCommand;
 import dev.muster.cli.system.InfoCommand;
+import dev.muster.cli.system.StatusCommand;
 import dev.muster.cli.system.SystemCommands;
 import dev.muster.cli.system.VersionCommand;
 import dev.muster.cli.transport.Daemon;
@@ -117,6 +118,7 @@ public final class Muster {
         commands.put("dashboard", DashboardCommand::command);
         commands.put("events", EventsCommand::command);
         commands.put("info", InfoCommand::command);
+        commands.put("status", StatusCommand::command);
         commands.put("inspect", InspectCommand::command);
         commands.put("login", LoginCommands::login);
         commands.put("logout", LoginCommands::logout);

@@ -13,18 +13,21 @@ import dev.muster.api.CreateNetworkResponse;
 import dev.muster.api.CreateSecretResponse;
 import dev.muster.api.CreateServiceResponse;
 import dev.muster.api.CreateUserResponse;
+import dev.muster.api.DismissProblemResponse;
 import dev.muster.api.FollowCalls;
 import dev.muster.api.FollowStackResponse;
 import dev.muster.api.GetBackupStatusResponse;
 import dev.muster.api.GetBackupTargetResponse;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.GetConfigResponse;
+import dev.muster.api.GetHealthResponse;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.GetNetworkResponse;
 import dev.muster.api.GetNodeResponse;
 import dev.muster.api.GetSecretResponse;
 import dev.muster.api.GetServiceResponse;
 import dev.muster.api.GetUnlockKeyResponse;
+import dev.muster.api.HealthCalls;
 import dev.muster.api.ImageCalls;
 import dev.muster.api.InitResponse;
 import dev.muster.api.JoinResponse;
@@ -54,6 +57,7 @@ import dev.muster.api.RemoveBackupTargetResponse;
 import dev.muster.api.RemoveNodeResponse;
 import dev.muster.api.RemoveStackResponse;
 import dev.muster.api.RestoreResponse;
+import dev.muster.api.RollBackStackResponse;
 import dev.muster.api.RouteCalls;
 import dev.muster.api.SendStateResponse;
 import dev.muster.api.Service;
@@ -61,6 +65,7 @@ import dev.muster.api.ServiceHistoryResponse;
 import dev.muster.api.ServiceLogsResponse;
 import dev.muster.api.SetBackupTargetResponse;
 import dev.muster.api.SetRegistryLoginResponse;
+import dev.muster.api.StackHistoryResponse;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.StorageCalls;
 import dev.muster.api.StorageResponse;
@@ -259,6 +264,12 @@ final class SampleCluster {
                 .on(ControlCalls.applyStack(), message("""
                     actions { action: CREATE kind: KIND_SERVICE name: "s_web" id: "sidaaaaaaaaaaaaaaaaaaaaaa" }
                     """, ApplyStackResponse.class))
+                .on(ReleaseCalls.stackHistory(), message("deploys { number: 1 }", StackHistoryResponse.class))
+                .on(ReleaseCalls.rollBackStack(), message("""
+                    to: 1 plan { actions { action: UPDATE kind: KIND_SERVICE name: "s_web" id: "sidaaaaaaaaaaaaaaaaaaaaaa" } }
+                    """, RollBackStackResponse.class))
+                .on(HealthCalls.getHealth(), message("problems { name: 's' }", GetHealthResponse.class))
+                .on(HealthCalls.dismissProblem(), DismissProblemResponse.getDefaultInstance())
                 .on(ControlCalls.removeStack(), RemoveStackResponse.getDefaultInstance())
                 .stream(ControlCalls.serviceLogs(), "{}", message("""
                     searched: true

@@ -33,8 +33,9 @@ class ServiceListTest {
             bbbbbbbbbbbb   web10     replicated       2/3 (max 2 per node)   nginx:1   *:80->80/tcp
             """);
         assertThat(daemon.sent(ControlCalls.listServices()))
-                .isEqualTo(
-                        message("filters { key: \"label\" values: \"a\" values: \"b\" }", ListServicesRequest.class));
+                .isEqualTo(message(
+                        "filters { key: \"label\" values: \"a\" values: \"b\" } with_problems: true",
+                        ListServicesRequest.class));
         assertThat(daemon.run("service ls -q").out()).isEqualTo("cccccccccccc\naaaaaaaaaaaa\nbbbbbbbbbbbb\n");
         assertThat(daemon.run("service ls --format {{.Name}}={{.Replicas}}").out())
                 .startsWith("job=1/1 (2/5 completed)\n");

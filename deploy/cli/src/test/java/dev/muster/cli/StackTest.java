@@ -283,7 +283,7 @@ class StackTest {
         assertThat(daemon.sent(ControlCalls.listServices()))
                 .isEqualTo(message(
                         "filters { key: \"name\" values: \"x\" } filters { key: \"label\" values:"
-                                + " \"com.docker.stack.namespace=s\" }",
+                                + " \"com.docker.stack.namespace=s\" } with_problems: true",
                         ListServicesRequest.class));
         assertThat(run("stack ps --format {{.Name}} s").out()).isEqualTo("s_web.1\n");
         assertThat(daemon.sent(ControlCalls.listTasks()))

@@ -1,7 +1,9 @@
 package dev.muster.cli.progress;
 
 import dev.muster.api.Durations;
+import dev.muster.api.Explained;
 import dev.muster.api.JobRuns;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -16,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Tracks how far a service has converged to its spec. There is one instance per wait; it receives snapshots in order,
@@ -35,9 +36,6 @@ final class Convergence {
     /** The steps from new to running. Docker's clients show "allocated", which is part of "pending" in Muster. */
     private static final List<String> STEPS =
             List.of("new", "allocated", "pending", "assigned", "accepted", "preparing", "ready", "starting", "running");
-
-    /** A rollback keeps no list of the tasks that failed: only its message names one. */
-    private static final Pattern FAILED_TASK = Pattern.compile("(?:termination|closed ports) of task (\\w+)");
 
     private static final int STATE_WIDTH = 9;
     private static final String FULL = "[==================================================>]";
@@ -142,11 +140,11 @@ final class Convergence {
                         ? Optional.of(new View.End.Failed(
                                 "service rolled back" + rollbackCause + "\nSee `muster service ps --no-trunc "
                                         + service.getSpec().getAnnotations().getName() + "`.",
-                                FAILED_TASK
-                                        .matcher(rollbackCause)
-                                        .results()
-                                        .map(task -> task.group(1))
-                                        .findFirst()))
+                                Optional.of(Explained.ofRollback(status.toBuilder()
+                                                .setRollbackCause(rollbackCause)
+                                                .build()))
+                                        .filter(cause -> cause.is(Code.TASK_FAILED))
+                                        .map(Explained::subject)))
                         : Optional.empty();
             }
             // An update may complete with failed tasks, and tasks may be lost afterwards.
@@ -160,7 +158,7 @@ final class Convergence {
     }
 
     /** A rollback that a user asks for leaves a previous spec, unless it ends a trial. */
-    private static boolean isAutomatic(Service service) {
+    static boolean isAutomatic(Service service) {
         return !service.hasPreviousSpec() && !service.getUpdateStatus().getRollbackRequested();
     }
 

@@ -84,7 +84,8 @@ final class ServiceProgress {
         awaited = now.awaited();
         stopped = now.service().hasStopped();
         rolledBack = switch (now.service().getUpdateStatus().getState()) {
-            case ROLLBACK_STARTED, ROLLBACK_PAUSED, ROLLBACK_COMPLETED -> !unchanged;
+            case ROLLBACK_STARTED, ROLLBACK_PAUSED, ROLLBACK_COMPLETED ->
+                !unchanged && Convergence.isAutomatic(now.service());
             default -> false;
         };
         idle = now.tasks().stream().noneMatch(TaskStates::active);

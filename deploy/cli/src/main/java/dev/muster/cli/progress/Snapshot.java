@@ -2,8 +2,10 @@ package dev.muster.cli.progress;
 
 import dev.muster.api.Canaries;
 import dev.muster.api.Dependency;
-import dev.muster.api.LetterCase;
+import dev.muster.api.Explained;
+import dev.muster.api.Names;
 import dev.muster.api.PreStartStatus;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
@@ -44,19 +46,17 @@ record Snapshot(Service service, List<Task> tasks, Set<String> activeNodes) {
         return state == UpdateStatus.State.UPDATING || state == UpdateStatus.State.ROLLBACK_STARTED;
     }
 
-    /** The dependencies that hold up the update or a task, as their messages name them: "waits for db to start". */
+    /** The dependencies that hold up the update or a task, as their reasons name them. */
     List<Dependency> awaited() {
-        var messages = Stream.concat(
-                        Stream.of(service.getUpdateStatus().getMessage()),
-                        tasks.stream()
-                                .filter(TaskStates::active)
-                                .map(task -> task.getStatus().getErr()))
-                .distinct()
-                .map(LetterCase::lower)
+        var names = Stream.concat(
+                        Stream.of(Explained.of(service.getUpdateStatus())),
+                        tasks.stream().filter(TaskStates::active).map(Explained::of))
+                .filter(why -> why.is(Code.WAITS_FOR_SERVICE, Code.SERVICE_FAILED, Code.SERVICE_UNAVAILABLE))
+                .flatMap(why -> why.reason().getSubjectsList().stream())
+                .map(Names::key)
                 .toList();
         return service.getSpec().getDependenciesList().stream()
-                .filter(dependency -> messages.stream()
-                        .anyMatch(text -> text.contains(" for " + LetterCase.lower(dependency.getService()) + " to ")))
+                .filter(dependency -> names.contains(Names.key(dependency.getService())))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package dev.muster.cli.service;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.JobRuns;
+import dev.muster.api.ReleaseText;
 import dev.muster.api.ServiceHistoryRequest;
 import dev.muster.api.ServiceVersion;
 import dev.muster.api.ShownText;
@@ -76,7 +77,8 @@ final class ServiceHistory {
         return "revision " + Long.toUnsignedString(version.getRevision()) + (version.getCurrent() ? " (current)" : "")
                 + ", " + RelativeTime.ago(version.getCreatedAt(), now)
                 + (user.isEmpty() ? "" : ", by " + user)
-                + (address.isEmpty() ? "" : " from " + address);
+                + (address.isEmpty() ? "" : " from " + address)
+                + (version.hasRejected() ? ", " + ReleaseText.rejection(version) : "");
     }
 
     private static List<String> changes(ServiceVersion version) {
@@ -85,10 +87,17 @@ final class ServiceHistory {
 
     private static Row row(ServiceVersion version, Instant now) {
         return Row.of(
-                "Revision", Long.toUnsignedString(version.getRevision()),
-                "CreatedAt", RelativeTime.ago(version.getCreatedAt(), now),
-                "User", version.getActor().getName(),
-                "From", version.getActor().getAddress(),
-                "Changes", changes(version).stream().collect(Collectors.joining("; ")));
+                "Revision",
+                Long.toUnsignedString(version.getRevision()),
+                "CreatedAt",
+                RelativeTime.ago(version.getCreatedAt(), now),
+                "User",
+                version.getActor().getName(),
+                "From",
+                version.getActor().getAddress(),
+                "Rejected",
+                ReleaseText.rejection(version),
+                "Changes",
+                changes(version).stream().collect(Collectors.joining("; ")));
     }
 }

@@ -2,6 +2,7 @@ package dev.muster.cli.service;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.JobRuns;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListServicesResponse;
@@ -15,7 +16,9 @@ import dev.muster.cli.output.NaturalOrder;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Words;
 import dev.muster.cli.settings.ClientSettings;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** {@code service ls}, and the list that {@code stack services} prints. */
 public final class ServiceList {
@@ -30,12 +33,15 @@ public final class ServiceList {
     }
 
     static int run(Invocation invocation) {
-        print(invocation, fetch(invocation, invocation.filters()));
+        print(invocation, fetch(invocation, invocation.filters(), true));
         return 0;
     }
 
-    public static ListServicesResponse fetch(Invocation invocation, List<Filter> filters) {
-        var request = ListServicesRequest.newBuilder().addAllFilters(filters).build();
+    public static ListServicesResponse fetch(Invocation invocation, List<Filter> filters, boolean withProblems) {
+        var request = ListServicesRequest.newBuilder()
+                .addAllFilters(filters)
+                .setWithProblems(withProblems)
+                .build();
         return invocation.call(ControlCalls.listServices(), request);
     }
 
@@ -50,9 +56,36 @@ public final class ServiceList {
         ServiceMarks marks = ServiceMarks.fetch(invocation, found);
         List<Row> rows = services.stream()
                 .map(service -> row(
-                        service, found.getCountsOrDefault(service.getId(), ServiceCounts.getDefaultInstance()), marks))
+                                service,
+                                found.getCountsOrDefault(service.getId(), ServiceCounts.getDefaultInstance()),
+                                marks)
+                        .with("Build", build(service))
+                        .with("Problem", found.getProblemsOrDefault(service.getId(), "")))
                 .toList();
-        LISTING.print(invocation.console(), ClientSettings.format(invocation, "servicesFormat"), rows);
+        var listing = needsBuilds(services) ? LISTING.with("Build", "BUILD") : LISTING;
+        (found.getProblemsCount() > 0 ? listing.with("Problem", "PROBLEM") : listing)
+                .print(invocation.console(), ClientSettings.format(invocation, "servicesFormat"), rows);
+    }
+
+    /** Whether a name alone does not say what runs: its tag is {@code latest}, or it stands for two builds. */
+    private static boolean needsBuilds(List<Service> services) {
+        Map<String, String> builds = new HashMap<>();
+        for (Service service : services) {
+            var name = Words.image(service.getSpec().getTask().getContainer().getImage());
+            var build = build(service);
+            if (!build.isEmpty()
+                    && (name.endsWith(":latest")
+                            || !builds.computeIfAbsent(name, _ -> build).equals(build))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static String build(Service service) {
+        return ImageBuilds.digest(service.getSpec())
+                .map(digest -> Words.shortId(digest.substring(digest.indexOf(':') + 1)))
+                .orElse("");
     }
 
     private static Row row(Service service, ServiceCounts counts, ServiceMarks marks) {

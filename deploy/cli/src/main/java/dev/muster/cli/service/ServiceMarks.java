@@ -2,9 +2,11 @@ package dev.muster.cli.service;
 
 import dev.muster.api.Canaries;
 import dev.muster.api.ControlCalls;
+import dev.muster.api.Explained;
 import dev.muster.api.Filter;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListTasksRequest;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
@@ -102,7 +104,7 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
             return service.getCanary().getWaitsForPerson() ? " (canary waits for promotion)" : " (canary on trial)";
         }
         // While an update waits for another service, it creates no task.
-        boolean waits = UpdateMessages.isWaiting(status)
+        boolean waits = !Explained.of(status).is(Code.NONE)
                 || tasks.stream()
                         .anyMatch(task -> isActiveIn(task, TaskState.TASK_PENDING)
                                 && !task.getStatus().getErr().isEmpty());

@@ -1,6 +1,7 @@
 package dev.muster.cli.stack;
 
 import dev.muster.api.ControlCalls;
+import dev.muster.api.Filter;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.Service;
@@ -63,6 +64,12 @@ public final class StackCommands {
                         "Deploy a stack from a git repository, now and after each commit",
                         StackFollow::flags,
                         StackFollow::follow),
+                Command.of(
+                        "history",
+                        "[OPTIONS] STACK",
+                        "List the deploys of a stack, with their results",
+                        () -> new Flags().format(),
+                        StackHistory::list),
                 Command.of("ls", "[OPTIONS]", "List stacks", () -> new Flags().format(), StackList::run)
                         .alias("list"),
                 Command.of(
@@ -74,6 +81,12 @@ public final class StackCommands {
                                 StackCommands::removeFlags,
                                 StackCommands::remove)
                         .alias("remove", "down"),
+                Command.of(
+                        "rollback",
+                        "[OPTIONS] STACK",
+                        "Take the services, secrets and configs of a stack back to an earlier deploy",
+                        StackHistory::rollbackFlags,
+                        StackHistory::rollBack),
                 Command.of(
                         "services",
                         "[OPTIONS] STACK",
@@ -107,21 +120,25 @@ public final class StackCommands {
         };
     }
 
-    static ListServicesResponse servicesOf(Invocation invocation, String stack, List<String> filters) {
+    static ListServicesResponse servicesOf(Invocation invocation, String stack) {
+        return ServiceList.fetch(invocation, inStack(stack, List.of()), false);
+    }
+
+    private static List<Filter> inStack(String stack, List<String> filters) {
         List<String> all = new ArrayList<>(filters);
         all.add("label=" + NAMESPACE + "=" + StackDeploy.checkedName(stack));
-        return ServiceList.fetch(invocation, Filters.of(all));
+        return Filters.of(all);
     }
 
     private static List<String> serviceIds(Invocation invocation, String stack) {
-        return servicesOf(invocation, stack, List.of()).getServicesList().stream()
+        return servicesOf(invocation, stack).getServicesList().stream()
                 .map(Service::getId)
                 .toList();
     }
 
     private static int services(Invocation invocation) {
         String stack = invocation.arguments().first();
-        var found = servicesOf(invocation, stack, invocation.list("filter"));
+        var found = ServiceList.fetch(invocation, inStack(stack, invocation.list("filter")), true);
         if (found.getServicesCount() == 0) {
             invocation.console().warn("Nothing found in stack: " + stack);
             return 0;
@@ -132,7 +149,7 @@ public final class StackCommands {
 
     private static int tasks(Invocation invocation) {
         String stack = invocation.arguments().first();
-        List<Service> services = servicesOf(invocation, stack, List.of()).getServicesList();
+        List<Service> services = servicesOf(invocation, stack).getServicesList();
         List<String> ids = services.stream().map(Service::getId).toList();
         if (ids.isEmpty()) {
             throw new CommandFailure("nothing found in stack: " + stack);

@@ -97,7 +97,7 @@ final class StackDeploy {
     }
 
     /** The names of the stack's services, by id. */
-    private static Map<String, String> services(ApplyStackResponse response, boolean changed) {
+    static Map<String, String> services(ApplyStackResponse response, boolean changed) {
         Map<String, String> services = new LinkedHashMap<>();
         for (StackAction action : response.getActionsList()) {
             boolean stays = action.getKind() == Kind.KIND_SERVICE && action.getAction() != StackAction.Action.REMOVE;

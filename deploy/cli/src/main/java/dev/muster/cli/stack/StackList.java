@@ -26,7 +26,7 @@ final class StackList {
 
     static int run(Invocation invocation) {
         Map<String, Integer> stacks = new TreeMap<>(NaturalOrder.INSTANCE);
-        var found = ServiceList.fetch(invocation, List.of(Filters.filter("label", StackCommands.NAMESPACE)));
+        var found = ServiceList.fetch(invocation, List.of(Filters.filter("label", StackCommands.NAMESPACE)), false);
         for (Service service : found.getServicesList()) {
             stacks.merge(
                     service.getSpec().getAnnotations().getLabelsOrDefault(StackCommands.NAMESPACE, ""),

@@ -132,7 +132,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
     ApplyStackResponse send(Invocation invocation) {
         List<Service> before = request.getPrune()
                 ? List.of()
-                : StackCommands.servicesOf(invocation, request.getStack().getNamespace(), List.of())
+                : StackCommands.servicesOf(invocation, request.getStack().getNamespace())
                         .getServicesList();
         ApplyStackResponse response = apply(invocation, request);
         return response.toBuilder().addAllWarnings(leftovers(before, response)).build();

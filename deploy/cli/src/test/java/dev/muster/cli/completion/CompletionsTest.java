@@ -74,7 +74,7 @@ class CompletionsTest {
     /** A line up to the cursor, and the words that may stand there. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', ignoreLeadingAndTrailingWhitespace = false, textBlock = """
-        s|secret,service,stack,swarm,system,save,start,stats,stop
+        s|secret,service,stack,swarm,system,save,start,stats,status,stop
         network |connect,create,disconnect,inspect,ls,prune,rm
         service r|rm,replace,rollback,rebalance,run
         service rm |s_web,s_api

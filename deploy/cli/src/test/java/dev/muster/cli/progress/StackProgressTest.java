@@ -163,7 +163,8 @@ class StackProgressTest {
 
         observe(web, snapshot(trial.formatted(true), FAILED, canary), 0);
         var dependent = message(
-                "spec { dependencies { service: 's_web' } } update_status { state: UPDATING message: 'waits for s_web to start' }",
+                "spec { dependencies { service: 's_web' } } update_status { state: UPDATING "
+                        + " reason { code: WAITS_FOR_SERVICE subjects: 's_web' } }",
                 Service.class);
         observe(api, new Snapshot(dependent, List.of(), Set.of()), 0);
         assertThat(together().end().orElseThrow())

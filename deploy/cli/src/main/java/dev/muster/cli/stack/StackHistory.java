@@ -1,0 +1,125 @@
+package dev.muster.cli.stack;
+
+import dev.muster.api.DeployRecord;
+import dev.muster.api.FollowCalls;
+import dev.muster.api.LetterCase;
+import dev.muster.api.ReleaseCalls;
+import dev.muster.api.ReleaseText;
+import dev.muster.api.RollBackStackRequest;
+import dev.muster.api.ShownText;
+import dev.muster.api.StackAction;
+import dev.muster.api.StackHistoryRequest;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.output.Listing;
+import dev.muster.cli.output.RelativeTime;
+import dev.muster.cli.output.Row;
+import dev.muster.cli.progress.StackProgress;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code stack history} and {@code stack rollback}. */
+final class StackHistory {
+    private static final Listing LISTING = Listing.columns(
+            "Number",
+            "DEPLOY",
+            "CreatedAt",
+            "CREATED",
+            "User",
+            "USER",
+            "Commit",
+            "COMMIT",
+            "Result",
+            "RESULT",
+            "Changes",
+            "CHANGES");
+
+    private StackHistory() {}
+
+    static int list(Invocation invocation) {
+        String stack = StackDeploy.checkedName(invocation.arguments().first());
+        var request = StackHistoryRequest.newBuilder().setName(stack).build();
+        var deploys = invocation.call(ReleaseCalls.stackHistory(), request).getDeploysList();
+        if (deploys.isEmpty()) {
+            throw new CommandFailure(
+                    "stack " + stack
+                            + " has no recorded deploys: only those of `muster stack deploy`, the dashboard and a followed repository are recorded");
+        }
+        LISTING.print(
+                invocation.console(),
+                invocation.text("format"),
+                deploys.stream().map(deploy -> row(deploy, invocation.now())).toList());
+        if (invocation.text("format").isEmpty()) {
+            deploys.stream()
+                    .filter(deploy -> !deploy.getDetail().isEmpty())
+                    .forEach(deploy -> invocation.print(
+                            ShownText.line("Deploy " + deploy.getNumber() + ": " + deploy.getDetail())));
+        }
+        return 0;
+    }
+
+    private static Row row(DeployRecord deploy, Instant now) {
+        return Row.of(
+                "Number",
+                Long.toString(deploy.getNumber()),
+                "CreatedAt",
+                RelativeTime.ago(deploy.getMeta().getCreatedAt(), now),
+                "User",
+                deploy.getActor().getName(),
+                "Commit",
+                FollowCalls.shortCommit(deploy.getCommit()),
+                "Result",
+                ReleaseText.result(deploy),
+                "Detail",
+                deploy.getDetail(),
+                "Changes",
+                ReleaseText.changes(deploy));
+    }
+
+    static Flags rollbackFlags() {
+        return new Flags()
+                .text(
+                        "to",
+                        "The number of a deploy in `stack history` (default: the last earlier one that has succeeded)")
+                .bool("dry-run", "Show the plan, and change nothing")
+                .boolTrue("detach", 'd', "Return immediately (default); --detach=false waits until the tasks run")
+                .quiet("Show no progress");
+    }
+
+    /** Does exactly what the plan has shown, or nothing. */
+    static int rollBack(Invocation invocation) {
+        String stack = StackDeploy.checkedName(invocation.arguments().first());
+        var request = RollBackStackRequest.newBuilder().setName(stack);
+        if (invocation.arguments().has("to")) {
+            if (!invocation.text("to").matches("[1-9][0-9]{0,17}")) {
+                throw new CommandFailure("--to takes the number of a deploy: see `muster stack history " + stack + "`");
+            }
+            request.setTo(Long.parseLong(invocation.text("to")));
+        }
+        var shown = invocation.call(
+                ReleaseCalls.rollBackStack(), request.clone().setDryRun(true).build());
+        invocation.print("Back to deploy " + shown.getTo() + ", made "
+                + LetterCase.lower(RelativeTime.ago(shown.getDeployedAt(), invocation.now())) + ":");
+        var changes = shown.getPlan().getActionsList().stream()
+                .filter(action -> action.getAction() != StackAction.Action.UNCHANGED)
+                .toList();
+        (changes.isEmpty() ? List.of("No service, secret or config changes") : StackChanges.text(changes))
+                .forEach(invocation::print);
+        shown.getPlan().getWarningsList().forEach(invocation.console()::warn);
+        if (invocation.is("dry-run")) {
+            return 0;
+        }
+        request.setTo(shown.getTo()).setPlanId(shown.getPlan().getPlanId());
+        var done =
+                invocation.call(ReleaseCalls.rollBackStack(), request.build()).getPlan();
+        if (invocation.is("detach")) {
+            invocation.print("The rollback has begun. `muster stack history " + stack + "` shows its result");
+        } else {
+            new StackProgress(invocation, invocation.is("quiet"), stack)
+                    .await(StackDeploy.services(done, true), StackDeploy.services(done, false), Optional.empty());
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,142 @@
+package dev.muster.cli.system;
+
+import dev.muster.api.DismissProblemRequest;
+import dev.muster.api.GetHealthRequest;
+import dev.muster.api.GetHealthResponse;
+import dev.muster.api.HealthCalls;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.LetterCase;
+import dev.muster.api.NodeCalls;
+import dev.muster.api.NodeInfoRequest;
+import dev.muster.api.RoughDuration;
+import dev.muster.api.ShownText;
+import dev.muster.api.Timestamps;
+import dev.muster.cli.command.Command;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.ExitCodes;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.json.Json;
+import dev.muster.cli.transport.DaemonFailure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** {@code muster status}: what is wrong in the cluster, worst first. */
+public final class StatusCommand {
+    private static final ExitCodes EXIT_CODES = ExitCodes.of(2)
+            .with(0, "nothing is failing; there may be warnings")
+            .with(1, "something is failing, or the managers have no majority")
+            .with(2, "the daemon cannot be asked");
+
+    private StatusCommand() {}
+
+    public static Command command() {
+        return Command.of(
+                        "status",
+                        "[OPTIONS]",
+                        "Show what is wrong in the cluster, worst first",
+                        StatusCommand::flags,
+                        StatusCommand::run)
+                .exits(EXIT_CODES);
+    }
+
+    private static Flags flags() {
+        return new Flags()
+                .text("format", "'json' for a line of JSON for each problem")
+                .text("dismiss", "Accept the rollback of this stack or service, or the smaller number of 'managers'");
+    }
+
+    private static int run(Invocation invocation) {
+        String format = invocation.text("format");
+        if (!format.isEmpty() && !format.equals("json")) {
+            throw new CommandFailure("--format can only be json");
+        }
+        if (invocation.arguments().has("dismiss")) {
+            var request = DismissProblemRequest.newBuilder().setName(invocation.text("dismiss"));
+            for (var problem : invocation
+                    .call(HealthCalls.dismissProblem(), request.build())
+                    .getDismissedList()) {
+                invocation.print(format.isEmpty() ? "Dismissed: " + title(problem) : Json.compact(json(problem)));
+            }
+            return 0;
+        }
+        var health = fetch(invocation);
+        if (format.isEmpty()) {
+            lines(health, invocation.now()).forEach(line -> invocation.print(ShownText.line(line)));
+        } else {
+            health.getProblemsList().forEach(problem -> invocation.print(Json.compact(json(problem))));
+        }
+        return health.getProblemsList().stream().anyMatch(StatusCommand::isFailing) ? 1 : 0;
+    }
+
+    private static GetHealthResponse fetch(Invocation invocation) {
+        try {
+            return invocation.call(HealthCalls.getHealth(), GetHealthRequest.getDefaultInstance());
+        } catch (DaemonFailure failure) {
+            if (!failure.code().equals("unavailable")
+                    || !invocation
+                            .call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance())
+                            .getControlAvailable()) {
+                throw failure;
+            }
+            return GetHealthResponse.newBuilder()
+                    .addProblems(HealthProblem.newBuilder()
+                            .setTopic(HealthProblem.Topic.MANAGERS)
+                            .setSeverity(HealthProblem.Severity.FAILING)
+                            .setName("The cluster")
+                            .setText("cannot be read or changed")
+                            .setWhy(failure.daemonMessage()))
+                    .build();
+        }
+    }
+
+    private static boolean isFailing(HealthProblem problem) {
+        return problem.getSeverity() == HealthProblem.Severity.FAILING;
+    }
+
+    private static String title(HealthProblem problem) {
+        return problem.getName() + " " + problem.getText();
+    }
+
+    static List<String> lines(GetHealthResponse health, Instant now) {
+        List<String> lines = new ArrayList<>();
+        for (var problem : health.getProblemsList()) {
+            var age = Duration.between(Timestamps.instant(problem.getSince()), now);
+            lines.add(problem.getSeverity() + "  " + title(problem)
+                    + (problem.hasSince() ? " (for " + LetterCase.lower(RoughDuration.words(age)) + ")" : ""));
+            problem.getWhy().lines().forEach(line -> lines.add("         " + line));
+            problem.getFix().lines().forEach(line -> lines.add("         " + line));
+        }
+        if (health.getMoreProblems() > 0) {
+            lines.add("and " + health.getMoreProblems() + " more problems");
+        }
+        health.getInProgressList().forEach(text -> lines.add("ACTIVE   " + text));
+        if (health.getProblemsCount() == 0) {
+            lines.add("No problems: " + health.getNodes() + (health.getNodes() == 1 ? " node, " : " nodes, ")
+                    + health.getServices() + (health.getServices() == 1 ? " service" : " services")
+                    + ", feature level " + health.getFeatureLevel() + ".");
+        }
+        return lines;
+    }
+
+    private static Map<String, Object> json(HealthProblem problem) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        object.put("Severity", LetterCase.lower(problem.getSeverity().name()));
+        object.put("Topic", LetterCase.lower(problem.getTopic().name()));
+        object.put("ID", problem.getId());
+        object.put("Name", problem.getName());
+        object.put("Text", problem.getText());
+        object.put(
+                "Since",
+                problem.hasSince() ? Timestamps.instant(problem.getSince()).toString() : "");
+        object.put("Why", problem.getWhy());
+        object.put("Fix", problem.getFix());
+        object.put("Reason", LetterCase.lower(problem.getReason().getCode().name()));
+        object.put("LostNode", problem.getLostNode());
+        return object;
+    }
+}

@@ -1,0 +1,66 @@
+package dev.muster.cli;
+
+import static dev.muster.cli.Messages.message;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.ControlCalls;
+import dev.muster.api.GetHealthResponse;
+import dev.muster.api.HealthCalls;
+import dev.muster.api.ListServicesResponse;
+import dev.muster.api.ReleaseCalls;
+import dev.muster.api.RollBackStackRequest;
+import dev.muster.api.RollBackStackResponse;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** The commands that show health and deploys. */
+class StatusTest {
+    @AutoClose
+    private final FakeDaemon daemon = FakeDaemon.start();
+
+    private void health(String text) {
+        daemon.on(HealthCalls.getHealth(), message(text, GetHealthResponse.class));
+    }
+
+    @Test
+    void onlySomethingThatFailsGivesExitCode1() {
+        health("nodes: 1 services: 2 feature_level: 12 in_progress: 'web is updating'");
+        assertThat(daemon.run("status").out())
+                .isEqualTo("ACTIVE   web is updating\nNo problems: 1 node, 2 services, feature level 12.\n");
+        health("problems { topic: DEPLOY name: 'shop' text: 'was rolled back' why: 'Why.' fix: 'Fix.' }");
+        assertThat(daemon.run("status").out())
+                .isEqualTo("WARNING  shop was rolled back\n         Why.\n         Fix.\n");
+        assertThat(daemon.run("status").status()).isZero();
+        health("problems { topic: SERVICE severity: FAILING name: 'web' reason { code: OUT_OF_MEMORY } }");
+        var json = daemon.run("status --format json");
+        assertThat(json.out()).contains("\"Severity\":\"failing\"", "\"Reason\":\"out_of_memory\"");
+        assertThat(json.status()).isEqualTo(1);
+    }
+
+    @Test
+    void aRollbackAppliesThePlanThatItHasShown() {
+        daemon.on(ReleaseCalls.rollBackStack(), message("""
+            to: 3 plan { plan_id: "p" warnings: "a migration has run" actions { action: REMOVE kind: KIND_SECRET name: "s_key" } }
+            """, RollBackStackResponse.class));
+        var shown = daemon.run("stack rollback --dry-run s");
+        assertThat(shown.out() + shown.err()).contains("Back to deploy 3", "- secret s_key", "a migration has run");
+        assertThat(daemon.sent(ReleaseCalls.rollBackStack()).getDryRun()).isTrue();
+        daemon.run("stack rollback s");
+        assertThat(daemon.requests().getLast().read(ReleaseCalls.rollBackStack().requests()))
+                .isEqualTo(message("name: 's' to: 3 plan_id: 'p'", RollBackStackRequest.class));
+    }
+
+    @Test
+    void theListOfServicesTellsTwoBuildsOfATagApartAndNamesProblems() {
+        daemon.on(
+                ControlCalls.listServices(),
+                message("""
+            services { id: "a" spec { annotations { name: "a" } task { container { image: "app:1@sha256:%s" } } } }
+            services { id: "b" spec { annotations { name: "b" } task { container { image: "app:1@sha256:%s" } } } }
+            problems { key: "b" value: "rolled back" }
+            """.formatted("1".repeat(64), "2".repeat(64)), ListServicesResponse.class));
+        assertThat(daemon.run("service ls").out().lines())
+                .map(line -> line.replaceFirst(".*(PORTS|app:1) +", "").strip())
+                .containsExactly("BUILD          PROBLEM", "111111111111", "222222222222   rolled back");
+    }
+}
