@@ -19,6 +19,8 @@ enum EventKind {
     LEADER_CHANGES,
     POWER_CUT,
     ROUTE_IS_RENAMED,
+    /** A commit of a followed stack is deployed, and then rolled back as a whole. */
+    STACK_GOES_BACK,
     /** One of the {@link LedgerEvents}. A round has as many as there are. */
     LEDGER
 }

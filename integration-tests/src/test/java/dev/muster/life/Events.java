@@ -2,9 +2,7 @@ package dev.muster.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.cluster.Run;
 import dev.muster.life.Census.Container;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -22,7 +20,8 @@ final class Events {
     private static final int OVERLAPS = 6;
 
     /** They begin with all hosts up and settled, so they end a round, and meet what the other events have left. */
-    private static final Set<EventKind> LAST_OF_ROUND = EnumSet.of(EventKind.ROUTE_IS_RENAMED, EventKind.LEDGER);
+    private static final Set<EventKind> LAST_OF_ROUND =
+            EnumSet.of(EventKind.ROUTE_IS_RENAMED, EventKind.STACK_GOES_BACK, EventKind.LEDGER);
 
     /** Half of the ledger's kinds, because these events take longest. */
     private static final int OF_LEDGER = LedgerEvents.Kind.values().length / 2;
@@ -72,7 +71,7 @@ final class Events {
             Collections.shuffle(round, seeds);
             overlapping = EnumSet.copyOf(round.subList(0, OVERLAPS));
             Collections.shuffle(round, seeds);
-            round.addFirst(EventKind.ROUTE_IS_RENAMED);
+            round.addAll(0, List.of(EventKind.STACK_GOES_BACK, EventKind.ROUTE_IS_RENAMED));
             round.addAll(0, Collections.nCopies(OF_LEDGER, EventKind.LEDGER));
         }
         EventKind kind = round.removeLast();
@@ -97,9 +96,9 @@ final class Events {
 
     private void apply(EventKind kind) {
         switch (kind) {
-            case TASK_EXITS -> signal(pick(List.of(Service.values())), pick(List.of("TERM", "USR1")));
-            case TASK_IS_KILLED -> signal(pick(List.of(Service.values())), "KILL");
-            case TASK_IS_UNHEALTHY -> makeUnhealthy();
+            case TASK_EXITS -> tasks().signal(pick(List.of(Service.values())), pick(List.of("TERM", "USR1")));
+            case TASK_IS_KILLED -> tasks().signal(pick(List.of(Service.values())), "KILL");
+            case TASK_IS_UNHEALTHY -> tasks().makeUnhealthy();
             case TASK_IS_PAUSED -> pauseAndResume();
             case UPDATE -> update(changeable());
             case UPDATE_THAT_CANNOT_WORK -> updateInVain(changeable());
@@ -115,8 +114,10 @@ final class Events {
                 restartDaemon(pick(List.of("stop", "kill")), life.reported().leader());
             case POWER_CUT -> cutPower();
             case ROUTE_IS_RENAMED -> renameRoute();
+            case STACK_GOES_BACK -> followAndRollBack();
             case LEDGER -> {
                 touched.addAll(List.of(Service.values()));
+                life.alerts.disturbed();
                 life.ledgerEvents.next();
             }
         }
@@ -134,6 +135,7 @@ final class Events {
                 .toList();
         assertThat(untouched).as("containers that no event has touched").isSubsetOf(containers);
         settledContainers = containers;
+        life.alerts.settled(touched);
         touched.clear();
         settled = true;
         life.releases.nextStep();
@@ -141,33 +143,14 @@ final class Events {
 
     private void touchAll() {
         life.releases.mayLoseTasks();
+        life.alerts.disturbed();
         touched.addAll(List.of(Service.values()));
     }
 
     // Tasks
 
-    private void signal(Service service, String signal) {
-        touched.add(service);
-        var running = life.census().of(service);
-        if (!running.isEmpty()) {
-            var container = pick(running);
-            life.note("    SIG" + signal + " to " + container);
-            // USR1 ends the probe with an error, but not nginx. An earlier event may have ended the process already.
-            String sent = service == Service.PLAIN && signal.equals("USR1") ? "TERM" : signal;
-            Run.command(Duration.ofSeconds(30), List.of("kill", "-" + sent, "" + container.pid()));
-            awaitEnd(container);
-        }
-    }
-
-    private void makeUnhealthy() {
-        touched.add(Service.WEB);
-        var running = life.census().of(Service.WEB);
-        if (!running.isEmpty()) {
-            var container = pick(running);
-            life.note("    the health check of " + container + " fails");
-            Run.command(Duration.ofSeconds(30), List.of("touch", "" + container.file("/tmp/unhealthy")));
-            awaitEnd(container);
-        }
+    private TaskEvents tasks() {
+        return new TaskEvents(life, touched, random, settled);
     }
 
     /** While it is paused, its node says so, also after a restart of the daemon. Then the same container goes on. */
@@ -185,13 +168,6 @@ final class Events {
                         .ok())
                 .contains("is paused"));
         life.type(container.host(), "muster unpause " + container.id()).ok();
-    }
-
-    /** A process that is still starting may miss a signal, so only a settled one must end. */
-    private void awaitEnd(Container container) {
-        if (settled) {
-            life.await(() -> assertThat(life.census().containers()).doesNotContain(container));
-        }
     }
 
     // Services
@@ -331,6 +307,13 @@ final class Events {
             life.project.down();
             life.project.up();
         }
+    }
+
+    private void followAndRollBack() {
+        var deploy = life.followed.follow(++lastVersion);
+        life.followed.awaitSuccess();
+        life.followed.planAndUnfollow(deploy);
+        change("stack rollback -q", "--to " + deploy + " shop", Service.OF_STACK);
     }
 
     private void deployStack() {

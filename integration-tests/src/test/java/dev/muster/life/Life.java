@@ -9,6 +9,7 @@ import dev.muster.cluster.ReadOnly;
 import dev.muster.cluster.Run;
 import dev.muster.cluster.TestCluster;
 import dev.muster.life.Census.Container;
+import dev.muster.releases.Outside;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,6 +53,9 @@ final class Life {
     final Releases releases = new Releases(this);
     final Ledger ledger;
     final LedgerEvents ledgerEvents;
+    final Alerts alerts;
+    final FollowedStack followed;
+    private final Outside servers;
     private final BackupServer backups;
     private final long seed;
     private final LongSupplier nanos;
@@ -65,6 +69,9 @@ final class Life {
         this.cluster = cluster;
         this.seed = seed;
         this.backups = new BackupServer(cluster);
+        this.servers = new Outside(cluster);
+        this.alerts = new Alerts(this, servers);
+        this.followed = new FollowedStack(this, servers);
         this.ledger = new Ledger(this, backups);
         this.ledgerEvents = new LedgerEvents(this, backups, new SplittableRandom(~seed));
         this.nanos = nanos;
@@ -83,12 +90,14 @@ final class Life {
                 cluster.type(1, SET_UP.replace("$PROBE", "" + Probe.PROGRAM).replace("$SECRET", model.secret))
                         .ok();
                 var events = new Events(this, new SplittableRandom(seed));
+                alerts.turnOn();
                 events.createAll();
                 for (int number = 1; number <= count; number++) {
                     events.next(number);
                 }
                 events.restoreHosts();
                 await(releases::checkDueTimes);
+                alerts.turnOff();
                 removeAll(empty);
             }
         });
@@ -112,7 +121,8 @@ final class Life {
     private void live(String options, int count, Runnable events) {
         String origin = "seed %1$d (deploy/life.sh%3$s --seed %1$d --events %2$d)".formatted(seed, count, options);
         progress.accept(origin);
-        try (backups) {
+        try (backups;
+                servers) {
             events.run();
             progress.accept("the ledger: " + ledger.counts());
         } catch (AssertionError | RuntimeException e) {
@@ -164,6 +174,7 @@ final class Life {
 
     void host(String verb, int host) {
         note("    cluster.sh " + verb + " " + host);
+        alerts.disturbed();
         cluster.host(verb, host);
     }
 
@@ -260,7 +271,7 @@ final class Life {
         routes.check(census);
         statements.checkLists(reported);
         statements.checkNodeCalls();
-        statements.checkHeadline(releases.onTrial(), ledger.canRun());
+        alerts.check(census, tasks, reported, statements.checkHeadline(releases.onTrial(), ledger.canRun()));
         assertThat(census()).as("the containers after the checks").isEqualTo(census);
         return census;
     }
@@ -275,6 +286,7 @@ final class Life {
         }
         releases.resume(reported).ifPresent(resumes::add);
         ledger.resume(reported).ifPresent(resumes::add);
+        resumes.addAll(alerts.dismissals());
         return resumes;
     }
 

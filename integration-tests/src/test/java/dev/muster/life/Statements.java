@@ -90,14 +90,17 @@ record Statements(TestCluster cluster, Model model, Census census) {
         }
     }
 
-    void checkHeadline(boolean onTrial, boolean ledgerRuns) {
+    /** Returns it. */
+    String checkHeadline(boolean onTrial, boolean ledgerRuns) {
         String page = cluster.type(model.manager(), OVERVIEW).ok();
-        var headline = assertThat(HEADLINE.matcher(page)
-                        .results()
-                        .map(found -> found.group(1))
-                        .findFirst()
-                        .orElse(page))
-                .as("the dashboard's headline");
+        var text = HEADLINE.matcher(page)
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElse(page)
+                .replaceAll("<[^>]*>", "")
+                .strip();
+        var headline = assertThat(text).as("the dashboard's headline");
         boolean complete = ledgerRuns
                 && SERVICES.stream().allMatch(service -> census.of(service).size() == model.desired(service));
         if (!complete || !model.failedUpdates.isEmpty()) {
@@ -105,5 +108,6 @@ record Statements(TestCluster cluster, Model model, Census census) {
         } else if (model.off == Model.NO_HOST) {
             headline.contains(onTrial ? Releases.BLOG + " is " : HEALTHY);
         }
+        return text;
     }
 }

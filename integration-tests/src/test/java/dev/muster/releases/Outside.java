@@ -5,13 +5,14 @@ import dev.muster.cluster.TestCluster;
 import java.util.List;
 
 /** What surrounds the cluster: a git server, a receiver of notifications, the registry, and clients. */
-final class Outside implements AutoCloseable {
+public final class Outside implements AutoCloseable {
     private static final String RECEIVER = """
         exec python3 -u -c '
-        import http.server, json, sys
+        import http.server, json, sys, time
         class Receiver(http.server.BaseHTTPRequestHandler):
             def do_POST(self):
-                print(json.loads(self.rfile.read(int(self.headers["Content-Length"])))["text"])
+                for line in json.loads(self.rfile.read(int(self.headers["Content-Length"])))["text"].splitlines():
+                    print(int(time.time()), line)
                 self.send_response_only(204)
                 self.end_headers()
         http.server.HTTPServer((sys.argv[1], 8070), Receiver).serve_forever()'\s""";
@@ -21,7 +22,7 @@ final class Outside implements AutoCloseable {
     private final Background git;
     private final Background receiver;
 
-    Outside(TestCluster cluster) {
+    public Outside(TestCluster cluster) {
         this.cluster = cluster;
         this.address = cluster.variable("MUSTER_OUTSIDE_ADDRESS");
         cluster.outside("git", "init", "-q", "-b", "main", directory() + "/wiki")
@@ -41,21 +42,22 @@ final class Outside implements AutoCloseable {
         return cluster.outside("sh", "-c", "cd " + directory() + " && " + line).lines();
     }
 
-    String receiverUrl() {
+    public String receiverUrl() {
         return "http://" + address + ":8070/";
     }
 
-    List<String> notifications(String subject) {
+    /** Each line begins with the second since 1970 in which it arrived. */
+    public List<String> notifications(String subject) {
         return receiver.out().lines().filter(line -> line.contains(subject)).toList();
     }
 
-    String repositoryUrl() {
+    public String repositoryUrl() {
         return "git://" + address + "/wiki";
     }
 
     /** Commits stack.yml, and returns the short name of the commit. */
-    String commit(String stack) {
-        return type("cd wiki && echo '" + stack + "' >stack.yml && git add stack.yml"
+    public String commit(String stack) {
+        return type("cd wiki && cat >stack.yml <<'END'\n" + stack + "\nEND\ngit add stack.yml"
                         + " && git -c user.name=ann -c user.email=ann@outside.test commit -qm next && git rev-parse --short=7 HEAD")
                 .getFirst();
     }

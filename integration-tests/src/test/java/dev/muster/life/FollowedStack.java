@@ -1,0 +1,39 @@
+package dev.muster.life;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.releases.Outside;
+
+/** A commit of the shop arrives through its repository, and the whole deploy is then taken back. */
+record FollowedStack(Life life, Outside outside) {
+    /** Returns the number of the deploy that was in force before. */
+    String follow(int version) {
+        var before = history("Number");
+        var commit = outside.commit(Service.stackFile(version));
+        life.type("muster stack follow --git " + outside.repositoryUrl() + " -c stack.yml shop")
+                .ok();
+        assertThat(history("Commit")).as("the commit of the newest deploy").isEqualTo(commit);
+        return before;
+    }
+
+    void awaitSuccess() {
+        life.await(() -> assertThat(history("Result"))
+                .as("the result of the newest deploy")
+                .isEqualTo("succeeded"));
+    }
+
+    private String history(String field) {
+        return life.cluster
+                .type(life.model.manager(), "muster stack history --format '{{." + field + "}}' shop")
+                .lines()
+                .getFirst();
+    }
+
+    /** Says first that the next commit would undo the rollback. */
+    void planAndUnfollow(String deploy) {
+        assertThat(life.type("muster stack rollback --dry-run --to " + deploy + " shop 2>&1")
+                        .ok())
+                .contains("~ service shop_app", "muster stack unfollow shop");
+        life.type("muster stack unfollow shop").ok();
+    }
+}
