@@ -17,7 +17,10 @@ public final class HealthCache {
     }
 
     public synchronized Health of(ClusterState state) {
-        latest = latest.next(state, usage.get(), clock.instant());
+        var before = latest;
+        // If this fails, the next call begins anew instead of failing in the same way.
+        latest = Health.NONE;
+        latest = before.next(state, usage.get(), clock.instant());
         return latest;
     }
 }

@@ -69,7 +69,11 @@ public final class Notifier {
         var notifier = new Notifier(
                 term.states(), term.proposer(), health, new SlackWebhook(outbound, Duration.ofSeconds(10)), clock);
         term.repeat("notifications", PASS_INTERVAL, () -> {
-            notifier.pass();
+            try {
+                notifier.pass();
+            } catch (RuntimeException e) {
+                LOG.log(System.Logger.Level.ERROR, "notifications have failed, and are tried again", e);
+            }
             return true;
         });
     }

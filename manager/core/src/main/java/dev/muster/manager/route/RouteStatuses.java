@@ -112,6 +112,9 @@ public final class RouteStatuses {
 
     private Stream<RouteStatus> ofHost(String host) {
         var claims = VirtualHosts.claims(state, host);
+        if (claims.isEmpty()) {
+            return Stream.empty();
+        }
         var shared = RouteStatus.newBuilder().setWorks(true);
         addCertificate(shared, claims.getFirst().route());
         proxies.of(host).forEach(problem -> fail(shared, problem));

@@ -89,6 +89,25 @@ class HealthTest {
     }
 
     @Test
+    void aRouteThatIsRenamedOrRemovedIsForgotten() {
+        var web = Specs.replicated("web", 1);
+        web.getAnnotationsBuilder().putLabels("muster.route", "old.test,port=80,tls=internal");
+        cluster.create(web);
+        after(2);
+        cluster.update(
+                "web",
+                spec -> spec.setAnnotations(
+                        spec.getAnnotations().toBuilder().putLabels("muster.route", "new.test,port=80,tls=internal")));
+        after(2);
+        assertThat(health.routes()).map(route -> route.route().getHost()).containsExactly("new.test");
+        cluster.update(
+                "web",
+                spec -> spec.setAnnotations(spec.getAnnotations().toBuilder().clearLabels()));
+        assertThat(after(2)).isEmpty();
+        assertThat(health.routes()).isEmpty();
+    }
+
+    @Test
     void aDiskFailsWhenItIsFull() {
         var disk = LowDisk.newBuilder().setDirectory("/data").setFreeMib(500);
         usage = new UsageView(
