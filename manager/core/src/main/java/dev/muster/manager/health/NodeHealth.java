@@ -106,7 +106,7 @@ public final class NodeHealth {
                                 ? " New images, logs and data" + (manager ? ", and changes of the cluster," : "")
                                         + " need room."
                                 : ""))
-                .setFix("Delete files there, or unused images: muster node prune " + nodeId)
+                .setFix("Enlarge the disk, or see what uses it and what can go: muster node df " + nodeId)
                 .build();
     }
 
