@@ -114,11 +114,11 @@ final class StackHistory {
         request.setTo(shown.getTo()).setPlanId(shown.getPlan().getPlanId());
         var done =
                 invocation.call(ReleaseCalls.rollBackStack(), request.build()).getPlan();
-        if (invocation.is("detach")) {
-            invocation.print("The rollback has begun. `muster stack history " + stack + "` shows its result");
-        } else {
+        if (!invocation.is("detach")) {
             new StackProgress(invocation, invocation.is("quiet"), stack)
                     .await(StackDeploy.services(done, true), StackDeploy.services(done, false), Optional.empty());
+        } else if (!changes.isEmpty()) {
+            invocation.print("The rollback has begun. `muster stack history " + stack + "` shows its result");
         }
         return 0;
     }

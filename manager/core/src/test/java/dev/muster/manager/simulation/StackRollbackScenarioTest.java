@@ -159,6 +159,16 @@ class StackRollbackScenarioTest {
     }
 
     @Test
+    void afterAChangeByHandTheUserChoosesHowFarToGoBack() {
+        deploy("one", service("api", "v1"));
+        deploy("one", service("api", "v2"));
+        cluster.update("shop_api", spec -> Specs.image(spec, "v3"));
+        assertThatThrownBy(() -> rollBack(0, false)).hasMessageContainingAll("--to 2 undoes only that", "--to 1");
+        rollBack(2, false);
+        assertThat(images("api")).containsExactly("v2", "v2");
+    }
+
+    @Test
     void theOldFilesOrADismissalEndTheProblem() {
         deploy("one", web("v1"));
         deploy("one", web("bad"));

@@ -64,10 +64,18 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
                     "deploy " + target.getNumber() + " was replaced before its result was known,"
                             + " so it may or may not be the one to return to" + choose(stack));
         }
-        return new StackRollback(
+        var rollback = new StackRollback(
                 state,
                 target,
                 all.stream().filter(one -> one.getNumber() > target.getNumber()).toList());
+        if (number == 0
+                && newest.getResult() == Result.SUCCEEDED
+                && newest.getServicesList().stream().anyMatch(rollback::hasChanged)) {
+            throw ControlFailure.precondition("stack " + stack + " was changed by other means after deploy "
+                    + newest.getNumber() + ": --to " + newest.getNumber() + " undoes only that, and --to "
+                    + target.getNumber() + " also the deploy");
+        }
+        return rollback;
     }
 
     private static boolean hasFailed(DeployRecord deploy) {
