@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Limits;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.ResourceRequirements;
 import dev.muster.worker.runtime.ContainerSummary.Phase;
 import java.io.IOException;
@@ -144,8 +145,10 @@ public interface ContainerRuntimeContract {
     default void refusesACommandThatTheImageLacks() {
         ContainerPlan plan = plan("no-such-command");
         assertThatThrownBy(() -> runtime().create(plan))
-                .isInstanceOfSatisfying(
-                        RuntimeFailure.class, each -> assertThat(each.kind()).isEqualTo(RuntimeFailure.Kind.INVALID))
+                .isInstanceOfSatisfying(RuntimeFailure.class, each -> {
+                    assertThat(each.kind()).isEqualTo(RuntimeFailure.Kind.INVALID);
+                    assertThat(each.reason().getCode()).isEqualTo(Code.COMMAND_NOT_FOUND);
+                })
                 .hasMessageContaining("not found in $PATH");
         assertThat(runtime().find(plan.id())).as("nothing is left").isEmpty();
     }

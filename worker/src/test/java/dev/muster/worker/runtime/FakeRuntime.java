@@ -1,6 +1,8 @@
 package dev.muster.worker.runtime;
 
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.worker.runtime.ContainerSummary.Phase;
 import dev.muster.worker.runtime.RuntimeFailure.Kind;
 import java.time.Duration;
@@ -157,7 +159,11 @@ public final class FakeRuntime implements ContainerRuntime {
                 throw new RuntimeFailure(Kind.INVALID, "no command specified");
             }
             if (!FakeProgram.exists(FakeProgram.args(plan).getFirst())) {
-                throw new RuntimeFailure(Kind.INVALID, "executable file not found in $PATH");
+                var missing = Explained.of(
+                        Code.COMMAND_NOT_FOUND,
+                        FakeProgram.args(plan).getFirst(),
+                        "executable file not found in $PATH");
+                throw new RuntimeFailure(Kind.INVALID, missing, null);
             }
             return containers.put(plan.id(), new Container(plan, clock.instant()));
         });

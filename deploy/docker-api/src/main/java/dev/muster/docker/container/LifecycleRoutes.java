@@ -1,5 +1,6 @@
 package dev.muster.docker.container;
 
+import dev.muster.api.Reason.Code;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpFailure;
@@ -139,10 +140,10 @@ record LifecycleRoutes(Containers containers) {
         try {
             return container.start();
         } catch (RuntimeFailure e) {
-            var why = String.valueOf(e.getMessage());
             // Clients choose their exit code by these words.
-            boolean missing = why.contains("` not found in $PATH") || why.contains("` is not in the image");
-            throw missing ? new HttpFailure(400, "executable file not found: " + why) : e;
+            throw e.reason().getCode() == Code.COMMAND_NOT_FOUND
+                    ? new HttpFailure(400, "executable file not found: " + e.getMessage())
+                    : e;
         }
     }
 

@@ -2,6 +2,7 @@ package dev.muster.worker.runtime.containerd;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
+import dev.muster.api.Explained;
 import dev.muster.containerd.tasks.CreateTaskRequest;
 import dev.muster.containerd.tasks.DeleteTaskRequest;
 import dev.muster.containerd.tasks.GetRequest;
@@ -55,7 +56,8 @@ final class ContainerTasks {
             RuntimeFailure failure = client.failure("create container " + plan.id(), e);
             // A refusal by the OCI runtime means an invalid plan: a missing command or mount source.
             throw ContainerdClient.refused(e)
-                    ? new RuntimeFailure(Kind.INVALID, String.valueOf(failure.getMessage()), e)
+                    ? new RuntimeFailure(
+                            Kind.INVALID, new Explained(failure.reason(), String.valueOf(failure.getMessage())), e)
                     : failure;
         }
     }
