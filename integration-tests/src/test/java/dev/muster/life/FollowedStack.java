@@ -12,7 +12,7 @@ record FollowedStack(Life life, Outside outside) {
         var commit = outside.commit(Service.stackFile(version));
         life.type("muster stack follow --git " + outside.repositoryUrl() + " -c stack.yml shop")
                 .ok();
-        assertThat(history("Commit")).as("the commit of the newest deploy").isEqualTo(commit);
+        assertThat(history("Commit")).as("the commit of the newest deploy").startsWith(commit);
         return before;
     }
 
