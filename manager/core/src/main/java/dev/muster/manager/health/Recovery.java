@@ -43,7 +43,7 @@ public final class Recovery {
                                         : "has succeeded with deploy " + one.getNumber());
             case UPDATE ->
                 state.service(id)
-                        .map(_ -> "no longer has a rollback to look at")
+                        .map(_ -> "has no open problem with a rollback")
                         .or(() -> REMOVED);
             case BACKUP -> volume.map(Recovery::backup).orElse(Optional.of("is no longer backed up"));
             case STANDBY ->
