@@ -54,6 +54,7 @@ public record HostIpv6(NetworkNamespace host, NetlinkSocket socket) {
             }
         });
         socket.execute(requests);
+        Ipv6Requests.awaitAddresses(socket, other -> other == index);
     }
 
     public boolean isConnected(String link) {

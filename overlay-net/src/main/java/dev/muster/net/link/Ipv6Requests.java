@@ -8,8 +8,13 @@ import static dev.muster.net.link.NetlinkRequest.NLM_F_REPLACE;
 import dev.muster.api.Ipv6Subnet;
 import dev.muster.net.plan.Mac;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Requests about IPv6 addresses, neighbours and routes. Each is idempotent. */
 final class Ipv6Requests {
@@ -19,11 +24,13 @@ final class Ipv6Requests {
     private static final int RTM_DELADDR = 21;
     private static final int RTM_GETADDR = 22;
     private static final int RTM_NEWROUTE = 24;
+    private static final int RTM_GETROUTE = 26;
     private static final int RTM_NEWNEIGH = 28;
     private static final int RTM_DELNEIGH = 29;
     private static final int RTM_GETNEIGH = 30;
     private static final int IFADDRMSG = 8;
     private static final int NDMSG = 12;
+    private static final int RTMSG = 12;
     private static final int IFA_ADDRESS = 1;
     private static final int IFA_FLAGS = 8;
     private static final int IFA_F_NODAD = 2;
@@ -35,10 +42,13 @@ final class Ipv6Requests {
     private static final int RTA_OIF = 4;
     private static final int RTA_GATEWAY = 5;
     private static final int MAIN_TABLE = 254;
+    private static final int LOCAL_TABLE = 255;
     private static final int RTPROT_STATIC = 4;
     private static final int RTN_UNICAST = 1;
+    private static final int RTN_LOCAL = 2;
 
     private static final int NEW = NLM_F_CREATE | NLM_F_EXCL;
+    private static final int MAX_WAIT_MILLIS = 2000;
 
     private Ipv6Requests() {}
 
@@ -89,11 +99,34 @@ final class Ipv6Requests {
 
     /** The addresses of global scope, on the links with these indexes. */
     static List<byte[]> globalAddresses(NetlinkSocket socket, IntPredicate links) {
+        return addresses(socket, reply -> reply.byteAt(3) == 0 && links.test(reply.intAt(4)));
+    }
+
+    /**
+     * Waits until the addresses that we gave to these links receive packets. The kernel confirms a new address at once,
+     * but adds its local route in the background, and drops its packets until then.
+     */
+    static void awaitAddresses(NetlinkSocket socket, IntPredicate links) {
+        var request = new NetlinkRequest("list local IPv6 routes", RTM_GETROUTE, 0)
+                .route(0, LOCAL_TABLE, 0, 0, RTN_LOCAL)
+                .family(INET6);
+        var waiting =
+                addresses(socket, reply -> (reply.byteAt(2) & IFA_F_NODAD) != 0 && links.test(reply.intAt(4))).stream()
+                        .map(ByteBuffer::wrap)
+                        .collect(Collectors.toCollection(HashSet::new));
+        for (int waited = 0; !waiting.isEmpty() && waited < MAX_WAIT_MILLIS; waited++) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(waited, 1)));
+            socket.dump(request, RTMSG)
+                    .forEach(route -> route.bytes(RTA_DST).map(ByteBuffer::wrap).ifPresent(waiting::remove));
+        }
+    }
+
+    private static List<byte[]> addresses(NetlinkSocket socket, Predicate<NetlinkReply> wanted) {
         var request = new NetlinkRequest("list IPv6 addresses", RTM_GETADDR, 0)
                 .address(0, 0)
                 .family(INET6);
         return socket.dump(request, IFADDRMSG).stream()
-                .filter(reply -> reply.byteAt(0) == INET6 && reply.byteAt(3) == 0 && links.test(reply.intAt(4)))
+                .filter(reply -> reply.byteAt(0) == INET6 && wanted.test(reply))
                 .flatMap(reply -> reply.bytes(IFA_ADDRESS).stream())
                 .toList();
     }

@@ -11,6 +11,7 @@ import dev.muster.net.plan.Subnets;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,6 +29,7 @@ public final class SandboxLinks {
     private static final String IPV6_ROUTER = "fe80::1";
 
     private final List<NetlinkRequest> requests = new ArrayList<>();
+    private final Set<Integer> withIpv6 = new HashSet<>();
 
     /** Settings that must precede the links. IPv6 is off on them until a network needs it. */
     public static void settings() {
@@ -91,6 +93,7 @@ public final class SandboxLinks {
     /** Gives a link its IPv6 address, and sends the packets for the network's subnet to the node's bridge. */
     public void ipv6(int position, Ipv6Addresses ipv6, Ipv4 own, Ipv4 node) {
         Ipv6Requests.require(name(position));
+        withIpv6.add(index(position));
         requests.add(Ipv6Requests.addressWithoutRoute(index(position), ipv6.octets(own), ipv6.prefixBits()));
         var router = InetAddress.ofLiteral(IPV6_ROUTER).getAddress();
         requests.add(Ipv6Requests.neighbour(index(position), router, new Mac(node)));
@@ -111,6 +114,7 @@ public final class SandboxLinks {
                 .forEach(subnet -> requests.add(Routes.direct(link.index, subnet, own.address())));
         endpoint.address6().ifPresent(address -> {
             Ipv6Requests.require(name);
+            withIpv6.add(link.index);
             Sysctl.write("ipv6/conf/" + name + "/ndisc_notify", 1);
             requests.add(Ipv6Requests.linkLocal(link.index, endpoint.mac()));
             requests.add(Ipv6Requests.address(
@@ -121,6 +125,7 @@ public final class SandboxLinks {
         for (var address : endpoint.attachment().getConfig().getLinkLocalAddressesList()) {
             if (address.contains(":")) {
                 Ipv6Requests.require(name);
+                withIpv6.add(link.index);
                 requests.add(Ipv6Requests.address(
                         link.index, InetAddress.ofLiteral(address).getAddress(), Ipv6Requests.ADDRESS_BITS / 2));
             } else {
@@ -188,6 +193,7 @@ public final class SandboxLinks {
     private boolean deriveIpv6(Link link, InterfaceAddress address, Ipv4 gateway) {
         boolean possible = Ipv6Requests.enable(name(link.position));
         if (possible) {
+            withIpv6.add(link.index);
             requests.add(DerivedIpv6Requests.address(link.index, address));
             requests.add(DerivedIpv6Requests.neighbour(link.index, gateway, new Mac(gateway)));
         }
@@ -197,6 +203,9 @@ public final class SandboxLinks {
     public void execute() {
         try (var socket = NetlinkSocket.open()) {
             socket.execute(requests);
+            if (!withIpv6.isEmpty()) {
+                Ipv6Requests.awaitAddresses(socket, withIpv6::contains);
+            }
         }
     }
 }
