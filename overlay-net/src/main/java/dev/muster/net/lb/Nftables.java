@@ -3,6 +3,7 @@ package dev.muster.net.lb;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
+import dev.muster.net.link.LowDescriptors;
 import dev.muster.net.link.NetworkNamespace;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -48,6 +49,13 @@ public final class Nftables implements AutoCloseable {
         if (library == null) {
             throw new NftablesException(LIBRARY_NAME + " cannot be loaded (" + Holder.PROBLEM + "): install nftables");
         }
+        return locked(() -> LowDescriptors.withNetfilterSocket(() -> create(library), Nftables::close))
+                .orElseThrow(
+                        () -> new NftablesException(
+                                "nftables needs a file descriptor below 1024, and none is free: this node has too many networks and open connections"));
+    }
+
+    private static Nftables create(Library library) {
         return locked(() -> {
             var context = (MemorySegment) library.open.invokeExact(0);
             if (context.equals(MemorySegment.NULL)) {
@@ -107,6 +115,7 @@ public final class Nftables implements AutoCloseable {
             if (!context.equals(MemorySegment.NULL)) {
                 library.close.invokeExact(context);
                 context = MemorySegment.NULL;
+                LowDescriptors.refill();
             }
             return true;
         });

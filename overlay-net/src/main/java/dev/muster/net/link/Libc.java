@@ -36,6 +36,8 @@ final class Libc {
     private static final MethodHandle SOCKET = handle("socket", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT);
     private static final MethodHandle SETSOCKOPT =
             handle("setsockopt", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT);
+    private static final MethodHandle GETSOCKOPT =
+            handle("getsockopt", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, ADDRESS);
     private static final MethodHandle SEND = handle("send", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT);
     private static final MethodHandle SENDTO =
             handle("sendto", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT);
@@ -61,6 +63,16 @@ final class Libc {
     static void setSocketOption(int fd, int level, int option, MemorySegment value) {
         int size = (int) value.byteSize();
         checked("setsockopt", (_, state) -> (int) SETSOCKOPT.invokeExact(state, fd, level, option, value, size));
+    }
+
+    /** Returns the value of a numeric option, or the negated error number. */
+    static int socketOption(int fd, int level, int option) {
+        return call((arena, state) -> {
+            var value = arena.allocate(JAVA_INT);
+            int result = (int) GETSOCKOPT.invokeExact(
+                    state, fd, level, option, value, arena.allocateFrom(JAVA_INT, Integer.BYTES));
+            return result < 0 ? result : value.get(JAVA_INT, 0);
+        });
     }
 
     static void send(int fd, MemorySegment message) {

@@ -26,6 +26,7 @@ public final class NetlinkSocket implements AutoCloseable {
     private static final int NETLINK_NETFILTER = 12;
     private static final int SOL_SOCKET = 1;
     private static final int SO_RCVTIMEO = 20;
+    private static final int SO_PROTOCOL = 38;
     private static final int SOL_NETLINK = 270;
     private static final int NETLINK_CAP_ACK = 10;
     private static final int NETLINK_EXT_ACK = 11;
@@ -65,7 +66,14 @@ public final class NetlinkSocket implements AutoCloseable {
     }
 
     static NetlinkSocket openNetfilter() {
-        return open(NETLINK_NETFILTER);
+        // Otherwise that class could take this socket for the library's.
+        synchronized (LowDescriptors.class) {
+            return open(NETLINK_NETFILTER);
+        }
+    }
+
+    static boolean isNetfilter(int fd) {
+        return Libc.socketOption(fd, SOL_SOCKET, SO_PROTOCOL) == NETLINK_NETFILTER;
     }
 
     private static NetlinkSocket open(int protocol) {
