@@ -64,9 +64,12 @@ public final class BoundTasks {
                         .map(name -> Explained.of(
                                 Code.VOLUME_ELSEWHERE,
                                 name,
-                                "volume " + name + " is on " + down + "; "
+                                "volume " + name + " is on " + down
                                         + RejoinedHosts.advice(state, volumes, task.getNodeId())
-                                                .orElse(HomeVolumes.START_EMPTY_ADVICE + KEPT))))
+                                                .or(() -> HomeVolumes.startEmptyAdvice(state, volumes)
+                                                        .map(advice -> advice + KEPT))
+                                                .map(advice -> "; " + advice)
+                                                .orElse(KEPT))))
                 .or(() -> Optional.of(Explained.of(
                                 Code.NODE_DOWN, task.getNodeId(), "its constraints allow only " + down + KEPT))
                         .filter(_ -> isPinned(service, node.get())));

@@ -5,11 +5,13 @@ import dev.muster.api.Replicas;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
+import dev.muster.api.Volume;
 import dev.muster.api.VolumeLabels;
 import dev.muster.api.container.MountRules;
 import dev.muster.api.gotemplate.TemplateFailure;
 import dev.muster.api.template.Expansion;
 import dev.muster.api.template.Placeholders;
+import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,10 +21,19 @@ import java.util.stream.Stream;
  * Pure.
  */
 public final class HomeVolumes {
-    public static final String START_EMPTY_ADVICE = "the volume label " + VolumeLabels.MAY_START_EMPTY
-            + "=true lets the service start elsewhere without the data";
 
     private HomeVolumes() {}
+
+    /** How a service starts without these volumes. Nobody wants that for data that is worth a backup or a standby copy. */
+    public static Optional<String> startEmptyAdvice(ClusterState state, List<String> volumes) {
+        return Optional.of("the volume label " + VolumeLabels.MAY_START_EMPTY
+                        + "=true lets the service start elsewhere without the data")
+                .filter(_ -> volumes.stream()
+                        .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
+                        .map(Volume::getPolicy)
+                        .noneMatch(policy ->
+                                policy.hasStandby() || !policy.getSchedule().isEmpty()));
+    }
 
     /** The names of these volumes for the tasks of one slot. */
     public static List<String> of(ServiceRevision revision, long slot) {

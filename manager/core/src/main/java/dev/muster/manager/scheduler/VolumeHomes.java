@@ -8,7 +8,6 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
-import dev.muster.api.Volume;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.HomeVolumes;
 import dev.muster.manager.placement.RejoinedHosts;
@@ -231,19 +230,10 @@ final class VolumeHomes {
                         ? "; to take the data along: muster volume move " + here.getFirst()
                         : "")
                 + RejoinedHosts.advice(state, here, home.getId())
-                        .or(() -> Optional.of(HomeVolumes.START_EMPTY_ADVICE)
-                                .filter(_ -> here.stream().noneMatch(this::hasCopies)))
+                        .or(() -> HomeVolumes.startEmptyAdvice(state, here))
                         .map(advice -> "; " + advice)
                         .orElse("");
         return Explained.of(Code.VOLUME_ELSEWHERE, here, text);
-    }
-
-    /** Nobody wants to start without data that is worth a backup or a standby copy. */
-    private boolean hasCopies(String volume) {
-        var policy = state.volumes()
-                .getOrDefault(volume, Volume.getDefaultInstance())
-                .getPolicy();
-        return policy.hasStandby() || !policy.getSchedule().isEmpty();
     }
 
     private Optional<String> unmetConstraint(Node home) {

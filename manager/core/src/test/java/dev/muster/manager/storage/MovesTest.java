@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.muster.api.Availability;
 import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.CancelStorageOperationRequest;
 import dev.muster.api.MoveNodeVolumesRequest;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -70,6 +72,28 @@ class MovesTest {
                 .map(entry -> entry.getActor().getName() + " " + entry.getAction() + " "
                         + entry.getSubjects(0).getName())
                 .containsExactly("muster EndStorageOperation move of data to " + to);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "muster.backup,@daily,true",
+        "muster.backup,@daily,false",
+        "muster.standby,1m,true",
+        "muster.standby,1m,false"
+    })
+    void nobodyIsAdvisedToStartWithoutDataThatShouldHaveCopies(String label, String value, boolean down) {
+        var home = database(Map.of(label, value));
+
+        if (down) {
+            cluster.simulation.nodeState(home, NodeState.NODE_DOWN);
+        } else {
+            cluster.simulation.availability(home, Availability.AVAILABILITY_DRAIN);
+        }
+        cluster.run(Duration.ofMinutes(1));
+
+        assertThat(cluster.task("db").getStatus().getErr())
+                .contains("volume data is on " + home)
+                .doesNotContain("start-empty");
     }
 
     @Test
