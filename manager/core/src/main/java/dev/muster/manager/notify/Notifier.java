@@ -69,16 +69,21 @@ public final class Notifier {
         var notifier = new Notifier(
                 term.states(), term.proposer(), health, new SlackWebhook(outbound, Duration.ofSeconds(10)), clock);
         term.repeat("notifications", PASS_INTERVAL, () -> {
-            try {
-                notifier.pass();
-            } catch (RuntimeException e) {
-                LOG.log(System.Logger.Level.ERROR, "notifications have failed, and are tried again", e);
-            }
+            notifier.pass();
             return true;
         });
     }
 
+    /** An error does not end the notifications: the next pass tries again. */
     void pass() {
+        try {
+            queueAndSend();
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.ERROR, "notifications have failed, and are tried again", e);
+        }
+    }
+
+    private void queueAndSend() {
         var state = states.current();
         var cluster = state.cluster().orElse(Cluster.getDefaultInstance());
         if (cluster.getSpec().getNotifySecret().isEmpty()

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -117,6 +118,29 @@ class NotifierTest {
         var next = cluster().toBuilder();
         messages.forEach(text -> NotificationQueue.add(next.getNotificationsBuilder(), text));
         fixture.change(changes -> changes.update(next.build()));
+    }
+
+    @Test
+    void anErrorInOnePassLosesNoMessage() {
+        var failures = new AtomicInteger(1);
+        sender = new Notifier(
+                fixture.log.states(),
+                fixture.log,
+                new HealthCache(
+                        () -> {
+                            if (failures.getAndDecrement() > 0) {
+                                throw new IllegalStateException("a fault in the judgement");
+                            }
+                            return UsageView.NOTHING;
+                        },
+                        () -> fixture.now),
+                new SlackWebhook(Outbound.DIRECT, Duration.ofMinutes(1)),
+                () -> fixture.now);
+
+        passes(1);
+        assertThat(texts).isEmpty();
+        passes(1);
+        assertThat(texts).singleElement().asString().contains(FIRST);
     }
 
     @Test
