@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,6 +35,11 @@ class ExamplesTest {
 
     private static final Path ROOT = Path.of("..");
     private static final Pattern VARIABLE_WITHOUT_DEFAULT = Pattern.compile("\\b[A-Z][A-Z0-9_]+\\b(?!:?-)");
+    /** A command after a colon or a quote in a message, up to the end of its sentence or of the message. */
+    private static final Pattern ADVICE =
+            Pattern.compile("(?:: |['`])muster (?=[a-z])((?:(?!\\. |\\.\"| (?:if|and|or|on|then) )[\\w .=/:@-])+)");
+
+    private static final Pattern VALUE_IN_MESSAGE = Pattern.compile("\"\\s*\\+(?:[^\";]*?\\+)?\\s*\"");
     private static final CommandTree COMMANDS = withoutActions(Muster.commands());
 
     @Test
@@ -52,6 +58,27 @@ class ExamplesTest {
         assertThat(problems).isEmpty();
         assertThat(blocks).anyMatch(block -> block.stackFile().isPresent());
         assertThat(blocks).anyMatch(block -> !block.commands().isEmpty());
+    }
+
+    /** A message may name a command without its arguments, so only commands and flags are checked. */
+    @Test
+    void theCommandsThatMessagesAdviseExist() throws IOException {
+        var advised = new TreeSet<String>();
+        try (var files = Files.walk(ROOT)) {
+            for (var file : files.filter(path -> path.toString().matches(".*/src/main/java/.*[.]java"))
+                    .toList()) {
+                var source = VALUE_IN_MESSAGE
+                        .matcher(Files.readString(file).replaceAll("(?m)^ *(/?[*]|//).*", ""))
+                        .replaceAll(found -> found.group().matches("\"\\s*\\+\\s*\"") ? "" : "1");
+                ADVICE.matcher(source.replaceAll(" \"\\s*\\+|%s", " 1\""))
+                        .results()
+                        .forEach(found -> advised.add(found.group(1).strip()));
+            }
+        }
+
+        assertThat(advised).contains("stack rollback 1", "node df 1");
+        assertThat(advised.stream().flatMap(line -> parse(List.of(line.split(" +"))).stream()))
+                .noneMatch(complaint -> complaint.contains("unknown"));
     }
 
     @Test

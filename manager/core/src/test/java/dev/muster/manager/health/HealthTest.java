@@ -11,6 +11,7 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.Reachability;
+import dev.muster.api.RestartPolicy;
 import dev.muster.api.TaskState;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -119,8 +120,21 @@ class HealthTest {
                 Map.of(),
                 Map.of());
         assertThat(after(1)).containsExactly("FAILING node2 has a full disk", "WARNING node1 has a nearly full disk");
+        assertThat(health.problems().getFirst().getFix()).endsWith("muster node df node2");
         usage = UsageView.NOTHING;
         assertThat(after(1)).isEmpty();
+    }
+
+    @Test
+    void aFailedRunOfAJobSaysHowItsProblemEnds() {
+        cluster.agents().image("fails", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
+        var report = Specs.image(Specs.scheduled("report", "@hourly", "overlap=replace"), "fails");
+        report.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
+        cluster.create(report);
+        cluster.run(Duration.ofMinutes(70));
+
+        assertThat(after(1)).hasSize(1);
+        assertThat(health.problems().getFirst().getFix()).endsWith("ends this: muster service run report");
     }
 
     private void manager(String id, Reachability reachability) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.ApplyStackRequest;
+import dev.muster.api.Availability;
 import dev.muster.api.DismissProblemRequest;
 import dev.muster.api.GetHealthRequest;
 import dev.muster.api.HealthProblem;
@@ -24,6 +25,7 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.state.StackDeploys;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -147,6 +149,21 @@ class StackRollbackScenarioTest {
         assertThat(images("web")).containsExactly("v1", "v1");
         assertThat(history()).endsWith("3 succeeded");
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aFailedDeployIsInProgressAgainWhileItRecovers() {
+        var api = service("api", "v1");
+        api.getTaskBuilder().getPlacementBuilder().addConstraints("node.hostname==node2");
+        cluster.availability("node2", Availability.AVAILABILITY_DRAIN);
+        deploy("one", api);
+        var seen = new ArrayList<>(history());
+
+        cluster.availability("node2", Availability.AVAILABILITY_ACTIVE);
+        cluster.always(() -> seen.addAll(history()));
+        cluster.run(Duration.ofMinutes(1));
+
+        assertThat(seen.stream().distinct()).containsExactly("1 failed", "1 in progress", "1 succeeded");
     }
 
     @Test
