@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Single containers, with the stock client and with {@code muster}, on a worker and on managers. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(140)
-@Tag("group.clients")
+@Tag("group.containers")
 class ContainersIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int WORKER = 4;

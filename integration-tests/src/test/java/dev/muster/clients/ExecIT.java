@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Runs commands in a worker's containers through each manager, also while clients or the leader disappear. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(100)
-@Tag("group.clients")
+@Tag("group.containers")
 class ExecIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int WORKER = 4;

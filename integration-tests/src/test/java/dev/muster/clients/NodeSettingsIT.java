@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Settings that an operator makes on a host: log servers and daemon.json. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(150)
-@Tag("group.clients")
+@Tag("group.containers")
 class NodeSettingsIT {
 
     private static final int WORKER = 4;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
  * except for the documented differences.
  */
 @OnCluster(managers = 1, workers = 2)
-@Tag("group.clients")
+@Tag("group.containers")
 class DifferentialIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int AT_ONCE = 6;

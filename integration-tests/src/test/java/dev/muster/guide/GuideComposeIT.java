@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Guide.Shared.class)
 @Order(Order.DEFAULT + 4)
 @Tag("cluster")
-@Tag("group.guide")
+@Tag("group.stacks")
 class GuideComposeIT {
     private final Guide guide;
     private final Path folder;

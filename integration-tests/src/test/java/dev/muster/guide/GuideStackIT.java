@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Guide.Shared.class)
 @Order(Order.DEFAULT + 2)
 @Tag("cluster")
-@Tag("group.guide")
+@Tag("group.stacks")
 class GuideStackIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private final Guide guide;

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Guide.Shared.class)
 @Order(Order.DEFAULT + 3)
 @Tag("cluster")
-@Tag("group.guide")
+@Tag("group.stacks")
 class GuideStackLifeIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 

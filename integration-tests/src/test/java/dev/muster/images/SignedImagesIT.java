@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Trust rules, with signatures that cosign has put into the cluster's registry. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(116)
-@Tag("group.clients")
+@Tag("group.containers")
 class SignedImagesIT {
     @Test
     void onlySignedImagesRun(TestCluster cluster) throws IOException {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Services with requirements beyond placement: another service that is healthy, or the devices of a host. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(110)
-@Tag("group.clients")
+@Tag("group.containers")
 class NeedsIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int WORKER = 4;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Networks and published ports from the user's point of view. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(115)
-@Tag("group.clients")
+@Tag("group.containers")
 class NetworksIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 
