@@ -96,6 +96,8 @@ test("a stack file is deployed after a look at what it changes", async () => {
   await page.getByRole("button", { name: "Show what it changes" }).click();
   await page.getByText("shop_cart").waitFor();
   await page.getByRole("button", { name: "Deploy", exact: true }).click();
+  await page.waitForURL(/stacks\/shop$/);
+  await page.getByRole("link", { name: "Change and deploy…" }).waitFor();
   await page.getByRole("row", { name: /shop_cart/ }).waitFor();
   await page.getByText("command: sleep 1h").waitFor();
 });
