@@ -61,6 +61,7 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
                 .or(() -> release(state, service))
                 .or(() -> waiting(SlotHealth.of(slots, Kind.WAITING).toList()))
                 .or(() -> paused(state, service))
+                .or(() -> blocked(service))
                 .or(() -> stalled(state, service, slots).filter(_ -> !Hooks.isUnfinished(service)))
                 .or(() -> outdated(state, Canaries.stable(service), slots))
                 .or(() -> warning(slots))
@@ -112,6 +113,17 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
                 UpdateMessages.isRollback(status) ? "has a paused rollback" : "has a paused update",
                 text,
                 pause.is(Code.ON_REQUEST) ? Cause.of(pause) : Cause.NONE));
+    }
+
+    /** An update keeps the old tasks while it waits, so no task tells that its dependency will not come. */
+    private static Optional<ServiceTrouble> blocked(Service service) {
+        return Optional.of(Explained.of(service.getUpdateStatus()))
+                .filter(update -> update.is(Code.SERVICE_FAILED, Code.SERVICE_UNAVAILABLE))
+                .map(update -> new ServiceTrouble(
+                        Timestamps.instant(service.getMeta().getUpdatedAt()),
+                        NO_NEW_TASKS,
+                        update.text(),
+                        Cause.of(update)));
     }
 
     /** A task runs on because the task that is to replace it has no node. */

@@ -137,6 +137,23 @@ class HealthTest {
         assertThat(health.problems().getFirst().getFix()).endsWith("ends this: muster service run report");
     }
 
+    @Test
+    void anUpdateThatWaitsForAMissingServiceIsAProblem() {
+        cluster.create(Specs.replicated("db", 1));
+        cluster.create(Specs.replicated("web", 2)
+                .addDependencies(Dependency.newBuilder().setService("db")));
+        after(20);
+        cluster.remove("db");
+        cluster.update("web", spec -> Specs.image(spec, "web:2"));
+
+        assertThat(after(20)).containsExactly("WARNING web cannot start new tasks");
+        assertThat(health.problems().getFirst().getWhy())
+                .contains("waits for db, and there is no service of that name");
+
+        cluster.create(Specs.replicated("db", 1));
+        assertThat(after(40)).isEmpty();
+    }
+
     private void manager(String id, Reachability reachability) {
         cluster.node(
                 id, node -> node.setManagerStatus(ManagerStatus.newBuilder().setReachability(reachability)));
