@@ -34,7 +34,13 @@ public final class DeployHealth {
         return openRollback(state, stack).map(deploy -> {
             var at = deploy.getMeta().getCreatedAt();
             var keeping = withRejectedImage(state, deploy);
-            return Problems.of(Topic.DEPLOY, stack, Mark.WARN, at, stack, "has a deploy that was rolled back")
+            return Problems.of(
+                            Topic.DEPLOY,
+                            stack,
+                            Mark.WARN,
+                            deploy.getMeta().getUpdatedAt(),
+                            stack,
+                            "has a deploy that was rolled back")
                     .setWhy("Deploy " + deploy.getNumber() + " of " + new Age(Timestamps.instant(at), now).minute()
                             + " UTC: " + deploy.getDetail() + "."
                             + (keeping.isEmpty()
