@@ -108,6 +108,15 @@ public final class Dependencies {
                         && Names.key(dependency.getService()).equals(Names.key(name)));
     }
 
+    /** Whether the service's current version has completed. */
+    public static boolean hasCompleted(ClusterState state, Service service) {
+        return missing(
+                        Dependency.Condition.COMPLETED,
+                        service,
+                        tasks(state, service).filter(task -> !Dirtiness.dirty(state, service, task)))
+                .isEmpty();
+    }
+
     /** Whether the task has no node yet because its service waits for another one. */
     public static boolean isWaiting(Task task) {
         return task.getStatus().getState() == TaskState.TASK_PENDING

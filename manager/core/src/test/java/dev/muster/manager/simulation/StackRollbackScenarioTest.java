@@ -6,19 +6,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.Availability;
+import dev.muster.api.Dependency;
 import dev.muster.api.DismissProblemRequest;
 import dev.muster.api.GetHealthRequest;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.Hooks;
+import dev.muster.api.Mount;
 import dev.muster.api.PromoteServiceRequest;
 import dev.muster.api.ReleaseText;
 import dev.muster.api.ReplicatedJobMode;
+import dev.muster.api.RestartPolicy;
 import dev.muster.api.RollBackStackRequest;
 import dev.muster.api.RollBackStackResponse;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
 import dev.muster.api.StartServiceRequest;
 import dev.muster.api.StopServiceRequest;
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateServiceRequest;
@@ -239,7 +243,9 @@ class StackRollbackScenarioTest {
                 .filteredOn(task -> !before.contains(task.getId()))
                 .allMatch(task -> task.getServiceName().equals("shop_api") && !Hooks.isPreStart(task)));
         assertThat(String.join("\n", rollBack(0, false).getPlan().getWarningsList()))
-                .contains("since deploy 1: shop_api and shop_job ran", "shop_job stays as it is");
+                .contains(
+                        "since deploy 1: pre_start or a job was due in shop_api and shop_job",
+                        "shop_job stays as it is");
         assertThat(images("api")).containsExactly("after-ends", "after-ends");
         assertThat(history()).containsExactly("1 succeeded", "2 succeeded", "3 succeeded");
     }
@@ -258,6 +264,96 @@ class StackRollbackScenarioTest {
                         "shop_seed does not come back, since it would run again",
                         "shop_report stays as it is, since going back would run it again");
         assertThat(cluster.state().tasks().keySet()).isSubsetOf(before);
+    }
+
+    private static ServiceSpec.Builder migration(String image) {
+        return Specs.image(Specs.service("shop_job"), image).setReplicatedJob(ReplicatedJobMode.getDefaultInstance());
+    }
+
+    private static ServiceSpec.Builder afterMigration(String image) {
+        return service("api", image)
+                .addDependencies(
+                        Dependency.newBuilder().setService("shop_job").setCondition(Dependency.Condition.COMPLETED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRollbackToARollbackLeavesItsJobAloneToo(boolean pruned) {
+        deploy("one", afterMigration("v1"), migration("ends"));
+        for (var version : List.of("v2", "v3")) {
+            if (pruned) {
+                deploy("one", service("api", version));
+            } else {
+                deploy("one", afterMigration(version), migration(version.equals("v2") ? "ends-too" : "ends"));
+            }
+            var runs = runsOfTheJob();
+
+            assertThat(rollBack(0, false).getPlan().getWarningsList())
+                    .anyMatch(warning ->
+                            warning.startsWith(pruned ? "shop_job does not come back" : "shop_job stays as it is"));
+            assertThat(runsOfTheJob()).isEqualTo(runs);
+            assertThat(images("api")).containsExactly("v1", "v1");
+            assertThat(history().getLast()).endsWith("succeeded");
+        }
+    }
+
+    @Test
+    void afterAFailedMigrationTheEarlierVersionCanStartTasks() {
+        cluster.agents().image("fails", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
+        var failing = migration("fails");
+        failing.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
+        deploy("one", afterMigration("v1"), migration("ends"));
+        deploy("one", afterMigration("v2"), failing);
+
+        assertThat(rollBack(0, false).getPlan().getWarningsList())
+                .anyMatch(warning -> warning.contains("It has not completed"));
+        cluster.scale("shop_api", 3);
+        cluster.run(Duration.ofMinutes(1));
+
+        assertThat(images("api")).containsExactly("v1", "v1", "v1");
+        assertThat(problems()).map(HealthProblem::getName).containsExactly("shop_job");
+
+        deploy("one", afterMigration("v3"), migration("ends-too"));
+        assertThat(images("api")).containsOnly("v3");
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aJobThatHasRunAgainByHandCountsAsAMigration() {
+        deploy("one", service("api", "v1"), migration("ends"));
+        deploy("one", service("api", "v2"), migration("ends"));
+        assertThat(rollBack(1, true).getPlan().getWarningsList()).isEmpty();
+
+        cluster.update(
+                "shop_job", spec -> spec.setTask(spec.getTask().toBuilder().setForceUpdate(1)));
+        cluster.run(Duration.ofMinutes(1));
+
+        assertThat(rollBack(1, true).getPlan().getWarningsList())
+                .anyMatch(warning -> warning.contains("a job was due in shop_job"));
+    }
+
+    @Test
+    void aServiceGoesBackToOtherDataOnlyOnRequest() {
+        for (var volume : List.of("old", "new")) {
+            var db = service("db", "v1");
+            db.getTaskBuilder()
+                    .getContainerBuilder()
+                    .addMountsBuilder()
+                    .setType(Mount.Type.VOLUME)
+                    .setSource(volume)
+                    .setTarget("/data");
+            deploy("one", db);
+        }
+        var warning = "shop_db goes back to old at /data, and no longer sees the data in new";
+
+        assertThatThrownBy(() -> rollBack(0, false)).hasMessageContainingAll(warning, "--to 1");
+        assertThat(rollBack(1, false).getPlan().getWarningsList()).contains(warning);
+    }
+
+    private List<Task> runsOfTheJob() {
+        return cluster.state().tasks().values().stream()
+                .filter(task -> task.getServiceName().equals("shop_job"))
+                .toList();
     }
 
     @Test

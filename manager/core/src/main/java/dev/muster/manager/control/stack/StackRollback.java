@@ -7,16 +7,12 @@ import dev.muster.api.DeployRecord;
 import dev.muster.api.DeployRecord.Result;
 import dev.muster.api.DeployedPayload;
 import dev.muster.api.DeployedService;
-import dev.muster.api.Hooks;
 import dev.muster.api.JobRuns;
-import dev.muster.api.Kind;
 import dev.muster.api.RollBackStackResponse;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
-import dev.muster.api.VolumeLabels;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.UndoneChanges;
 import dev.muster.manager.dependency.Dependencies;
@@ -27,12 +23,9 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.state.StackDeploys;
-import dev.muster.manager.text.Words;
 import dev.muster.stack.label.ScheduleOptions;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -75,10 +68,15 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
                     + newest.getNumber() + ": --to " + newest.getNumber() + " undoes only that, and --to "
                     + target.getNumber() + " also the deploy");
         }
+        var otherData = new RollbackWarnings(rollback).otherData();
+        if (number == 0 && !otherData.isEmpty()) {
+            throw ControlFailure.precondition("nothing was rolled back: with deploy " + target.getNumber() + ", "
+                    + otherData.getFirst() + ". If you want that, add --to " + target.getNumber());
+        }
         return rollback;
     }
 
-    private static boolean hasFailed(DeployRecord deploy) {
+    static boolean hasFailed(DeployRecord deploy) {
         return deploy.getResult() == Result.FAILED || deploy.getResult() == Result.ROLLED_BACK;
     }
 
@@ -116,7 +114,7 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
                 .setDeployedAt(target.getMeta().getCreatedAt());
         response.getPlanBuilder()
                 .addAllActions(plan.actions())
-                .addAllWarnings(warnings(plan.actions()))
+                .addAllWarnings(new RollbackWarnings(this).of(plan.actions()))
                 .addAllWarnings(plan.notes())
                 .addAllWarnings(UndoneChanges.ofStack(state, stack).stream().toList())
                 .setPlanId(PlanIds.of(state, stack, plan.actions(), spec.getServicesList()));
@@ -128,11 +126,12 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
         var spec = target.getSpec().toBuilder().clearServices();
         target.getSpec().getServicesList().stream()
                 .filter(service -> !leaves(service.getAnnotations().getName()))
+                .map(this::withoutEndlessWaits)
                 .forEach(spec::addServices);
         for (var part : target.getServicesList()) {
             if (part.getSharedImage()
                     && !leaves(part.getName())
-                    && spec(part)
+                    && spec(part.getName()).stream()
                             .allMatch(service -> SharedImages.usedBy(
                                             state, service.getTask().getContainer())
                                     .isEmpty())) {
@@ -157,9 +156,27 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
         return spec.build();
     }
 
-    private Stream<ServiceSpec> spec(DeployedService part) {
+    /** A service would wait for ever for a job that has failed or does not come back, so it gets {@code required: false}. */
+    private ServiceSpec withoutEndlessWaits(ServiceSpec spec) {
+        var next = spec.toBuilder();
+        next.getDependenciesBuilderList().stream()
+                .filter(dependency -> leaves(dependency.getService()) && isUnfinished(dependency.getService()))
+                .forEach(dependency -> dependency.setOptional(true).setUnlessFailed(true));
+        return next.build();
+    }
+
+    /** Whether a job is gone, or has not completed its last run. */
+    boolean isUnfinished(String job) {
+        return state.serviceNamed(job)
+                .filter(service -> JobRuns.isScheduled(service) || Dependencies.hasCompleted(state, service))
+                .isEmpty();
+    }
+
+    /** If the target is a rollback itself, this also has the jobs that it left alone, which have no {@link #part}. */
+    private Optional<ServiceSpec> spec(String name) {
         return target.getSpec().getServicesList().stream()
-                .filter(service -> service.getAnnotations().getName().equals(part.getName()));
+                .filter(service -> service.getAnnotations().getName().equals(name))
+                .findFirst();
     }
 
     private ControlFailure gone(String what) {
@@ -169,9 +186,7 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
 
     /** Whether the service stays as it is, or stays away, because going back would run it. */
     boolean leaves(String service) {
-        return part(service).stream()
-                .flatMap(this::spec)
-                .findFirst()
+        return spec(service)
                 .map(this::runsOnce)
                 .orElseGet(() -> state.serviceNamed(service)
                         .filter(one -> runsOnce(state, one))
@@ -197,10 +212,11 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
                                                         network.getAnnotations().getName()))
                                 .flatMap(names -> names))
                         .anyMatch(name::equals)
+                && spec(name).isEmpty()
                 && part(name).isEmpty();
     }
 
-    private Optional<DeployedService> part(String name) {
+    Optional<DeployedService> part(String name) {
         return target.getServicesList().stream()
                 .filter(part -> part.getName().equals(name))
                 .findFirst();
@@ -226,79 +242,12 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
                 .orElse(change);
     }
 
-    /** What users have to know before they go back. */
-    private List<String> warnings(List<StackAction> actions) {
-        var warnings = new ArrayList<String>();
-        var migrated = Stream.concat(
-                        later.stream()
-                                .flatMap(deploy -> deploy.getServicesList().stream())
-                                .filter(DeployedService::getMigrates)
-                                .map(DeployedService::getName),
-                        target.getServicesList().stream()
-                                .filter(this::hasMigratedByHand)
-                                .map(DeployedService::getName))
-                .distinct()
-                .toList();
-        if (!migrated.isEmpty()) {
-            warnings.add(
-                    "a migration may have changed data since deploy " + target.getNumber() + ": " + Words.few(migrated)
-                            + " ran pre_start, or as a job. A rollback does not undo that: the earlier version gets the data as it is now");
-        }
-        for (var part : target.getServicesList()) {
-            if (leaves(part.getName()) && state.serviceNamed(part.getName()).isEmpty()) {
-                warnings.add(part.getName() + " does not come back, since it would run again");
-            } else if (leaves(part.getName())
-                    && (hasChanged(part)
-                            || state.serviceNamed(part.getName())
-                                    .filter(JobRuns::isScheduled)
-                                    .isPresent())) {
-                warnings.add(part.getName() + " stays as it is, since going back would run it again");
-            }
-        }
-        actions.stream()
-                .filter(action ->
-                        action.getKind() == Kind.KIND_SECRET && action.getAction() == StackAction.Action.UPDATE)
-                .forEach(action -> warnings.add(
-                        "secret " + action.getName() + " gets its earlier value, which must still be valid"));
-        unprotected().forEach(warnings::add);
-        if (hasFailed(target)) {
-            warnings.add("deploy " + target.getNumber() + " has not succeeded: " + target.getDetail());
-        }
-        return warnings;
-    }
-
-    /** The volumes whose backups or standby copies were asked for only after the target. */
-    private Stream<String> unprotected() {
-        var kept = protections(target.getSpec().getServicesList().stream()).toList();
-        return protections(later.stream().limit(1).flatMap(deploy -> deploy.getSpec().getServicesList().stream()))
-                .filter(protection -> !kept.contains(protection))
-                .distinct()
-                .map(protection -> "volume " + protection.getKey() + " had no label " + protection.getValue()
-                        + " then, so it may no longer get those copies: check `muster volume status` afterwards");
-    }
-
-    private static Stream<Map.Entry<String, String>> protections(Stream<ServiceSpec> services) {
-        return services.flatMap(spec -> spec.getTask().getContainer().getMountsList().stream())
-                .flatMap(mount -> Stream.of(VolumeLabels.BACKUP, VolumeLabels.STANDBY)
-                        .filter(mount.getVolume()::containsLabels)
-                        .map(label -> Map.entry(mount.getSource(), label)));
-    }
-
-    private boolean hasChanged(DeployedService part) {
+    boolean hasChanged(DeployedService part) {
         return state.serviceNamed(part.getName())
                 .filter(service -> state.revision(part.getId(), part.getRevision())
                         .filter(revision -> PreStarts.runsTheSame(
                                 revision.getTask(), service.getSpec().getTask()))
                         .isEmpty())
                 .isPresent();
-    }
-
-    private boolean hasMigratedByHand(DeployedService part) {
-        return hasChanged(part)
-                && state.serviceNamed(part.getName())
-                        .filter(service -> service.getRevision() > part.getRevision()
-                                && Hooks.nextOnce(Hooks.of(service.getSpec()), 0)
-                                        .isPresent())
-                        .isPresent();
     }
 }
