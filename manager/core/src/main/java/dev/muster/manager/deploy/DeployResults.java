@@ -173,7 +173,8 @@ public final class DeployResults {
         }
         boolean stuck = UpdateMessages.isPaused(update)
                 || UpdateMessages.completedWithFailures(update)
-                || Hooks.hasFailed(service);
+                || Hooks.hasFailed(service)
+                || health.hasGivenUp();
         if (health.mark().isTrouble()
                 && (stuck || health.isShort() || health.mark() == Mark.BAD || health.updating())) {
             var failsAt = health.since().plus(stuck ? Duration.ZERO : FAILED_AFTER);

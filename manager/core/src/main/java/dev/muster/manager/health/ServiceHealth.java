@@ -236,6 +236,11 @@ public record ServiceHealth(
         return status.equals(ROUTE_TROUBLE);
     }
 
+    /** Whether it is meant to complete, and has failed for good. */
+    public boolean hasGivenUp() {
+        return status.equals(FAILED);
+    }
+
     /** Whether it is meant to complete, and fails. */
     public boolean isFailedJob() {
         return status.equals(FAILED) || status.equals(FAILING);
@@ -313,12 +318,26 @@ public record ServiceHealth(
                         paused && service.hasPreviousSpec()
                                 ? "Go back with `muster service rollback " + name
                                         + "`, or continue with `muster service update " + name + "`."
-                                : known.fix(name)
+                                : wayBack(service, known)
+                                        + known.fix(name)
                                         + (JobRuns.isIdle(service)
                                                 ? ". A run that succeeds ends this: muster service run " + name
                                                 : ""))
                 .setReason(known.stored().reason())
                 .setAttempt(paused ? service.getLatestRevision() + " paused" : "")
                 .build());
+    }
+
+    /** The ways to get a lost volume back would replace data that the old tasks still have. */
+    private String wayBack(Service service, Cause cause) {
+        boolean otherMounts = service.hasPreviousSpec()
+                && !service.getPreviousSpec()
+                        .getTask()
+                        .getContainer()
+                        .getMountsList()
+                        .equals(service.getSpec().getTask().getContainer().getMountsList());
+        return updating && running > 0 && otherMounts && cause.is(Code.VOLUME_ELSEWHERE)
+                ? "To keep the running tasks and their data, undo the update: muster service rollback " + name + ". "
+                : "";
     }
 }

@@ -3,136 +3,23 @@ package dev.muster.manager.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
-import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.Availability;
-import dev.muster.api.Dependency;
 import dev.muster.api.DismissProblemRequest;
-import dev.muster.api.GetHealthRequest;
-import dev.muster.api.HealthProblem;
-import dev.muster.api.Hooks;
-import dev.muster.api.Mount;
-import dev.muster.api.PromoteServiceRequest;
-import dev.muster.api.ReleaseText;
-import dev.muster.api.ReplicatedJobMode;
-import dev.muster.api.RestartPolicy;
-import dev.muster.api.RollBackStackRequest;
-import dev.muster.api.RollBackStackResponse;
-import dev.muster.api.ServiceSpec;
-import dev.muster.api.StackSpec;
 import dev.muster.api.StartServiceRequest;
 import dev.muster.api.StopServiceRequest;
-import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateServiceRequest;
-import dev.muster.manager.control.Control;
 import dev.muster.manager.state.StackDeploys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deploys as whole acts, and the ways by which a version could get past its trial. */
-class StackRollbackScenarioTest {
-    private final Simulation cluster = new Simulation(1);
-    private final Control control = cluster.control();
-
-    @BeforeEach
-    void begin() {
-        cluster.nodes(2);
-        cluster.agents()
-                .image("bad", new ToyAgents.Behaviour.FailsToStart())
-                .image("ends", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE))
-                .image("ends-too", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
-    }
-
-    private static ServiceSpec.Builder service(String name, String image) {
-        return Specs.image(Specs.replicated("shop_" + name, 2), image);
-    }
-
-    private static ServiceSpec.Builder web(String image) {
-        var spec = service("web", image);
-        spec.getAnnotationsBuilder().putLabels("muster.canary", "tasks=1");
-        return spec;
-    }
-
-    private void deploy(String password, ServiceSpec.Builder... services) {
-        var stack = StackSpec.newBuilder().setNamespace("shop");
-        stack.addSecretsBuilder()
-                .setData(ByteString.copyFromUtf8(password))
-                .getAnnotationsBuilder()
-                .setName("shop_key");
-        for (var service : services) {
-            service.getTaskBuilder()
-                    .getContainerBuilder()
-                    .addSecretsBuilder()
-                    .setSecretName("shop_key")
-                    .getFileBuilder()
-                    .setName("key");
-            stack.addServices(service);
-        }
-        control.stacks()
-                .apply(ApplyStackRequest.newBuilder()
-                        .setStack(stack)
-                        .setPrune(true)
-                        .setResolveImage(ApplyStackRequest.ResolveImage.NEVER)
-                        .build());
-        cluster.run(Duration.ofMinutes(2));
-    }
-
-    private RollBackStackResponse rollBack(long to, boolean dryRun) {
-        var response = control.stacks()
-                .rollBack(RollBackStackRequest.newBuilder()
-                        .setName("shop")
-                        .setTo(to)
-                        .setDryRun(dryRun)
-                        .build());
-        cluster.run(Duration.ofMinutes(2));
-        return response;
-    }
-
-    /** As stored. */
-    private List<String> history() {
-        return StackDeploys.of(cluster.state(), "shop").reversed().stream()
-                .map(deploy -> deploy.getNumber() + " " + ReleaseText.result(deploy))
-                .toList();
-    }
-
-    private List<String> images(String name) {
-        return cluster.tasks("shop_" + name).stream()
-                .filter(TaskStates::up)
-                .map(task ->
-                        cluster.state().revision(task).getTask().getContainer().getImage())
-                .sorted()
-                .toList();
-    }
-
-    private List<HealthProblem> problems() {
-        return control.status().get(GetHealthRequest.getDefaultInstance()).getProblemsList();
-    }
-
-    private String password(String name) {
-        var id = cluster.service("shop_" + name)
-                .getSpec()
-                .getTask()
-                .getContainer()
-                .getSecrets(0)
-                .getSecretId();
-        return cluster.state().secret(id).orElseThrow().getSpec().getData().toStringUtf8();
-    }
-
-    private void promote() {
-        control.services()
-                .promote(PromoteServiceRequest.newBuilder().setId("shop_web").build());
-        cluster.run(Duration.ofMinutes(1));
-    }
-
+class StackRollbackScenarioTest extends StackScenario {
     @Test
     void aRolledBackDeployNamesWhoKeepsItsImageUntilTheStackGoesBack() {
         deploy("one", web("v1"), Specs.image(Specs.scheduled("shop_report", "@yearly", "overlap=replace"), "v1"));
@@ -221,139 +108,6 @@ class StackRollbackScenarioTest {
                 .map(one -> one.getSpec().getAnnotations().getName())
                 .containsExactlyInAnyOrder("shop_api", "shop_old", "other");
         assertThatThrownBy(() -> rollBack(0, false)).hasMessageContaining("no earlier deploy that has succeeded");
-    }
-
-    @Test
-    void runsNoMigrationAndSaysThatOneHasRun() {
-        for (var version : List.of("ends", "ends-too")) {
-            var api = service("api", "after-" + version);
-            api.getTaskBuilder()
-                    .getContainerBuilder()
-                    .getHooksBuilder()
-                    .addPreStartBuilder()
-                    .setImage(version);
-            deploy(
-                    version,
-                    api,
-                    Specs.image(Specs.service("shop_job"), version)
-                            .setReplicatedJob(ReplicatedJobMode.getDefaultInstance()));
-        }
-        var before = Set.copyOf(cluster.state().tasks().keySet());
-        cluster.always(() -> assertThat(cluster.state().tasks().values())
-                .filteredOn(task -> !before.contains(task.getId()))
-                .allMatch(task -> task.getServiceName().equals("shop_api") && !Hooks.isPreStart(task)));
-        assertThat(String.join("\n", rollBack(0, false).getPlan().getWarningsList()))
-                .contains(
-                        "since deploy 1: pre_start or a job was due in shop_api and shop_job",
-                        "shop_job stays as it is");
-        assertThat(images("api")).containsExactly("after-ends", "after-ends");
-        assertThat(history()).containsExactly("1 succeeded", "2 succeeded", "3 succeeded");
-    }
-
-    @Test
-    void runsNoJobThatWasPrunedOrHasGotASchedule() {
-        var job = ReplicatedJobMode.getDefaultInstance();
-        deploy(
-                "one",
-                Specs.image(Specs.service("shop_seed"), "ends").setReplicatedJob(job),
-                Specs.image(Specs.service("shop_report"), "ends").setReplicatedJob(job));
-        deploy("one", Specs.image(Specs.scheduled("shop_report", "@yearly", "overlap=replace"), "ends"));
-        var before = cluster.state().tasks().keySet();
-        assertThat(rollBack(0, false).getPlan().getWarningsList())
-                .containsExactlyInAnyOrder(
-                        "shop_seed does not come back, since it would run again",
-                        "shop_report stays as it is, since going back would run it again");
-        assertThat(cluster.state().tasks().keySet()).isSubsetOf(before);
-    }
-
-    private static ServiceSpec.Builder migration(String image) {
-        return Specs.image(Specs.service("shop_job"), image).setReplicatedJob(ReplicatedJobMode.getDefaultInstance());
-    }
-
-    private static ServiceSpec.Builder afterMigration(String image) {
-        return service("api", image)
-                .addDependencies(
-                        Dependency.newBuilder().setService("shop_job").setCondition(Dependency.Condition.COMPLETED));
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aRollbackToARollbackLeavesItsJobAloneToo(boolean pruned) {
-        deploy("one", afterMigration("v1"), migration("ends"));
-        for (var version : List.of("v2", "v3")) {
-            if (pruned) {
-                deploy("one", service("api", version));
-            } else {
-                deploy("one", afterMigration(version), migration(version.equals("v2") ? "ends-too" : "ends"));
-            }
-            var runs = runsOfTheJob();
-
-            assertThat(rollBack(0, false).getPlan().getWarningsList())
-                    .anyMatch(warning ->
-                            warning.startsWith(pruned ? "shop_job does not come back" : "shop_job stays as it is"));
-            assertThat(runsOfTheJob()).isEqualTo(runs);
-            assertThat(images("api")).containsExactly("v1", "v1");
-            assertThat(history().getLast()).endsWith("succeeded");
-        }
-    }
-
-    @Test
-    void afterAFailedMigrationTheEarlierVersionCanStartTasks() {
-        cluster.agents().image("fails", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
-        var failing = migration("fails");
-        failing.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
-        deploy("one", afterMigration("v1"), migration("ends"));
-        deploy("one", afterMigration("v2"), failing);
-
-        assertThat(rollBack(0, false).getPlan().getWarningsList())
-                .anyMatch(warning -> warning.contains("It has not completed"));
-        cluster.scale("shop_api", 3);
-        cluster.run(Duration.ofMinutes(1));
-
-        assertThat(images("api")).containsExactly("v1", "v1", "v1");
-        assertThat(problems()).map(HealthProblem::getName).containsExactly("shop_job");
-
-        deploy("one", afterMigration("v3"), migration("ends-too"));
-        assertThat(images("api")).containsOnly("v3");
-        assertThat(problems()).isEmpty();
-    }
-
-    @Test
-    void aJobThatHasRunAgainByHandCountsAsAMigration() {
-        deploy("one", service("api", "v1"), migration("ends"));
-        deploy("one", service("api", "v2"), migration("ends"));
-        assertThat(rollBack(1, true).getPlan().getWarningsList()).isEmpty();
-
-        cluster.update(
-                "shop_job", spec -> spec.setTask(spec.getTask().toBuilder().setForceUpdate(1)));
-        cluster.run(Duration.ofMinutes(1));
-
-        assertThat(rollBack(1, true).getPlan().getWarningsList())
-                .anyMatch(warning -> warning.contains("a job was due in shop_job"));
-    }
-
-    @Test
-    void aServiceGoesBackToOtherDataOnlyOnRequest() {
-        for (var volume : List.of("old", "new")) {
-            var db = service("db", "v1");
-            db.getTaskBuilder()
-                    .getContainerBuilder()
-                    .addMountsBuilder()
-                    .setType(Mount.Type.VOLUME)
-                    .setSource(volume)
-                    .setTarget("/data");
-            deploy("one", db);
-        }
-        var warning = "shop_db goes back to old at /data, and no longer sees the data in new";
-
-        assertThatThrownBy(() -> rollBack(0, false)).hasMessageContainingAll(warning, "--to 1");
-        assertThat(rollBack(1, false).getPlan().getWarningsList()).contains(warning);
-    }
-
-    private List<Task> runsOfTheJob() {
-        return cluster.state().tasks().values().stream()
-                .filter(task -> task.getServiceName().equals("shop_job"))
-                .toList();
     }
 
     @Test

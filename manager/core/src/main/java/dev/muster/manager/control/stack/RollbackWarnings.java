@@ -10,6 +10,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeLabels;
+import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,11 +62,21 @@ record RollbackWarnings(StackRollback rollback) {
                                 if (!then.equals(Optional.of(now.getSource()))
                                         && (then.isPresent() || now.getType() == Mount.Type.VOLUME)) {
                                     warnings.add(name + " goes back to " + then.orElse("no volume") + " at "
-                                            + now.getTarget() + ", and no longer sees the data in " + now.getSource());
+                                            + now.getTarget() + ", and no longer sees the data in " + now.getSource()
+                                            + then.flatMap(this::lostHome).orElse(""));
                                 }
                             });
                 });
         return warnings;
+    }
+
+    private Optional<String> lostHome(String name) {
+        var state = rollback.state();
+        return Optional.ofNullable(state.volumes().get(name))
+                .filter(volume ->
+                        !volume.getHome().isEmpty() && NodeEligibility.unreachable(state.node(volume.getHome())))
+                .map(volume -> "; its new tasks cannot start, since " + volume.getHomeName() + ", the node of " + name
+                        + ", is down or removed");
     }
 
     private static Stream<Mount> mounts(ServiceSpec spec) {
