@@ -41,6 +41,11 @@ public final class LowDescriptors {
         return Optional.empty();
     }
 
+    /** For every other netfilter socket, which could otherwise be taken for the library's. */
+    static synchronized <T> T exclusively(Supplier<T> open) {
+        return open.get();
+    }
+
     /** Takes free low numbers into the reserve, before something else takes them for a long time. */
     public static synchronized void refill() {
         boolean found = true;

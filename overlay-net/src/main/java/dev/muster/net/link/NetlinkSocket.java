@@ -66,10 +66,7 @@ public final class NetlinkSocket implements AutoCloseable {
     }
 
     static NetlinkSocket openNetfilter() {
-        // Otherwise that class could take this socket for the library's.
-        synchronized (LowDescriptors.class) {
-            return open(NETLINK_NETFILTER);
-        }
+        return LowDescriptors.exclusively(() -> open(NETLINK_NETFILTER));
     }
 
     static boolean isNetfilter(int fd) {
