@@ -23,7 +23,7 @@ record RollbackWarnings(StackRollback rollback) {
     List<String> of(List<StackAction> actions) {
         var warnings = new ArrayList<>(otherData());
         migrations().ifPresent(warnings::add);
-        specs().flatMap(spec -> job(spec.getAnnotations().getName()).stream()).forEach(warnings::add);
+        specs().flatMap(spec -> job(name(spec)).stream()).forEach(warnings::add);
         actions.stream()
                 .filter(action ->
                         action.getKind() == Kind.KIND_SECRET && action.getAction() == StackAction.Action.UPDATE)
@@ -47,27 +47,29 @@ record RollbackWarnings(StackRollback rollback) {
 
     /** The services that would find other data in a directory to which they write. */
     List<String> otherData() {
-        var warnings = new ArrayList<String>();
-        specs().filter(spec -> !rollback.leaves(spec.getAnnotations().getName()))
-                .forEach(spec -> {
-                    var name = spec.getAnnotations().getName();
-                    service(name).stream()
-                            .flatMap(service -> written(service.getSpec()))
-                            .forEach(now -> {
-                                var then = mounts(spec)
-                                        .filter(mount -> mount.getTarget().equals(now.getTarget()))
-                                        .map(Mount::getSource)
-                                        .filter(source -> !source.isEmpty())
-                                        .findFirst();
-                                if (!then.equals(Optional.of(now.getSource()))
-                                        && (then.isPresent() || now.getType() == Mount.Type.VOLUME)) {
-                                    warnings.add(name + " goes back to " + then.orElse("no volume") + " at "
-                                            + now.getTarget() + ", and no longer sees the data in " + now.getSource()
-                                            + then.flatMap(this::lostHome).orElse(""));
-                                }
-                            });
-                });
-        return warnings;
+        return specs().filter(spec -> !rollback.leaves(name(spec)))
+                .flatMap(spec -> service(name(spec)).stream()
+                        .flatMap(service -> written(service.getSpec()))
+                        .flatMap(now -> otherData(spec, now).stream()))
+                .toList();
+    }
+
+    private Optional<String> otherData(ServiceSpec earlier, Mount now) {
+        var then = mounts(earlier)
+                .filter(mount -> mount.getTarget().equals(now.getTarget()))
+                .map(Mount::getSource)
+                .filter(source -> !source.isEmpty())
+                .findFirst();
+        boolean differs =
+                then.map(source -> !source.equals(now.getSource())).orElse(now.getType() == Mount.Type.VOLUME);
+        return Optional.of(name(earlier) + " goes back to " + then.orElse("no volume") + " at " + now.getTarget()
+                        + ", and no longer sees the data in " + now.getSource()
+                        + then.flatMap(this::lostHome).orElse(""))
+                .filter(_ -> differs);
+    }
+
+    private static String name(ServiceSpec spec) {
+        return spec.getAnnotations().getName();
     }
 
     private Optional<String> lostHome(String name) {
@@ -94,7 +96,7 @@ record RollbackWarnings(StackRollback rollback) {
                                 .flatMap(deploy -> deploy.getServicesList().stream())
                                 .filter(DeployedService::getMigrates)
                                 .map(DeployedService::getName),
-                        specs().map(spec -> spec.getAnnotations().getName()).filter(this::hasMigratedByHand))
+                        specs().map(RollbackWarnings::name).filter(this::hasMigratedByHand))
                 .distinct()
                 .toList();
         return Optional.of("a migration may have changed data since deploy "
