@@ -98,8 +98,8 @@ test("a stack file is deployed after a look at what it changes", async () => {
   await page.getByRole("button", { name: "Deploy", exact: true }).click();
   await page.waitForURL(/stacks\/shop$/);
   await page.getByRole("link", { name: "Change and deploy…" }).waitFor();
-  await page.getByRole("row", { name: /shop_cart/ }).waitFor();
-  await page.getByText("command: sleep 1h").waitFor();
+  await page.getByRole("link", { name: "shop_cart", exact: true }).first().waitFor();
+  await page.getByText("command: sleep 1h").first().waitFor();
 });
 
 test("a variable keeps its value, and a preview that is out of date is renewed", async () => {
