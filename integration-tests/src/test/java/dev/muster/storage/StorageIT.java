@@ -114,12 +114,7 @@ class StorageIT {
     void aStandbyCopyTakesOverAndTheHostThatReturnsGivesUpItsData() {
         var before = shop.acknowledged();
         shop.deploy(BACKUPS + ", muster.standby: 10s", "1s");
-        Eventually.within(
-                Shop.SOON,
-                () -> assertThat(shop.type("sleep 2; muster volume status --format '{{.Standby}}'")
-                                .lines())
-                        .filteredOn(line -> line.startsWith("node-3"))
-                        .hasSize(2));
+        awaitStandbyCopies(3);
         shop.awaitHome(2);
         cluster.host("poweroff", 2);
         awaitAdvice("is on node-2, which is down; node-3 has a copy from", "muster volume promote shop_db");
@@ -155,6 +150,15 @@ class StorageIT {
         assertThat(shop.type("muster node rm " + oldNode).err()).isEmpty();
     }
 
+    private void awaitStandbyCopies(int host) {
+        Eventually.within(
+                Shop.SOON,
+                () -> assertThat(shop.type("sleep 2; muster volume status --format '{{.Standby}}'")
+                                .lines())
+                        .filteredOn(line -> line.startsWith("node-" + host))
+                        .hasSize(2));
+    }
+
     private void awaitAdvice(String... texts) {
         Eventually.within(
                 Shop.SOON,
@@ -166,6 +170,7 @@ class StorageIT {
     @Test
     @Order(7)
     void theCopyOfDeletedVolumesIsPromotedAfterADeployHasStartedEmpty() {
+        awaitStandbyCopies(2);
         shop.type("muster stack rm --detach=false shop && docker node update --availability active node-1")
                 .ok();
         var written = shop.acknowledged();
