@@ -13,7 +13,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /** The repository's own Java sources, parsed by the compiler's parser. */
-final class SourceTree {
+public final class SourceTree {
     private static final List<String> MODULES = List.of(
             "proto/api",
             "proto/transport",
@@ -41,7 +41,7 @@ final class SourceTree {
     }
 
     /** Source files, by their path below the root. */
-    static List<Path> files() {
+    public static List<Path> files() {
         List<Path> files = new ArrayList<>();
         for (String module : MODULES) {
             try (Stream<Path> walk = Files.walk(root().resolve(module).resolve("src"))) {

@@ -3,6 +3,7 @@ package dev.muster.manual;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.architecture.SourceTree;
 import dev.muster.cli.Muster;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandGroup;
@@ -64,9 +65,8 @@ class ExamplesTest {
     @Test
     void theCommandsThatMessagesAdviseExist() throws IOException {
         var advised = new TreeSet<String>();
-        try (var files = Files.walk(ROOT)) {
-            for (var file : files.filter(path -> path.toString().matches(".*/src/main/java/.*[.]java"))
-                    .toList()) {
+        for (var file : SourceTree.files()) {
+            if (file.toString().contains("/src/main/")) {
                 var source = VALUE_IN_MESSAGE
                         .matcher(Files.readString(file).replaceAll("(?m)^ *(/?[*]|//).*", ""))
                         .replaceAll(found -> found.group().matches("\"\\s*\\+\\s*\"") ? "" : "1");
