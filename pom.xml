@@ -86,6 +86,11 @@
             <!-- Our own modules. -->
             <dependency>
                 <groupId>dev.muster</groupId>
+                <artifactId>muster-host</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.muster</groupId>
                 <artifactId>muster-api</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -16,6 +16,7 @@
     <description>The messages between processes, and their transports.</description>
 
     <modules>
+        <module>host</module>
         <module>api</module>
         <module>transport</module>
     </modules>

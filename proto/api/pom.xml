@@ -15,6 +15,10 @@
     <description>The object model, the calls, and the rules of specs. No gRPC, no Netty.</description>
 
     <dependencies>
+        <dependency>
+            <groupId>dev.muster</groupId>
+            <artifactId>muster-host</artifactId>
+        </dependency>
         <!-- The messages: the object model of the whole project. -->
         <dependency>
             <groupId>com.google.protobuf</groupId>
@@ -25,11 +29,6 @@
             <groupId>com.google.re2j</groupId>
             <artifactId>re2j</artifactId>
             <optional>true</optional>
-        </dependency>
-        <!-- Archives of files and of images. -->
-        <dependency>
-            <groupId>org.apache.commons</groupId>
-            <artifactId>commons-compress</artifactId>
         </dependency>
     </dependencies>
 

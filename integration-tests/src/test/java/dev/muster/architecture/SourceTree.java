@@ -15,6 +15,7 @@ import javax.tools.ToolProvider;
 /** The repository's own Java sources, parsed by the compiler's parser. */
 public final class SourceTree {
     private static final List<String> MODULES = List.of(
+            "proto/host",
             "proto/api",
             "proto/transport",
             "stack-spec",

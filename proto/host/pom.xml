@@ -1,0 +1,24 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>dev.muster</groupId>
+        <artifactId>muster-proto</artifactId>
+        <version>${revision}</version>
+    </parent>
+
+    <artifactId>muster-host</artifactId>
+    <name>Muster host</name>
+    <description>What all modules need of their host: programs, files, archives and connections to outside servers.</description>
+
+    <dependencies>
+        <!-- Archives of files and of images. -->
+        <dependency>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-compress</artifactId>
+        </dependency>
+    </dependencies>
+</project>
