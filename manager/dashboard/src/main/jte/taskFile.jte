@@ -1,3 +1,4 @@
+@import dev.muster.host.SizeText
 @import dev.muster.api.TaskFile
 @import dev.muster.api.TaskFileRequest
 @import dev.muster.api.Timestamps
@@ -12,7 +13,7 @@
 @elseif(!file.getDirectory())
   <p class="actions">
     <button data-task-download="${TaskFilesView.download(request)}">Download</button>
-    <span class="muted">${TaskFilesView.size(file.getSize())}</span>
+    <span class="muted">${SizeText.of(file.getSize())}</span>
     <span class="error" role="alert"></span>
   </p>
   @if(!file.hasContent())
@@ -43,7 +44,7 @@
               <span class="muted">→ ${entry.getLinkTarget()}</span>
             @endif
           </td>
-          <td class="num">@if(mode.startsWith("-"))${TaskFilesView.size(entry.getSize())}@endif</td>
+          <td class="num">@if(mode.startsWith("-"))${SizeText.of(entry.getSize())}@endif</td>
           <td class="mono nowrap">${mode}</td>
           <td>@template.clock(time = new Age(Timestamps.instant(entry.getModified()), now))</td>
         </tr>

@@ -172,6 +172,7 @@ class ArchitectureTest {
         forbid("dev.muster.stack..", outside);
         forbid("dev.muster.stack..", "dev.muster.net..");
         for (String proto : List.of(
+                "dev.muster.host..",
                 "dev.muster.api..",
                 "dev.muster.pki..",
                 "dev.muster.http..",
@@ -333,5 +334,35 @@ class ArchitectureTest {
                 .callMethod(ReplicatedJobMode.class, "getTotalCompletions")
                 .because("Replicas knows their defaults")
                 .check(classes);
+    }
+
+    private static void onlyIn(DescribedPredicate<JavaAccess<?>> use, String... packages) {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(packages)
+                .should()
+                .accessTargetWhere(use)
+                .check(classes);
+    }
+
+    private static DescribedPredicate<JavaAccess<?>> use(String member) {
+        return DescribedPredicate.describe(
+                member, access -> access.getTarget().getFullName().matches(member));
+    }
+
+    /** The command's programs share the user's terminal and process group, also on other systems than Linux. */
+    @Test
+    void theDaemonStartsProgramsInOneWay() {
+        onlyIn(use("java.lang.(ProcessBuilder[.].*|Runtime.exec.*)"), "dev.muster.host", "dev.muster.cli..");
+    }
+
+    @Test
+    void filesAreReplacedInOneWay() {
+        onlyIn(use("java.nio.file.StandardCopyOption.ATOMIC_MOVE"), "dev.muster.host");
+    }
+
+    @Test
+    void requestsLeaveTheClusterInOneWay() {
+        onlyIn(use("java.net.(http.HttpClient.(new|send)|URL.open|ProxySelector.).*"), "dev.muster.dial");
     }
 }

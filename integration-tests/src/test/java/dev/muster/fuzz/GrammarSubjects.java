@@ -20,6 +20,7 @@ import dev.muster.cli.value.FileOption;
 import dev.muster.cli.value.MountOption;
 import dev.muster.cli.value.NetworkOption;
 import dev.muster.cli.value.PublishOption;
+import dev.muster.host.DurationText;
 import dev.muster.manager.placement.Constraint;
 import dev.muster.pki.JoinToken;
 import dev.muster.pki.ManagerAddress;
@@ -61,7 +62,7 @@ final class GrammarSubjects {
         return List.of(
                 Subject.of(
                         "duration",
-                        writing(SyntaxFailure.class, GoDuration::parse, GoDuration::format),
+                        writing(SyntaxFailure.class, GoDuration::parse, DurationText::compact),
                         "1h2m3.5s",
                         "300ms",
                         "-1.5h",

@@ -9,6 +9,7 @@ import dev.muster.api.ClusterSpec;
 import dev.muster.api.ExternalCa;
 import dev.muster.api.NodeRole;
 import dev.muster.api.RootCa;
+import dev.muster.dial.Proxies;
 import dev.muster.manager.trust.CfsslAuthority;
 import dev.muster.manager.trust.RootUpdate;
 import dev.muster.manager.trust.Signers;
@@ -77,7 +78,7 @@ class CfsslAuthorityTest {
 
     @Test
     void aClusterWithoutTheRootsKeyLetsNodesInWithCertificatesFromOutside() throws Exception {
-        var unknown = new Signers(new CfsslAuthority(Optional::empty), RANDOM, CLOCK);
+        var unknown = new Signers(new CfsslAuthority(Optional::empty, Proxies.NONE), RANDOM, CLOCK);
         var keys = NodeKeys.generate(RANDOM);
         var chain = unknown.issue(cluster(spec().build()), request(keys), MANAGER);
         var manager = new NodeIdentity(keys.getPrivate(), chain, roots);
@@ -86,7 +87,7 @@ class CfsslAuthorityTest {
                 .containsExactlyInAnyOrder("swarm-manager", "m1", "swarm-ca");
 
         var tls = new TlsContexts(manager, CLOCK);
-        var signers = new Signers(new CfsslAuthority(() -> Optional.of(tls.keyManager())), RANDOM, CLOCK);
+        var signers = new Signers(new CfsslAuthority(() -> Optional.of(tls.keyManager()), Proxies.NONE), RANDOM, CLOCK);
         var worker = signers.issue(cluster(spec().build()), request(NodeKeys.generate(RANDOM)), WORKER);
         assertThat(roots.accepts(worker, CLOCK.instant())).isTrue();
         assertThat(server.asked())
@@ -103,7 +104,8 @@ class CfsslAuthorityTest {
             var authority = ExternalCa.newBuilder().setUrl(arguments[0]).build();
             var root = Pem.readCertificates(arguments[1].getBytes(StandardCharsets.US_ASCII))
                     .getFirst();
-            new CfsslAuthority(Optional::empty).sign(authority, root, request(NodeKeys.generate(RANDOM)), WORKER);
+            new CfsslAuthority(Optional::empty, Proxies.NONE)
+                    .sign(authority, root, request(NodeKeys.generate(RANDOM)), WORKER);
         }
     }
 
@@ -133,7 +135,7 @@ class CfsslAuthorityTest {
     void aManagerWhoseCertificateTheAuthorityDoesNotKnowShowsNone() throws Exception {
         var own = CertificateAuthority.create(RANDOM, Instant.now());
         var tls = new TlsContexts(own.selfIssue(MANAGER, Instant.now(), Duration.ofHours(1)), CLOCK);
-        var signers = new Signers(new CfsslAuthority(() -> Optional.of(tls.keyManager())), RANDOM, CLOCK);
+        var signers = new Signers(new CfsslAuthority(() -> Optional.of(tls.keyManager()), Proxies.NONE), RANDOM, CLOCK);
 
         var worker = signers.issue(cluster(spec().build()), request(NodeKeys.generate(RANDOM)), WORKER);
 
@@ -143,7 +145,7 @@ class CfsslAuthorityTest {
 
     @Test
     void passesTheAuthoritysMessageToTheCaller() throws Exception {
-        var signers = new Signers(new CfsslAuthority(Optional::empty), RANDOM, CLOCK);
+        var signers = new Signers(new CfsslAuthority(Optional::empty, Proxies.NONE), RANDOM, CLOCK);
         server.refuse(true);
         var cluster = cluster(spec().build());
         assertThatThrownBy(() -> signers.issue(cluster, request(NodeKeys.generate(RANDOM)), WORKER))
@@ -164,7 +166,7 @@ class CfsslAuthorityTest {
                             .setUrl(stranger.url())
                             .setCaCertificatePem(server.rootPem()))
                     .build();
-            var signers = new Signers(new CfsslAuthority(Optional::empty), RANDOM, CLOCK);
+            var signers = new Signers(new CfsslAuthority(Optional::empty, Proxies.NONE), RANDOM, CLOCK);
             assertThatThrownBy(() -> signers.issue(cluster(spec), request(NodeKeys.generate(RANDOM)), WORKER))
                     .hasMessageContaining("cannot be reached");
             assertThat(stranger.asked()).isEmpty();
@@ -174,7 +176,7 @@ class CfsslAuthorityTest {
     @Test
     void theAuthorityVouchesForTheRootThatComesAfterIt() throws Exception {
         var cluster = cluster(spec().build());
-        var wishes = new RootUpdate(new CfsslAuthority(Optional::empty), RANDOM, CLOCK);
+        var wishes = new RootUpdate(new CfsslAuthority(Optional::empty, Proxies.NONE), RANDOM, CLOCK);
         var updated = wishes.update(cluster, spec().setCaForceRotate(1).build())
                 .getRootCa()
                 .getRotation();
@@ -198,7 +200,7 @@ class CfsslAuthorityTest {
                         .setCertificatePem(ByteString.copyFrom(own.certificatePem()))
                         .setKeyPem(ByteString.copyFrom(own.keyPem())))
                 .build();
-        var wishes = new RootUpdate(new CfsslAuthority(Optional::empty), RANDOM, CLOCK);
+        var wishes = new RootUpdate(new CfsslAuthority(Optional::empty, Proxies.NONE), RANDOM, CLOCK);
         var wanted = spec().setSigningCaCertificatePem(ByteString.copyFromUtf8(server.rootPem()))
                 .build();
         var rotation = wishes.update(cluster, wanted).getRootCa().getRotation();

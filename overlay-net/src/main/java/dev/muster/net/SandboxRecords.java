@@ -1,10 +1,11 @@
 package dev.muster.net;
 
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
  */
 final class SandboxRecords {
     private static final System.Logger LOG = System.getLogger(SandboxRecords.class.getName());
+    /** Ends the names of unfinished records of earlier versions. */
     private static final String TEMPORARY = "~";
 
     private final Path directory;
@@ -32,7 +34,8 @@ final class SandboxRecords {
             try (var files = Files.list(directory)) {
                 for (var file : files.toList()) {
                     try {
-                        if (!file.toString().endsWith(TEMPORARY)) {
+                        if (!file.toString().endsWith(AtomicFiles.UNFINISHED)
+                                && !file.toString().endsWith(TEMPORARY)) {
                             var record = SandboxRecord.decode(Files.readString(file));
                             records.put(record.spec().id(), record);
                             continue;
@@ -51,10 +54,8 @@ final class SandboxRecords {
 
     void put(SandboxRecord record) {
         var file = directory.resolve(record.spec().id());
-        var fresh = directory.resolve(record.spec().id() + TEMPORARY);
         try {
-            Files.writeString(fresh, record.encode());
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.replaceWithoutSync(file, record.encode().getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }

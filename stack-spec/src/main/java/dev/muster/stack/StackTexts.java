@@ -2,6 +2,7 @@ package dev.muster.stack;
 
 import dev.muster.api.StackFile;
 import dev.muster.api.StackInputs;
+import dev.muster.host.SizeText;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.document.YamlReader;
@@ -46,7 +47,7 @@ public final class StackTexts {
         return bytes <= MAX_BYTES
                 ? files
                 : files.stream()
-                        .map(file -> without(file.getName(), "the files have more than " + MAX_BYTES / 1024 + " KB"))
+                        .map(file -> without(file.getName(), "the files have more than " + SizeText.of(MAX_BYTES)))
                         .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.muster.worker;
 
+import dev.muster.host.SearchPath;
 import dev.muster.net.Overlay;
 import dev.muster.net.OverlayConfig;
 import dev.muster.net.PreflightFinding;
@@ -33,8 +34,7 @@ public final class HostCheck {
 
     /** Checks all requirements, and loads kernel modules where possible. Returns an empty list if all are met. */
     public static List<PreflightFinding> of(WorkerConfig config, Map<String, String> environment) {
-        var findings = new ArrayList<>(
-                RuntimePreflight.check(config.containerdConfig(), environment.getOrDefault("PATH", "")));
+        var findings = new ArrayList<>(RuntimePreflight.check(config.containerdConfig(), SearchPath.of(environment)));
         // The advertised address is not known yet, but these checks do not depend on it.
         findings.addAll(Overlay.preflight(config.overlayConfig("127.0.0.1", OverlayConfig.DEFAULT_VXLAN_PORT)));
         return findings;

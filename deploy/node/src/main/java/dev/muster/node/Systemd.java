@@ -1,13 +1,16 @@
 package dev.muster.node;
 
-import java.io.IOException;
+import dev.muster.host.Program;
+import dev.muster.host.ProgramFailure;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 /** Notifications and queries to systemd, if systemd has started the daemon. */
 final class Systemd {
     private static final System.Logger LOG = System.getLogger(Systemd.class.getName());
-    private static final int ANSWER_LIMIT_SECONDS = 10;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_BYTES = 4096;
 
     private Systemd() {}
 
@@ -28,21 +31,22 @@ final class Systemd {
     /**
      * Returns the one line that a program prints. The exit code is ignored, because it carries the same information.
      */
-    private static String ask(String... command) {
+    private static String ask(String program, String argument) {
+        var output = new ByteArrayOutputStream();
         try {
-            Process process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-            if (!process.waitFor(ANSWER_LIMIT_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
+            var errors = new Program(program, argument)
+                    .environment(System.getenv())
+                    .timeout(TIMEOUT)
+                    .capture(output, MAX_BYTES)
+                    .errors();
+            if (!errors.isEmpty()) {
+                LOG.log(System.Logger.Level.WARNING, "{0}: {1}", program, errors);
             }
-            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        } catch (IOException e) {
+        } catch (ProgramFailure e) {
             LOG.log(System.Logger.Level.WARNING, "cannot communicate with systemd: " + e.getMessage());
-            return "";
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return "";
         }
+        return output.toString(StandardCharsets.UTF_8).strip();
     }
 }

@@ -1,8 +1,8 @@
 package dev.muster.net.link;
 
+import dev.muster.host.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -92,17 +92,10 @@ public final class NamespacePins {
 
     /** A process with several threads cannot enter a user namespace, so a small one makes the network namespace there. */
     private static void enterNew(String owner) throws IOException {
-        var holder = new ProcessBuilder("nsenter", "--user=" + owner, "unshare", "--net", "sh", "-c", "echo; exec cat")
-                .start();
-        try (var _ = holder.getOutputStream();
-                var output = holder.getInputStream();
-                var errors = holder.getErrorStream()) {
-            if (output.read() < 0) {
-                throw new IOException(new String(errors.readAllBytes(), StandardCharsets.UTF_8).strip());
-            }
-            try (var made = NetworkNamespace.open(Path.of("/proc/" + holder.pid() + "/ns/net"))) {
-                Libc.setns(made.fd());
-            }
+        try (var holder = Program.holdNamespaces("nsenter", "--user=" + owner, "unshare", "--net");
+                var made =
+                        NetworkNamespace.open(Path.of("/proc/" + holder.handle().pid() + "/ns/net"))) {
+            Libc.setns(made.fd());
         }
     }
 

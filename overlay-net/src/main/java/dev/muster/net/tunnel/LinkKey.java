@@ -1,13 +1,12 @@
 package dev.muster.net.tunnel;
 
 import com.google.protobuf.ByteString;
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.random.RandomGenerator;
@@ -80,18 +79,15 @@ final class LinkKey {
     }
 
     private void save(byte[] toUse, byte[] toAnnounce, long period) {
-        var fresh = file.resolveSibling(file.getFileName() + "~");
         try {
-            Files.deleteIfExists(fresh);
-            Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.write(
-                    fresh,
+            AtomicFiles.replaceWithoutSync(
+                    file,
                     ByteBuffer.allocate(2 * BYTES + Long.BYTES)
                             .put(toUse)
                             .put(toAnnounce)
                             .putLong(period)
                             .array());
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }

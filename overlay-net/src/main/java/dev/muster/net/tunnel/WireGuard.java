@@ -1,34 +1,32 @@
 package dev.muster.net.tunnel;
 
 import com.google.protobuf.ByteString;
+import dev.muster.host.Program;
+import dev.muster.host.ProgramFailure;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.plan.Ipv4;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
-import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.TimeUnit;
 
 /** The boundary to the programs {@code wg} and {@code wireguard-go}. Stateless. Failures are {@link UncheckedIOException}s. */
 final class WireGuard {
-    private static final int TIMEOUT_SECONDS = 20;
-
-    /** The exit code of setsid for a program that is not there. */
-    private static final int NOT_FOUND = 127;
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private WireGuard() {}
 
     /** Makes a link without the kernel's WireGuard. Its process outlives this one, and ends when the link is deleted. */
     static void startProcess(NetworkNamespace host, String link) {
-        run(host, "", "wireguard-go, or boot a kernel with WireGuard", "wireguard-go", link);
+        run(host, new Program("wireguard-go", link).outliveDaemon(), "wireguard-go, or boot a kernel with WireGuard");
     }
 
     /** Configures a link. Sessions with unchanged peers continue. */
     static void configure(NetworkNamespace target, String link, String settings) {
-        run(target, settings, "wireguard-tools", "wg", "syncconf", link, "/dev/stdin");
+        var wg = new Program("wg", "syncconf", link, "/dev/stdin").input(settings.getBytes(StandardCharsets.US_ASCII));
+        run(target, wg, "wireguard-tools");
     }
 
     /**
@@ -44,39 +42,16 @@ final class WireGuard {
         return text.toString();
     }
 
-    private static void run(NetworkNamespace where, String input, String toInstall, String... command) {
-        var builder = new ProcessBuilder("setsid", "--wait").redirectErrorStream(true);
-        builder.command().addAll(List.of(command));
-        builder.environment().keySet().retainAll(Set.of("PATH"));
+    private static void run(NetworkNamespace where, Program program, String toInstall) {
         where.run(() -> {
             try {
-                finish(builder.start(), input, toInstall);
+                program.answer(TIMEOUT);
             } catch (IOException e) {
-                throw new UncheckedIOException(command[0] + ": " + e.getMessage(), e);
-            } catch (InterruptedException e) {
-                throw new IllegalStateException("nothing interrupts this thread", e);
+                boolean missing = e.getCause() instanceof ProgramFailure failure
+                        && failure.kind() == ProgramFailure.Kind.UNAVAILABLE;
+                throw new UncheckedIOException(
+                        e.getMessage() + (missing ? "; for encrypted networks, install " + toInstall : ""), e);
             }
         });
-    }
-
-    private static void finish(Process process, String input, String toInstall)
-            throws IOException, InterruptedException {
-        try (var in = process.getOutputStream()) {
-            in.write(input.getBytes(StandardCharsets.US_ASCII));
-        } catch (IOException _) {
-            // The program has ended early, and its exit code tells why.
-        }
-        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            process.destroyForcibly();
-            throw new IOException("no answer within " + TIMEOUT_SECONDS + " s");
-        }
-        try (var out = process.getInputStream()) {
-            if (process.exitValue() == NOT_FOUND) {
-                throw new IOException("not found; for encrypted networks, install " + toInstall);
-            }
-            if (process.exitValue() != 0) {
-                throw new IOException(new String(out.readAllBytes(), StandardCharsets.UTF_8).strip());
-            }
-        }
     }
 }

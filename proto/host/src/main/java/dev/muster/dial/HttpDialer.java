@@ -46,7 +46,8 @@ public final class HttpDialer implements AutoCloseable {
 
     private final SSLContext tls;
     private final Duration connectLimit;
-    private final ProxySelector proxies;
+    private final Proxies proxies;
+    private final ProxySelector selector;
     private final HttpClient byName;
     private final SequencedMap<Server, Route> routes = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -55,15 +56,16 @@ public final class HttpDialer implements AutoCloseable {
     /** The address at which a server last answered, and a client that verifies the server's name there. */
     private record Route(InetAddress address, HttpClient client) {}
 
-    public HttpDialer(SSLContext tls, Duration connectLimit, ProxySelector proxies) {
+    public HttpDialer(SSLContext tls, Duration connectLimit, Proxies proxies) {
         this.tls = tls;
         this.connectLimit = connectLimit;
         this.proxies = proxies;
-        this.byName = client(tls, tls.getDefaultSSLParameters(), proxies);
+        this.selector = proxies.selector();
+        this.byName = client(tls, tls.getDefaultSSLParameters(), selector);
     }
 
     /** A client that trusts the host's certificate authorities, and has no certificate of its own. */
-    public static HttpDialer withHostAuthorities(Duration connectLimit, ProxySelector proxies) throws IOException {
+    public static HttpDialer withHostAuthorities(Duration connectLimit, Proxies proxies) throws IOException {
         return new HttpDialer(HostAuthorities.context(), connectLimit, proxies);
     }
 
@@ -119,7 +121,8 @@ public final class HttpDialer implements AutoCloseable {
             throws IOException, InterruptedException {
         Server server = server(uri).orElseThrow(() -> new IOException("'" + uri.getAuthority() + "' is not a host"));
         boolean named = uri.getHost() != null;
-        if (named && proxies.select(uri).stream().anyMatch(proxy -> proxy.type() != Proxy.Type.DIRECT)) {
+        if (named && selector.select(uri).stream().anyMatch(proxy -> proxy.type() != Proxy.Type.DIRECT)) {
+            proxies.to(uri).ifPresent(proxy -> proxy.authorize(request));
             return byName.send(request.uri(uri).build(), body);
         }
         List<InetAddress> all = List.of(InetAddress.getAllByName(server.host()));

@@ -12,9 +12,9 @@ import java.util.Base64;
  */
 public record HttpProxy(InetSocketAddress address, String login) {
     /** Adds the login to a request. The client sends it to the proxy only. */
-    public void authorize(HttpRequest.Builder request) {
+    void authorize(HttpRequest.Builder request) {
         if (!login.isEmpty()) {
-            request.header(
+            request.setHeader(
                     "Proxy-Authorization",
                     "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
         }

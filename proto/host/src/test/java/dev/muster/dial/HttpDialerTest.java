@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -46,7 +45,7 @@ class HttpDialerTest {
         private Client() {}
 
         public static void main(String[] urls) throws IOException, InterruptedException {
-            try (var dialer = HttpDialer.withHostAuthorities(Duration.ofSeconds(60), ProxySelector.getDefault())) {
+            try (var dialer = HttpDialer.withHostAuthorities(Duration.ofSeconds(60), Proxies.NONE)) {
                 for (String url : urls) {
                     try {
                         var response = dialer.send(URI.create(url), HttpRequest.newBuilder(), BodyHandlers.ofString());

@@ -1,6 +1,8 @@
 package dev.muster.blob;
 
 import dev.muster.api.Blob;
+import dev.muster.host.AtomicFiles;
+import dev.muster.host.SizeText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,8 +107,8 @@ public final class BlobStore {
         if (bytes > free - reserveBytes) {
             throw new BlobFailure(
                     BlobFailure.Reason.NO_SPACE,
-                    "no space for " + Math.ceilDiv(bytes, MIB) + " MiB: the disk has " + free / MIB + " MiB free, and "
-                            + reserveBytes / MIB + " MiB must stay free");
+                    "no space for " + SizeText.of(bytes) + ": the disk has " + SizeText.of(free) + " free, and "
+                            + SizeText.of(reserveBytes) + " must stay free");
         }
     }
 
@@ -115,8 +117,8 @@ public final class BlobStore {
         Files.createDirectories(partial, ownerOnly);
         if (!exists()) {
             Files.createDirectories(complete, ownerOnly);
-            BlobWriter.force(complete.resolve(".."));
-            BlobWriter.force(complete.resolve("../.."));
+            AtomicFiles.sync(complete.resolve(".."));
+            AtomicFiles.sync(complete.resolve("../.."));
         }
     }
 

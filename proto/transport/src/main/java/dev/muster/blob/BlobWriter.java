@@ -2,12 +2,12 @@ package dev.muster.blob;
 
 import dev.muster.api.Blob;
 import dev.muster.api.Digests;
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -81,14 +81,7 @@ public final class BlobWriter implements AutoCloseable {
             throw damaged("its " + offset + " bytes have the digest " + digest);
         }
         file.force(true);
-        Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
-        force(target.resolveSibling("."));
-    }
-
-    static void force(Path directory) throws IOException {
-        try (var channel = FileChannel.open(directory)) {
-            channel.force(true);
-        }
+        AtomicFiles.move(part, target);
     }
 
     /** The file that grows, until the commit. */

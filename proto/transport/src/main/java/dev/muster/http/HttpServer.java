@@ -1,5 +1,6 @@
 package dev.muster.http;
 
+import dev.muster.host.AtomicFiles;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
@@ -27,7 +28,6 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -95,7 +95,7 @@ public final class HttpServer implements AutoCloseable {
                 file.setGroup(group.get());
             }
             file.setPermissions(PosixFilePermissions.fromString(group.isPresent() ? "rw-rw----" : "rw-------"));
-            Files.move(temporary, socket, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(temporary, socket);
             Files.delete(privateDirectory);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot listen on " + socket + ": " + e.getMessage(), e);

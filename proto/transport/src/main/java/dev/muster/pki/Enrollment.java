@@ -7,6 +7,7 @@ import dev.muster.api.IssueCertificateRequest;
 import dev.muster.api.IssueCertificateResponse;
 import dev.muster.api.NodeCaGrpc;
 import dev.muster.api.RootCertificateRequest;
+import dev.muster.host.Backoff;
 import dev.muster.pki.EnrollmentFailure.Reason;
 import io.grpc.StatusRuntimeException;
 import io.netty.handler.ssl.SslContext;
@@ -39,8 +40,7 @@ public final class Enrollment {
      */
     private static final Duration RESTART = Duration.ofSeconds(2);
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
+    private static final Backoff PAUSES = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
 
     private final SecureRandom random;
     private final InstantSource clock;
@@ -145,7 +145,7 @@ public final class Enrollment {
             Function<ManagerAddress, NodeIdentity> attempt) {
         var addresses = parse(managers);
         var began = nanoTime.getAsLong();
-        var pause = FIRST_PAUSE;
+        var pause = PAUSES.first();
         while (true) {
             var unreachable = new ArrayList<String>();
             var wait = Duration.ZERO;
@@ -167,7 +167,7 @@ public final class Enrollment {
                                 + "/tcp is open between the hosts");
             }
             LockSupport.parkNanos(this, Math.min(left, pause.toNanos()));
-            pause = Durations.min(pause.multipliedBy(2), MAX_PAUSE);
+            pause = PAUSES.next(pause);
         }
     }
 

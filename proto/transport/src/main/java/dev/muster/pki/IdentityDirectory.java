@@ -1,14 +1,12 @@
 package dev.muster.pki;
 
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.PrivateKey;
@@ -83,7 +81,7 @@ public final class IdentityDirectory {
                             Pem.readCertificates(Files.readAllBytes(certificateFile))
                                     .getFirst())
                     .orElseThrow(() -> new PkiFailure("no key in " + keyFile + " belongs to " + certificateFile));
-            write(keyFile, seal.map(with -> with.seal(fitting)).orElseGet(() -> Pem.privateKey(fitting)));
+            AtomicFiles.replace(keyFile, seal.map(with -> with.seal(fitting)).orElseGet(() -> Pem.privateKey(fitting)));
             adopt(seal);
         } catch (IOException e) {
             throw new UncheckedIOException("could not write the node's key in " + directory, e);
@@ -122,10 +120,10 @@ public final class IdentityDirectory {
             Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(OWNER_DIRECTORY));
             Files.setPosixFilePermissions(directory, OWNER_DIRECTORY);
             var key = pem(identity.key());
-            write(rootFile, identity.roots().pem());
-            write(keyFile, withFormerKey(key));
-            write(certificateFile, Pem.certificates(identity.chain()));
-            write(keyFile, key);
+            AtomicFiles.replace(rootFile, identity.roots().pem());
+            AtomicFiles.replace(keyFile, withFormerKey(key));
+            AtomicFiles.replace(certificateFile, Pem.certificates(identity.chain()));
+            AtomicFiles.replace(keyFile, key);
         } catch (IOException e) {
             throw new UncheckedIOException("could not write the node's identity in " + directory, e);
         }
@@ -180,24 +178,5 @@ public final class IdentityDirectory {
                             .array();
                 })
                 .orElse(key);
-    }
-
-    private void write(Path target, byte[] content) throws IOException {
-        var beside = target.resolveSibling(target.getFileName() + ".new");
-        Files.deleteIfExists(beside);
-        try (var file = FileChannel.open(
-                beside,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(OWNER_FILE))) {
-            var buffer = ByteBuffer.wrap(content);
-            while (buffer.hasRemaining()) {
-                file.write(buffer);
-            }
-            file.force(true);
-        }
-        Files.move(beside, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        try (var parent = FileChannel.open(directory, StandardOpenOption.READ)) {
-            parent.force(true);
-        }
     }
 }

@@ -75,32 +75,4 @@ public final class GoDuration {
     private static SyntaxFailure invalid(String text) {
         return new SyntaxFailure("time: invalid duration \"" + text + "\"");
     }
-
-    /** As Go prints it: {@code 1m30s}, {@code 1.5s}, {@code 100µs}, {@code 0s}. */
-    public static String format(Duration duration) {
-        long nanos = duration.toNanos();
-        if (nanos == 0) {
-            return "0s";
-        }
-        String sign = nanos < 0 ? "-" : "";
-        nanos = Math.abs(nanos);
-        if (nanos < SECOND) {
-            return sign
-                    + (nanos < 1_000
-                            ? nanos + "ns"
-                            : nanos < 1_000_000 ? fraction(nanos, 3) + "µs" : fraction(nanos, 6) + "ms");
-        }
-        long seconds = nanos / SECOND;
-        String rest = fraction(seconds % 60 * SECOND + nanos % SECOND, 9) + "s";
-        if (seconds < 60) {
-            return sign + rest;
-        }
-        long minutes = seconds / 60;
-        rest = minutes % 60 + "m" + rest;
-        return sign + (minutes < 60 ? rest : minutes / 60 + "h" + rest);
-    }
-
-    private static String fraction(long nanos, int digits) {
-        return BigDecimal.valueOf(nanos, digits).stripTrailingZeros().toPlainString();
-    }
 }

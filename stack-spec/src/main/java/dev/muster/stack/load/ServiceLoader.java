@@ -1,6 +1,7 @@
 package dev.muster.stack.load;
 
 import dev.muster.api.Hooks;
+import dev.muster.host.DurationText;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.ByteSize;
@@ -117,7 +118,7 @@ final class ServiceLoader {
 
     /** The schema has already checked that the value is a duration. */
     private static Value duration(Value value) {
-        return Value.Scalar.of(value.at(), GoDuration.format(GoDuration.parse(((Value.Scalar) value).text())));
+        return Value.Scalar.of(value.at(), DurationText.compact(GoDuration.parse(((Value.Scalar) value).text())));
     }
 
     private static Value.Mapping durations(Value.Mapping mapping, List<String> keys) {

@@ -3,6 +3,7 @@ package dev.muster.stack.grammar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -23,7 +24,7 @@ class GrammarTest {
     })
     void durations(String text, Duration expected, String formatted) {
         assertThat(GoDuration.parse(text)).isEqualTo(expected);
-        assertThat(GoDuration.format(expected)).isEqualTo(formatted);
+        assertThat(DurationText.compact(expected)).isEqualTo(formatted);
     }
 
     @ParameterizedTest

@@ -65,7 +65,7 @@ final class ManagerConnection implements AgentSession.Owner {
     private final AgentConfig config;
     private final ClusterListener listener;
     private final ManagerDirectory directory;
-    private final Backoff backoff;
+    private final ReconnectPauses backoff;
     private final ManagerSearch search;
     private final CountDownLatch never = new CountDownLatch(1);
     private String address = "";
@@ -76,7 +76,7 @@ final class ManagerConnection implements AgentSession.Owner {
         this.links = links;
         this.config = config;
         this.listener = listener;
-        this.backoff = new Backoff(parts.random());
+        this.backoff = new ReconnectPauses(parts.random());
         this.directory = new ManagerDirectory(config.managers());
         this.search = new ManagerSearch(directory, backoff, parts.nanoClock());
         directory.learn(addresses(parts.memory().session().getManagersList()));
@@ -162,7 +162,7 @@ final class ManagerConnection implements AgentSession.Owner {
                     return;
                 }
                 if (e.electing() && e.leader().filter(directory::follow).isEmpty()) {
-                    var _ = never.await(Backoff.FIRST.toNanos(), TimeUnit.NANOSECONDS);
+                    var _ = never.await(ReconnectPauses.FIRST.toNanos(), TimeUnit.NANOSECONDS);
                 }
             }
         }

@@ -11,17 +11,17 @@ public final class ManagerSearch {
     public static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
 
     private final ManagerDirectory directory;
-    private final Backoff backoff;
+    private final ReconnectPauses backoff;
     private final LongSupplier nanoClock;
     private boolean registered;
     private long registeredNanos;
 
     /** @param seeds addresses that are always tried first, such as a manager on this host */
     public ManagerSearch(List<String> seeds, LongSupplier nanoClock, RandomGenerator random) {
-        this(new ManagerDirectory(seeds), new Backoff(random), nanoClock);
+        this(new ManagerDirectory(seeds), new ReconnectPauses(random), nanoClock);
     }
 
-    ManagerSearch(ManagerDirectory directory, Backoff backoff, LongSupplier nanoClock) {
+    ManagerSearch(ManagerDirectory directory, ReconnectPauses backoff, LongSupplier nanoClock) {
         this.directory = directory;
         this.backoff = backoff;
         this.nanoClock = nanoClock;
@@ -44,7 +44,7 @@ public final class ManagerSearch {
         boolean lost = registered;
         registered = false;
         // When sessions keep failing quickly, the pause between them grows.
-        if (lost && nanoClock.getAsLong() - registeredNanos > Backoff.MAX_DURATION.toNanos()) {
+        if (lost && nanoClock.getAsLong() - registeredNanos > ReconnectPauses.MAX_DURATION.toNanos()) {
             backoff.reset();
         }
         if (failure.leader().filter(directory::follow).isPresent()) {
@@ -53,8 +53,8 @@ public final class ManagerSearch {
         if (failure.refused()) {
             backoff.slowDown();
         }
-        var pause = failure.electing() ? backoff.pause(Backoff.ELECTION) : backoff.pause();
-        return lost && pause.compareTo(Backoff.AFTER_LOSS) < 0 ? backoff.afterLoss() : pause;
+        var pause = failure.electing() ? backoff.pause(ReconnectPauses.ELECTION) : backoff.pause();
+        return lost && pause.compareTo(ReconnectPauses.AFTER_LOSS) < 0 ? backoff.afterLoss() : pause;
     }
 
     /** The attempt has failed for a reason on this node. Returns the pause before the next attempt. */

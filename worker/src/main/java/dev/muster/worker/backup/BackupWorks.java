@@ -9,11 +9,13 @@ import dev.muster.api.StorageWork;
 import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeBackup;
 import dev.muster.api.WorkVolume;
+import dev.muster.host.Program;
+import dev.muster.host.ProgramFailure;
+import dev.muster.host.SizeText;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.backup.Restic.Snapshot;
 import dev.muster.worker.storage.Disk;
 import dev.muster.worker.storage.NodeStorage;
-import dev.muster.worker.storage.Program;
 import dev.muster.worker.storage.StorageLayout;
 import dev.muster.worker.storage.WorkFailure;
 import dev.muster.worker.volume.FileTrees;
@@ -169,7 +171,7 @@ public final class BackupWorks {
                 }
             }
             sync(incoming);
-        } catch (WorkFailure e) {
+        } catch (WorkFailure | ProgramFailure e) {
             FileTrees.delete(incoming);
             throw e;
         }
@@ -193,9 +195,8 @@ public final class BackupWorks {
         var disk = Files.getFileStore(directory);
         long needed = bytes + Disk.reserve(disk);
         if (needed > disk.getUsableSpace()) {
-            throw new WorkFailure(
-                    "the disk of this node is too full: the restore needs " + Math.ceilDiv(needed, 1_000_000)
-                            + " MB with a reserve, and " + disk.getUsableSpace() / 1_000_000 + " MB are free");
+            throw new WorkFailure("the disk of this node is too full: the restore needs " + SizeText.of(needed)
+                    + " with a reserve, and " + SizeText.of(disk.getUsableSpace()) + " are free");
         }
     }
 

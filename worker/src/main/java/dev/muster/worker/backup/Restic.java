@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.Repository;
 import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeBackup;
+import dev.muster.host.Program;
+import dev.muster.host.SearchPath;
+import dev.muster.host.Tool;
 import dev.muster.worker.backup.ResticErrors.Cause;
 import dev.muster.worker.backup.ResticWatch.Limits;
-import dev.muster.worker.storage.Program;
 import dev.muster.worker.storage.StorageLayout;
 import dev.muster.worker.storage.WorkFailure;
 import java.io.IOException;
@@ -128,6 +130,7 @@ public final class Restic {
     }
 
     private Program.Exit contact() throws InterruptedException {
+        Tool.RESTIC.require(SearchPath.ofProcess());
         return once(List.of("cat", "config", "--no-lock"), cache, patience.contact(), _ -> {});
     }
 
@@ -312,10 +315,11 @@ public final class Restic {
                                     .toList())
                     .environment(environment())
                     .hostname(nodeId)
+                    .background(true)
                     .directory(directory)
                     .run(lines, new ResticWatch(limits, errors -> cause(errors) == Cause.MISSING));
         } catch (ResticWatch.GivenUp e) {
-            return new Program.Exit("restic", 1, String.valueOf(e.getMessage()));
+            return new Program.Exit("restic", 1, List.of(String.valueOf(e.getMessage())));
         }
     }
 

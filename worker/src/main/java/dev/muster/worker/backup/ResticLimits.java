@@ -1,22 +1,19 @@
 package dev.muster.worker.backup;
 
 import dev.muster.api.ShownText;
-import dev.muster.worker.storage.Program;
+import dev.muster.host.Program;
+import dev.muster.host.SearchPath;
+import dev.muster.host.Tool;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Pattern;
 
 /** Finds what restic would not restore as it is. It says nothing of that itself. */
 final class ResticLimits {
     /** restic counts time in 64 bits of nanoseconds. */
     private static final String LATEST_TIME = "2262-04-11";
-
-    /** Versions that replace bytes in the target of a link. */
-    private static final Pattern WITH_DAMAGED_LINKS = Pattern.compile("restic 0\\.1[0-6]\\..*");
 
     private ResticLimits() {}
 
@@ -39,6 +36,7 @@ final class ResticLimits {
                                 "-printf",
                                 "L%P\\0%l\\n"))
                 .environment(Map.of("LC_ALL", "C"))
+                .background(true)
                 .run(line -> {
                     if (line.startsWith("T")) {
                         late.set(line.substring(1));
@@ -47,7 +45,8 @@ final class ResticLimits {
                     }
                 });
         var warnings = new ArrayList<String>();
-        if (!"".equals(link.get()) && damagesLinks()) {
+        if (!"".equals(link.get())
+                && !Tool.RESTIC.require(SearchPath.ofProcess()).isAtLeast("0.17")) {
             warnings.add("a restore damages links whose target is not UTF-8, such as " + link.get()
                     + ": install restic 0.17 or later");
         }
@@ -55,12 +54,5 @@ final class ResticLimits {
             warnings.add("a restore changes times after the year 2262, such as that of " + late.get());
         }
         return ShownText.line(String.join("; ", warnings));
-    }
-
-    private static boolean damagesLinks() throws InterruptedException {
-        var old = new AtomicBoolean();
-        var _ = new Program("restic", List.of("version"))
-                .run(line -> old.set(WITH_DAMAGED_LINKS.matcher(line).matches()));
-        return old.get();
     }
 }

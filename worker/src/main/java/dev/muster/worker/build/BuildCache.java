@@ -1,6 +1,6 @@
 package dev.muster.worker.build;
 
-import dev.muster.worker.storage.Program;
+import dev.muster.host.Program;
 import dev.muster.worker.volume.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +28,6 @@ record BuildCache(Path directory) {
         var bytes = new AtomicLong(-1);
         // du also complains about files that a running build removes.
         var exit = new Program("du", List.of("-sxB1", directory.toString()))
-                .urgent(true)
                 .run(line -> bytes.set(Long.parseLong(line.substring(0, line.indexOf('\t')))));
         if (bytes.get() < 0 && Files.exists(directory)) {
             throw exit.failure();

@@ -1,6 +1,7 @@
 package dev.muster.worker.build;
 
 import dev.muster.dockerfile.Dockerfile;
+import dev.muster.host.SizeText;
 import dev.muster.tar.Compression;
 import dev.muster.tar.TarEntry;
 import dev.muster.worker.files.TreeWriter;
@@ -51,7 +52,7 @@ final class BuildContext {
             throw invalid("has the device " + entry.name() + ": add it to .dockerignore");
         }
         if (entry.size() > MAX_BYTES - bytes || ++entries > MAX_ENTRIES) {
-            throw invalid("has more than " + (MAX_BYTES >> 30) + " GiB or " + MAX_ENTRIES
+            throw invalid("has more than " + SizeText.of(MAX_BYTES) + " or " + MAX_ENTRIES
                     + " files: leave some out with .dockerignore");
         }
         bytes += entry.size();
@@ -71,7 +72,7 @@ final class BuildContext {
                 return Optional.empty();
             }
             if (Files.size(file.path()) > MAX_TEXT_BYTES) {
-                throw invalid("has a " + name + " of more than 1 MiB");
+                throw invalid("has a " + name + " of more than 1 MB");
             }
             return Optional.of(Dockerfile.decode(name, Files.readAllBytes(file.path())));
         } catch (IllegalArgumentException e) {

@@ -1,6 +1,6 @@
 package dev.muster.worker.build;
 
-import dev.muster.worker.storage.Program;
+import dev.muster.host.Program;
 import dev.muster.worker.storage.WorkFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,14 +20,14 @@ import java.util.function.Consumer;
 record Buildah(BuildCache cache, Path job, Runnable watch) {
     private static final int KEPT_CHARACTERS = 2000;
 
-    /** Unlike the daemon, a build is the first to go when memory runs out. */
-    private static final List<String> PREFIX =
-            List.of(("--pid --kill-child --mount-proc --propagation=slave choom -n 800 -- nice -n 10"
-                            + " buildah --storage-driver=overlay --cgroup-manager=cgroupfs")
-                    .split(" "));
+    private static final List<String> PREFIX = List.of(("--pid --kill-child --mount-proc --propagation=slave nice -n 10"
+                    + " buildah --storage-driver=overlay --cgroup-manager=cgroupfs")
+            .split(" "));
 
     boolean has(String imageId) throws IOException, InterruptedException {
-        return program(List.of("inspect", "--type=image", imageId)).stream(_ -> {}, watch) == 0;
+        return program(List.of("inspect", "--type=image", imageId)).stream(_ -> {}, _ -> {}, watch)
+                        .code()
+                == 0;
     }
 
     void run(String... arguments) throws IOException, InterruptedException {
@@ -37,12 +37,14 @@ record Buildah(BuildCache cache, Path job, Runnable watch) {
     /** Fails with buildah's last error. */
     void run(List<String> arguments, Consumer<String> output) throws IOException, InterruptedException {
         var last = new StringBuilder();
-        int code = program(arguments).stream(
-                output.andThen(text -> {
-                    last.append(text);
-                    last.delete(0, Math.max(0, last.length() - KEPT_CHARACTERS));
-                }),
-                watch);
+        int code = program(arguments).mergeErrors().stream(
+                        output.andThen(text -> {
+                            last.append(text);
+                            last.delete(0, Math.max(0, last.length() - KEPT_CHARACTERS));
+                        }),
+                        _ -> {},
+                        watch)
+                .code();
         if (code != 0) {
             var text = "\n" + last.toString().strip();
             int error = text.lastIndexOf("\nError: ");
@@ -57,7 +59,6 @@ record Buildah(BuildCache cache, Path job, Runnable watch) {
         all.add("--runroot=" + job.resolve("run"));
         all.addAll(arguments);
         return new Program("unshare", all)
-                .urgent(true)
                 .directory(job)
                 .environment(Map.of(
                         "TMPDIR", Files.createDirectories(cache.temporary()).toString(), "HOME", job.toString()));

@@ -2,10 +2,11 @@ package dev.muster.worker.build;
 
 import dev.muster.api.Architectures;
 import dev.muster.dockerfile.Dockerfile;
+import dev.muster.host.SearchPath;
+import dev.muster.host.Tool;
 import dev.muster.worker.image.DiskReserve;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.UserImages;
-import dev.muster.worker.storage.Program;
 import dev.muster.worker.storage.WorkFailure;
 import dev.muster.worker.task.NodeServices;
 import dev.muster.worker.volume.FileTrees;
@@ -91,10 +92,10 @@ public final class Builds {
             return Optional.of(
                     "this node maps users (userns-remap), which its builds cannot do: run `muster build` on another machine");
         }
-        return Program.installed("buildah")
-                ? Optional.empty()
-                : Optional.of(
-                        "this node cannot build without buildah: `apt install buildah` there, or run `muster build` on another machine");
+        return Tool.BUILDAH
+                .problem(Tool.BUILDAH.find(SearchPath.ofProcess()))
+                .map(problem ->
+                        "this node cannot build, because " + problem + ". Or run `muster build` on another machine");
     }
 
     /** Builds from a tar archive, and returns the id of the image, which has no name yet. */

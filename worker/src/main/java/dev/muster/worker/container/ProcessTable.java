@@ -1,10 +1,11 @@
 package dev.muster.worker.container;
 
+import dev.muster.host.Program;
+import dev.muster.host.ProgramFailure;
 import dev.muster.worker.container.ContainerFailure.Kind;
-import java.io.IOException;
-import java.io.InputStream;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -18,9 +19,8 @@ import java.util.stream.Collectors;
  * @param processes one row per process, with one text per column
  */
 public record ProcessTable(List<String> titles, List<List<String>> processes) {
-    /** In the format of timeout(1). */
-    private static final String LIMIT = "10s";
 
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_BYTES = 16 << 20;
     private static final String NUMBER = "PID";
 
@@ -31,28 +31,28 @@ public record ProcessTable(List<String> titles, List<List<String>> processes) {
      * @param pids the ids of the container's processes
      */
     public static ProcessTable of(String arguments, List<Integer> pids) {
-        var command = new ArrayList<>(List.of("timeout", LIMIT, "ps"));
-        Arrays.stream(arguments.strip().split("\\s+", -1))
-                .filter(word -> !word.isEmpty())
-                .forEach(command::add);
-        return parse(run(command), new HashSet<>(pids));
+        var words = Arrays.stream(arguments.strip().split("\\s+", -1)).filter(word -> !word.isEmpty());
+        return parse(run(words.toList()), new HashSet<>(pids));
     }
 
-    private static String run(List<String> command) {
+    private static String run(List<String> arguments) {
+        var output = new ByteArrayOutputStream();
         try {
-            var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-            process.getOutputStream().close();
-            String text;
-            try (InputStream output = process.getInputStream()) {
-                text = new String(output.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
-            }
-            if (process.waitFor() != 0) {
+            int code = new Program("ps", arguments)
+                    .timeout(TIMEOUT)
+                    .mergeErrors()
+                    .capture(output, MAX_BYTES)
+                    .code();
+            String text = output.toString(StandardCharsets.UTF_8);
+            if (code != 0) {
                 throw new ContainerFailure(
                         Kind.INVALID, "ps: " + text.lines().findFirst().orElse("it does not answer"));
             }
             return text;
-        } catch (IOException e) {
-            throw new ContainerFailure(Kind.UNSUPPORTED, "this host has no ps: install procps");
+        } catch (ProgramFailure e) {
+            throw e.kind() == ProgramFailure.Kind.UNAVAILABLE
+                    ? new ContainerFailure(Kind.UNSUPPORTED, "this host has no ps: install procps")
+                    : new ContainerFailure(Kind.INVALID, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ContainerFailure(Kind.CONFLICT, "interrupted");

@@ -1,12 +1,12 @@
 package dev.muster.worker.container;
 
 import dev.muster.api.StandaloneContainer;
+import dev.muster.host.Backoff;
 import java.time.Duration;
 
 /** Decides whether and when the restart policy starts a stand-alone container, with Docker's delays. Pure. */
 final class Restarts {
-    private static final Duration FIRST_DELAY = Duration.ofMillis(100);
-    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+    private static final Backoff DELAYS = new Backoff(Duration.ofMillis(100), Duration.ofMinutes(1));
 
     /** A run of this length resets the delay. */
     private static final Duration STABLE_RUN = Duration.ofSeconds(10);
@@ -32,10 +32,6 @@ final class Restarts {
 
     /** @param last the delay before the run that has ended; zero if a user started it */
     static Duration delay(Duration last, Duration ran) {
-        if (last.isZero() || ran.compareTo(STABLE_RUN) >= 0) {
-            return FIRST_DELAY;
-        }
-        var doubled = last.multipliedBy(2);
-        return doubled.compareTo(MAX_DELAY) < 0 ? doubled : MAX_DELAY;
+        return ran.compareTo(STABLE_RUN) >= 0 ? DELAYS.first() : DELAYS.next(last);
     }
 }

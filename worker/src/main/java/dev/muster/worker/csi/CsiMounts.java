@@ -1,6 +1,7 @@
 package dev.muster.worker.csi;
 
 import dev.muster.api.CsiWork;
+import dev.muster.host.AtomicFiles;
 import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.mount.Mounts;
 import dev.muster.worker.volume.FileTrees;
@@ -9,8 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,14 +87,9 @@ final class CsiMounts {
             var staging = Files.createDirectories(shared().resolve(id).resolve("staging"));
             var target = staging.resolveSibling("target");
             var entry = Files.createDirectories(journal.resolve(id));
-            var beside = entry.resolve(VOLUME + ".new");
-            Files.write(
-                    beside,
-                    work.toBuilder().clearSecrets().build().toByteArray(),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.SYNC);
-            Files.move(beside, entry.resolve(VOLUME), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.replace(
+                    entry.resolve(VOLUME),
+                    work.toBuilder().clearSecrets().build().toByteArray());
             Files.writeString(entry.resolve(taskId), "");
             driver.mount(work, staging, target);
             if (!MountTable.isMountPoint(target)) {

@@ -1,5 +1,6 @@
 package dev.muster.worker.files;
 
+import dev.muster.host.Program;
 import dev.muster.tar.FileNames;
 import dev.muster.tar.TarEntry;
 import dev.muster.tar.TarEntry.FileType;
@@ -13,6 +14,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -144,18 +147,9 @@ public final class TreeWriter {
         if (!path.toString().equals(FileNames.text(path))) {
             throw new IOException("the name of the device or pipe " + path.getFileName() + " is not valid UTF-8");
         }
-        var command = new java.util.ArrayList<>(List.of("mknod", path.toString(), type));
-        command.addAll(numbers);
-        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var output = new String(process.getInputStream().readNBytes(1000), java.nio.charset.StandardCharsets.UTF_8);
-        try {
-            if (process.waitFor() != 0) {
-                throw new IOException(output.strip());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
+        var arguments = new ArrayList<>(List.of(path.toString(), type));
+        arguments.addAll(numbers);
+        new Program("mknod", arguments).answer(Duration.ofMinutes(1));
     }
 
     private void own(TarEntry entry, Path path) throws IOException {

@@ -1,6 +1,6 @@
 package dev.muster.worker.health;
 
-import dev.muster.api.LetterCase;
+import dev.muster.host.DurationText;
 import dev.muster.worker.runtime.ExecPlan;
 import dev.muster.worker.runtime.ExecResult;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -87,7 +87,8 @@ public final class HealthWatch implements AutoCloseable {
                 new Outcome(
                         false,
                         -1,
-                        "Health check exceeded timeout (" + text(check.timeout()) + "): " + timedOut.output());
+                        "Health check exceeded timeout (" + DurationText.compact(check.timeout()) + "): "
+                                + timedOut.output());
             case ExecResult.NotStarted(var reason) ->
                 new Outcome(false, -1, lacksShell(reason) ? reason + NEEDS_SHELL : reason);
         };
@@ -111,9 +112,5 @@ public final class HealthWatch implements AutoCloseable {
 
     void notifyListener(HealthState changed) {
         listener.changed(changed);
-    }
-
-    private static String text(Duration duration) {
-        return LetterCase.lower(duration.toString().substring(2));
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.worker.image;
 
+import dev.muster.host.SizeText;
 import java.nio.file.Path;
 
 /** The disk space that the making of images leaves to containers and to the cluster's state. */
@@ -17,8 +18,8 @@ public record DiskReserve(Path directory, long bytes) {
         if (freeBytes() - moreBytes < bytes) {
             throw new ImageFailure(
                     ImageFailure.Kind.LOCAL,
-                    "the disk of " + directory + " would have less than " + (bytes >> 20)
-                            + " MiB left. `muster system prune` frees some");
+                    "the disk of " + directory + " would have less than " + SizeText.of(bytes)
+                            + " left. `muster system prune` frees some");
         }
     }
 }

@@ -2,6 +2,8 @@ package dev.muster.worker.image;
 
 import dev.muster.containerd.snapshots.ViewSnapshotRequest;
 import dev.muster.containerd.types.Mount;
+import dev.muster.host.Program;
+import dev.muster.host.ProgramFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.mount.HeldPath;
 import dev.muster.worker.mount.MountFailure;
@@ -10,22 +12,21 @@ import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
 import dev.muster.worker.runtime.containerd.ImageRoots;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Mounts an image's file system for reading, to copy from it. */
 final class ImageFileSystems {
 
-    /** In the format of timeout(1). */
-    private static final String COPY_LIMIT = "30m";
-
+    private static final Duration COPY_TIMEOUT = Duration.ofMinutes(30);
     private static final int MAX_MESSAGE_BYTES = 4 << 10;
 
     /** What cp says on a file system that has no permissions, such as rclone's. The content is complete. */
@@ -111,39 +112,29 @@ final class ImageFileSystems {
                 throw new IOException(destination + " is not empty");
             }
         }
-        Process cp = new ProcessBuilder(
-                        "env",
-                        "LC_ALL=C",
-                        "timeout",
-                        COPY_LIMIT,
-                        "cp",
-                        "--archive",
-                        "--no-target-directory",
-                        source + "/.",
-                        destination.toString())
-                .redirectErrorStream(true)
-                .start();
+        var cp = new Program("cp", "--archive", "--no-target-directory", source + "/.", destination.toString())
+                .timeout(COPY_TIMEOUT)
+                .mergeErrors();
         var words = new StringBuilder();
-        boolean withoutPermissions = false;
-        try (var output = cp.inputReader(StandardCharsets.UTF_8)) {
-            for (var line = output.readLine(); line != null; line = output.readLine()) {
-                if (NO_PERMISSIONS.matcher(line).matches()) {
-                    withoutPermissions = true;
-                } else if (words.length() < MAX_MESSAGE_BYTES) {
-                    words.append(line).append('\n');
-                }
-            }
-        }
+        var withoutPermissions = new AtomicBoolean();
         try {
-            int code = cp.waitFor();
-            if (code != 0 && !(code == 1 && withoutPermissions && words.isEmpty())) {
+            int code = cp.run(line -> {
+                        if (NO_PERMISSIONS.matcher(line).matches()) {
+                            withoutPermissions.set(true);
+                        } else if (words.length() < MAX_MESSAGE_BYTES) {
+                            words.append(line).append('\n');
+                        }
+                    })
+                    .code();
+            if (code != 0 && !(code == 1 && withoutPermissions.get() && words.isEmpty())) {
                 throw new IOException(
                         words.isEmpty()
-                                ? "it takes longer than " + COPY_LIMIT
+                                ? "cp ended with code " + code
                                 : words.toString().strip());
             }
+        } catch (ProgramFailure e) {
+            throw new IOException(e.getMessage(), e);
         } catch (InterruptedException e) {
-            cp.destroyForcibly();
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }

@@ -1,5 +1,6 @@
 package dev.muster.worker.image;
 
+import dev.muster.host.Backoff;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress.Phase;
@@ -19,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 final class LayerDownload {
 
     private static final int ATTEMPTS = 5;
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(300);
+    private static final Backoff PAUSES = new Backoff(Duration.ofMillis(300), Duration.ofSeconds(5));
     private static final Duration STALL_LIMIT = Duration.ofSeconds(45);
 
     /** Less than a modem transfers in that time. A registry that is slower is broken or delays the task on purpose. */
@@ -41,7 +42,7 @@ final class LayerDownload {
     }
 
     void run() throws InterruptedException {
-        Duration pause = FIRST_PAUSE;
+
         for (int attempt = 1; ; attempt++) {
             try {
                 attempt();
@@ -64,11 +65,10 @@ final class LayerDownload {
                     throw e;
                 }
             }
-            LockSupport.parkNanos(pause.toNanos());
+            LockSupport.parkNanos(PAUSES.after(attempt).toNanos());
             if (Thread.interrupted()) {
                 throw new InterruptedException("while downloading layer " + layer.digest());
             }
-            pause = pause.multipliedBy(2);
         }
     }
 

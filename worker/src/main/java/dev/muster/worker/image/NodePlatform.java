@@ -1,7 +1,7 @@
 package dev.muster.worker.image;
 
+import dev.muster.host.Program;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,18 +55,9 @@ final class NodePlatform {
     /** Linux lists no flag for it, but refuses the 32-bit personality if the processor lacks it. */
     private static boolean runs32Bit() {
         try {
-            var probe = new ProcessBuilder("setarch", "linux32", "true")
-                    .redirectError(Redirect.DISCARD)
-                    .start();
-            try {
-                return probe.waitFor(PROBE_TIMEOUT) && probe.exitValue() == 0;
-            } finally {
-                probe.destroyForcibly();
-            }
-        } catch (IOException noSetarch) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            new Program("setarch", "linux32", "true").answer(PROBE_TIMEOUT);
+            return true;
+        } catch (IOException _) {
             return false;
         }
     }

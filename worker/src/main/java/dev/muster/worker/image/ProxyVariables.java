@@ -2,12 +2,8 @@ package dev.muster.worker.image;
 
 import dev.muster.api.LetterCase;
 import dev.muster.dial.HttpProxy;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.ProxySelector;
-import java.net.SocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -24,7 +20,7 @@ import java.util.function.Predicate;
  * (including their subdomains), ".domain" (subdomains only), addresses, and networks such as "10.0.0.0/8", each with an
  * optional port. Immutable.
  */
-final class ProxyVariables extends ProxySelector {
+final class ProxyVariables {
 
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
@@ -191,15 +187,4 @@ final class ProxyVariables extends ProxySelector {
             throw new IllegalStateException("an address of " + address.length + " bytes", e);
         }
     }
-
-    @Override
-    public List<Proxy> select(URI uri) {
-        return List.of(to(uri).map(each ->
-                        new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(each.host(), each.port())))
-                .orElse(Proxy.NO_PROXY));
-    }
-
-    /** The failed request reports the error itself. */
-    @Override
-    public void connectFailed(URI uri, SocketAddress address, IOException failure) {}
 }

@@ -4,7 +4,6 @@ import dev.muster.api.ImageReference;
 import dev.muster.api.RegistryNames;
 import dev.muster.dial.HttpDialer;
 import dev.muster.worker.image.RegistryEndpoint.TlsSettings;
-import java.net.ProxySelector;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,9 +91,10 @@ public final class RegistryClient implements AutoCloseable {
         }
         // HTTP/1.1 gives each blob its own connection, so a stalled blob does not stall the others.
         var tls = RegistryTls.context(connecting.tls());
-        // Without the variables, the JVM's own settings count.
-        ProxySelector selector = proxies.isPresent() ? proxies.get() : ProxySelector.getDefault();
-        HttpDialer client = new HttpDialer(tls, connecting.timeout(), selector);
+        HttpDialer client = new HttpDialer(
+                tls,
+                connecting.timeout(),
+                uri -> proxies.flatMap(each -> each.to(uri)).map(ProxyVariables.ProxyAddress::proxy));
         clients.put(connecting, client);
         if (clients.size() > CLIENT_LIMIT) {
             clients.pollFirstEntry().getValue().close();

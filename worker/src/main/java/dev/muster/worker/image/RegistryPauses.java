@@ -1,5 +1,7 @@
 package dev.muster.worker.image;
 
+import dev.muster.api.Durations;
+import dev.muster.host.Backoff;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -46,11 +48,10 @@ final class RegistryPauses {
     /** Starts a pause. Concurrent requests that are all refused count as one refusal. */
     synchronized Pause begin(String who, RegistryBusy refusal) {
         Pause before = pauses.get(who);
-        Duration grown = before == null ? FIRST : before.length().multipliedBy(2);
-        if (before != null && current(who).isPresent()) {
-            grown = before.length();
-        }
-        Duration own = grown.compareTo(LAST) > 0 ? LAST : grown;
+        Duration last = before == null ? Duration.ZERO : before.length();
+        Duration own = before != null && current(who).isPresent()
+                ? Durations.min(last, LAST)
+                : new Backoff(FIRST, LAST).next(last);
         Duration requested = refusal.retryAfter().orElse(Duration.ZERO);
         Duration length = requested.compareTo(own) > 0 ? requested : own;
         length = length.compareTo(LIMIT) > 0 ? LIMIT : length;

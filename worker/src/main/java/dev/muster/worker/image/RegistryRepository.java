@@ -4,6 +4,7 @@ import dev.muster.api.Digests;
 import dev.muster.api.ImageReference;
 import dev.muster.api.LetterCase;
 import dev.muster.api.RegistryNames;
+import dev.muster.host.Backoff;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.RegistryEndpoint.Capability;
@@ -39,7 +40,7 @@ final class RegistryRepository {
     private static final int MANIFEST_LIMIT_BYTES = 4 << 20;
 
     private static final int MAX_ATTEMPTS = 4;
-    private static final Duration FIRST_WAIT = Duration.ofMillis(250);
+    private static final Backoff PAUSES = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(2));
 
     private final ImageReference ref;
     private final List<RegistrySession> sessions;
@@ -102,7 +103,7 @@ final class RegistryRepository {
             bytes = ShortResponse.read(body, MANIFEST_LIMIT_BYTES + 1, RegistrySession.ANSWER_LIMIT);
         }
         if (bytes.length > MANIFEST_LIMIT_BYTES) {
-            throw failure(Kind.CORRUPT, session, "its manifest is larger than 4 MiB", "");
+            throw failure(Kind.CORRUPT, session, "its manifest is larger than 4 MB", "");
         }
         String digest = Digests.of(bytes, reference.startsWith("sha512:") ? "sha512" : "sha256");
         if (Digests.wellFormed(reference) && !digest.equals(reference)) {
@@ -152,7 +153,7 @@ final class RegistryRepository {
     /** A small blob as a whole, checked against its digest. */
     byte[] smallBlob(String digest, long size) throws InterruptedException {
         if (size > MANIFEST_LIMIT_BYTES) {
-            throw new ImageFailure(Kind.CORRUPT, ref.familiar() + ": its configuration is larger than 4 MiB");
+            throw new ImageFailure(Kind.CORRUPT, ref.familiar() + ": its configuration is larger than 4 MB");
         }
         return ask(Capability.PULL, "blob " + digest, session -> {
             try (InputStream body = open(session, digest, 0).body()) {
@@ -225,7 +226,7 @@ final class RegistryRepository {
                 return askEach(capability, what, attempt);
             } catch (ImageFailure e) {
                 Duration wait = e.getCause() instanceof RegistryRefusal refusal && refusal.passing()
-                        ? FIRST_WAIT.multipliedBy(1L << (attempts - 1))
+                        ? PAUSES.after(attempts)
                         : e.notBefore();
                 if (attempts == MAX_ATTEMPTS || !wait.isPositive() || wait.compareTo(purpose.maxWait) > 0) {
                     throw e;

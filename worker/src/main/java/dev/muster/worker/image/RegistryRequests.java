@@ -26,7 +26,7 @@ record RegistryRequests(HttpDialer http, Optional<ProxyVariables> proxies) {
     /** Sends one request; the caller closes the body. */
     HttpResponse<InputStream> send(URI uri, HttpRequest.Builder request) throws IOException, InterruptedException {
         request.header("User-Agent", "muster");
-        proxies.flatMap(each -> each.to(uri)).ifPresent(each -> each.proxy().authorize(request));
+
         return http.send(uri, request, HttpResponse.BodyHandlers.ofInputStream());
     }
 

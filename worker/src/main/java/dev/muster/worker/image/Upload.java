@@ -1,5 +1,6 @@
 package dev.muster.worker.image;
 
+import dev.muster.host.SizeText;
 import dev.muster.tar.Compression;
 import dev.muster.tar.TarFailure;
 import dev.muster.tar.TarFile;
@@ -77,8 +78,8 @@ final class Upload implements AutoCloseable {
         if (Files.getFileStore(directory).getUsableSpace() < RESERVE_BYTES) {
             throw new ImageFailure(
                     Kind.LOCAL,
-                    "the archive does not fit: the disk of " + directory + " has less than " + (RESERVE_BYTES >> 20)
-                            + " MiB left. `muster system prune` frees some");
+                    "the archive does not fit: the disk of " + directory + " has less than "
+                            + SizeText.of(RESERVE_BYTES) + " left. `muster system prune` frees some");
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.muster.worker.journal;
 
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -70,7 +70,11 @@ final class CheckedFile {
 
     /** Replaces the content; on return it survives a loss of power. */
     void replace(byte[] content) {
-        replace(content, true);
+        try {
+            AtomicFiles.replace(file, withHeader(content));
+        } catch (IOException e) {
+            throw failure(e);
+        }
     }
 
     /**
@@ -78,45 +82,30 @@ final class CheckedFile {
      * place: on file systems without a journal, creating a file gets slower the more files were deleted recently.
      */
     void overwrite(byte[] content) {
-        if (HEADER_BYTES + content.length > PAGE_BYTES) {
-            replace(content, false);
-            return;
-        }
-        try (var channel =
-                FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), FOR_ROOT)) {
-            write(channel, content);
-        } catch (IOException e) {
-            throw failure(e);
-        }
-    }
-
-    private void replace(byte[] content, boolean durable) {
-        var beside = file.resolveSibling(file.getFileName() + ".new");
+        var whole = ByteBuffer.wrap(withHeader(content));
         try {
-            Files.deleteIfExists(beside);
-            try (var channel = FileChannel.open(
-                    beside, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), FOR_ROOT)) {
-                write(channel, content);
-                if (durable) {
-                    channel.force(false);
+            if (whole.remaining() > PAGE_BYTES) {
+                AtomicFiles.replaceWithoutSync(file, whole.array());
+                return;
+            }
+            try (var channel =
+                    FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), FOR_ROOT)) {
+                while (whole.hasRemaining()) {
+                    channel.write(whole);
                 }
             }
-            Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw failure(e);
         }
     }
 
-    private static void write(FileChannel channel, byte[] content) throws IOException {
-        var whole = ByteBuffer.allocate(HEADER_BYTES + content.length)
+    private static byte[] withHeader(byte[] content) {
+        return ByteBuffer.allocate(HEADER_BYTES + content.length)
                 .putInt(MAGIC)
                 .putInt(checksum(content))
                 .putInt(content.length)
                 .put(content)
-                .flip();
-        while (whole.hasRemaining()) {
-            channel.write(whole);
-        }
+                .array();
     }
 
     private JournalFailure failure(IOException e) {

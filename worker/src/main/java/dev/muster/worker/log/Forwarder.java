@@ -1,13 +1,13 @@
 package dev.muster.worker.log;
 
 import dev.muster.api.LogTarget;
+import dev.muster.host.Backoff;
 import dev.muster.worker.log.ship.LogConnection;
 import dev.muster.worker.log.ship.LogDialer;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
@@ -107,7 +107,7 @@ final class Forwarder implements AutoCloseable {
             if (closed.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new InterruptedException();
             }
-            pause = Collections.min(List.of(pause.multipliedBy(2), MAX_PAUSE));
+            pause = new Backoff(firstPause, MAX_PAUSE).next(pause);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.muster.worker.log;
 
 import dev.muster.api.LogStream;
+import dev.muster.host.AtomicFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,7 +10,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
@@ -104,7 +104,7 @@ final class JsonLog implements AutoCloseable {
             if (Files.isSameFile(current, path)) {
                 return;
             }
-            Files.move(current, previous, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(current, previous);
         }
         Files.deleteIfExists(current);
         Files.createLink(current, path);

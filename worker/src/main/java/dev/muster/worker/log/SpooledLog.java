@@ -2,12 +2,12 @@ package dev.muster.worker.log;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.LogStream;
+import dev.muster.host.AtomicFiles;
 import dev.muster.worker.lock.StateLock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -141,7 +141,7 @@ final class SpooledLog implements AutoCloseable {
     void replace(long generation, Path packed) throws IOException {
         try (var _ = lock.hold()) {
             if (!closed && Files.exists(JsonLog.file(directory, generation))) {
-                Files.move(packed, JsonLog.packed(directory, generation), StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.rename(packed, JsonLog.packed(directory, generation));
                 Files.delete(JsonLog.file(directory, generation));
             }
         }

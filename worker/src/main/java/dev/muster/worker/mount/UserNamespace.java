@@ -1,8 +1,8 @@
 package dev.muster.worker.mount;
 
+import dev.muster.host.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -48,14 +48,8 @@ public record UserNamespace(Path directory, IdRange ids) {
         if (MountTable.points().contains(pin)) {
             return;
         }
-        var holder = new ProcessBuilder("unshare", "--user", "sh", "-c", "echo; exec cat").start();
-        try (var _ = holder.getOutputStream();
-                var output = holder.getInputStream();
-                var errors = holder.getErrorStream()) {
-            if (output.read() < 0) {
-                throw new IOException(new String(errors.readAllBytes(), StandardCharsets.UTF_8).strip());
-            }
-            var process = Path.of("/proc/" + holder.pid());
+        try (var holder = Program.holdNamespaces("unshare", "--user")) {
+            var process = Path.of("/proc/" + holder.handle().pid());
             Files.writeString(process.resolve("uid_map"), "0 " + ids.firstUid() + " " + ids.size() + "\n" + moreIds);
             Files.writeString(process.resolve("gid_map"), "0 " + ids.firstGid() + " " + ids.size() + "\n" + moreIds);
             Files.write(pin, new byte[0]);

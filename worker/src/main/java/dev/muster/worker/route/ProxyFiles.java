@@ -2,12 +2,13 @@ package dev.muster.worker.route;
 
 import dev.muster.api.ProxySettings;
 import dev.muster.api.VirtualHost;
+import dev.muster.host.AtomicFiles;
 import dev.muster.worker.mount.Mounts;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
@@ -40,14 +41,12 @@ record ProxyFiles(Path directory) {
 
     /** Keeps what HAProxy serves, for a later daemon that may find no manager. */
     void save(Routes routes) throws IOException {
-        var draft = directory.resolve(SERVED + ".new");
-        try (var out = Files.newOutputStream(draft)) {
-            routes.settings().writeDelimitedTo(out);
-            for (var host : routes.hosts().values()) {
-                host.writeDelimitedTo(out);
-            }
+        var out = new ByteArrayOutputStream();
+        routes.settings().writeDelimitedTo(out);
+        for (var host : routes.hosts().values()) {
+            host.writeDelimitedTo(out);
         }
-        Files.move(draft, directory.resolve(SERVED), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.replaceWithoutSync(directory.resolve(SERVED), out.toByteArray());
     }
 
     Optional<Routes> saved() throws IOException {

@@ -2,7 +2,9 @@ package dev.muster.worker.route;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.worker.runtime.containerd.Programs;
+import dev.muster.host.Program;
+import dev.muster.host.ProgramFailure;
+import dev.muster.host.Tool;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -61,9 +63,12 @@ record ProxyProcesses(Path directory) {
                 .toList();
     }
 
-    static Path program(ProxyHost host) throws IOException {
-        return Programs.find("haproxy", host.path())
-                .orElseThrow(() -> new IOException("HAProxy is not installed: apt install haproxy"));
+    static Tool.Installed program(ProxyHost host) throws IOException {
+        try {
+            return Tool.HAPROXY.require(host.path());
+        } catch (ProgramFailure e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     /** A new process that finds a port taken would pause the running one while it tries again. */
@@ -88,26 +93,17 @@ record ProxyProcesses(Path directory) {
      * requests.
      */
     void start(Path program) throws IOException {
-        var command = new ArrayList<>(List.of(
-                "env",
-                "-i",
-                program.toString(),
-                "-D",
-                "-C",
-                directory.toString(),
-                "-f",
-                ProxyPlan.CONFIG,
-                "-p",
-                "pid"));
+        var command = new ArrayList<>(List.of("-D", "-C", directory.toString(), "-f", ProxyPlan.CONFIG, "-p", "pid"));
+
         current().ifPresent(pid -> command.addAll(List.of("-x", "admin.sock", "-sf", pid.toString())));
         try {
-            Programs.run(START_TIMEOUT, new byte[0], command.toArray(String[]::new));
+            new Program(program.toString(), command).outliveDaemon().answer(START_TIMEOUT);
         } catch (IOException e) {
             var words = String.valueOf(e.getMessage());
             throw new IOException(
                     "HAProxy does not start: "
                             + words.substring(Math.max(0, words.indexOf("[ALERT]")))
-                                    .replaceAll("\\[[A-Z]+] +\\([0-9]+\\) : |^env (failed: )?", ""),
+                                    .replaceAll("\\[[A-Z]+] +\\([0-9]+\\) : |^haproxy (failed: )?", ""),
                     e);
         }
         var newest = current();

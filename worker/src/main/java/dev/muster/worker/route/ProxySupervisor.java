@@ -186,7 +186,7 @@ final class ProxySupervisor implements AutoCloseable {
 
     private void start(Routes routes, ReadyTasks tasks) throws IOException {
         var machine = host.get();
-        var program = ProxyProcesses.program(machine);
+        var program = ProxyProcesses.program(machine).file();
         if (served == null && files.exist()) {
             // A daemon has ended between the first start and its record.
             processes.killAll();

@@ -2,11 +2,11 @@ package dev.muster.worker.script;
 
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 
@@ -61,7 +61,7 @@ public final class InstalledScript {
         try {
             Files.write(beside, content);
             Files.setPosixFilePermissions(beside, PosixFilePermissions.fromString("rwx------"));
-            Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(beside, file);
         } finally {
             Files.deleteIfExists(beside);
         }

@@ -2,6 +2,7 @@ package dev.muster.worker.storage;
 
 import dev.muster.api.Timestamps;
 import dev.muster.api.TransferPass;
+import dev.muster.host.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +98,6 @@ public final class Clones {
                                     volume.resolve(StorageLayout.CONTENT).toString(),
                                     volume.resolve(StorageLayout.OPTIONS).toString(),
                                     clone.getValue().toString()))
-                    .urgent(true)
                     .run()
                     .check();
         }

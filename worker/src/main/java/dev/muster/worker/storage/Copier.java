@@ -6,6 +6,9 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.TransferFrame;
 import dev.muster.api.TransferPass;
 import dev.muster.api.TransferRequest;
+import dev.muster.host.Program;
+import dev.muster.host.SearchPath;
+import dev.muster.host.Tool;
 import dev.muster.rpc.Conversation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,7 +80,7 @@ final class Copier {
      */
     void pass(CopySource source, TransferPass pass, Map<String, Path> directories, boolean last)
             throws IOException, InterruptedException {
-        Program.require("rsync");
+        Tool.RSYNC.require(SearchPath.ofProcess());
         if (!last) {
             long missing = 0;
             for (var copy : directories.entrySet()) {
@@ -165,13 +168,14 @@ final class Copier {
         }
         arguments.addAll(List.of("source::volume/", content + "/"));
         var broken = new AtomicReference<Exception>();
-        var running = new Program("sh", arguments).urgent(request.getLast()).start();
+        var running =
+                new Program("sh", arguments).background(!request.getLast()).start();
         try (var client = new ProgramConversation(running, false);
                 var daemon = source.open(
                         request.toBuilder().setKind(TransferRequest.Kind.RSYNC).build())) {
             Thread.ofPlatform().daemon().name("rsync-up").start(() -> forward(client, daemon, _ -> {}));
             Thread.ofPlatform().daemon().name("rsync-down").start(() -> forward(daemon, client, broken::set));
-            while (!running.process.waitFor(SPACE_CHECK_PAUSE)) {
+            while (!running.waitFor(SPACE_CHECK_PAUSE)) {
                 disk.requireSpace(request.getVolume(), 0);
             }
             var exit = running.await();
@@ -206,7 +210,6 @@ final class Copier {
     private static boolean hasHardLinks(Path content) throws InterruptedException {
         var found = new AtomicBoolean();
         new Program("find", List.of(content.toString(), "-type", "f", "-links", "+1", "-print", "-quit"))
-                .urgent(true)
                 .run(_ -> found.set(true))
                 .check();
         return found.get();

@@ -1,5 +1,7 @@
 package dev.muster.worker.storage;
 
+import dev.muster.host.Program;
+import dev.muster.host.SizeText;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -25,8 +27,8 @@ public record Disk(Path directory, String hostname) {
         long free = store.getUsableSpace();
         if (free < needed) {
             throw new WorkFailure("not enough space on " + hostname + " for a copy of volume " + volume + ": "
-                    + directory + " has " + (free >> 20) + " MiB free and needs " + Math.ceilDiv(needed, 1 << 20)
-                    + " MiB. Free some space there");
+                    + directory + " has " + SizeText.of(free) + " free and needs " + SizeText.of(needed)
+                    + ". Free some space there");
         }
     }
 
@@ -34,22 +36,21 @@ public record Disk(Path directory, String hostname) {
     static long bytes(Path tree) throws InterruptedException {
         var total = new AtomicLong();
         var _ = new Program("du", List.of("-sB1", tree.toString()))
+                .background(true)
                 .run(line -> total.set(Long.parseLong(line.split("\t", -1)[0])));
         return total.get();
     }
 
     /** Writes all changes to the disk. The next write to a mapped page then changes its file's times. */
     void sync() throws InterruptedException {
-        new Program("sync", List.of("-f", directory.toString()))
-                .urgent(true)
-                .run()
-                .check();
+        new Program("sync", List.of("-f", directory.toString())).run().check();
     }
 
     /** Unlike Java, rm has no limit on the length of paths. */
     static void delete(Path tree) throws InterruptedException {
         if (Files.exists(tree, LinkOption.NOFOLLOW_LINKS)) {
             new Program("rm", List.of("-rf", "--one-file-system", tree.toString()))
+                    .background(true)
                     .run()
                     .check();
         }

@@ -3,16 +3,16 @@ package dev.muster.worker.storage;
 import dev.muster.api.RetireWork;
 import dev.muster.api.StorageWork;
 import dev.muster.api.WorkVolume;
+import dev.muster.host.AtomicFiles;
+import dev.muster.host.ProgramFailure;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.task.NodeServices;
-import dev.muster.worker.volume.FileTrees;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,7 +121,9 @@ final class Installer {
                     logged = WorkFailure.message(e);
                     // The usual cause is a task that is just being stopped.
                     LOG.log(
-                            e instanceof WorkFailure && e.getCause() == null ? Level.INFO : Level.WARNING,
+                            (e instanceof WorkFailure || e instanceof ProgramFailure) && e.getCause() == null
+                                    ? Level.INFO
+                                    : Level.WARNING,
                             "an outdated copy of a volume stays for now: {0}",
                             logged);
                 }
@@ -192,13 +194,13 @@ final class Installer {
         var done = new ArrayList<Rename>();
         try {
             for (var rename : renames) {
-                Files.move(rename.from(), rename.to(), StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.rename(rename.from(), rename.to());
                 done.add(rename);
             }
-            FileTrees.sync(layout.volumes());
+            AtomicFiles.sync(layout.volumes());
         } catch (IOException e) {
             for (var rename : done.reversed()) {
-                Files.move(rename.to(), rename.from(), StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.rename(rename.to(), rename.from());
             }
             throw e;
         }

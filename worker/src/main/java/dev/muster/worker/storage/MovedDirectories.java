@@ -2,6 +2,7 @@ package dev.muster.worker.storage;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.muster.host.Program;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
@@ -69,11 +70,9 @@ final class MovedDirectories {
         var found = LongStream.builder();
         var hash = new CRC32C();
         // A path may have any bytes. With its parent, each directory below gets a new one.
-        var running = new Program("find", List.of(content.toString(), "-type", "d", "-printf", "%i/%P\\0"))
-                .urgent(true)
-                .start();
+        var running = new Program("find", List.of(content.toString(), "-type", "d", "-printf", "%i/%P\\0")).start();
         try (running;
-                var in = new Scanner(running.process.getInputStream(), ISO_8859_1).useDelimiter("\0")) {
+                var in = new Scanner(running.output(), ISO_8859_1).useDelimiter("\0")) {
             while (in.hasNext()) {
                 var entry = in.next();
                 hash.reset();

@@ -2,6 +2,7 @@ package dev.muster.worker.storage;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.TransferFrame;
+import dev.muster.host.RunningProgram;
 import dev.muster.rpc.Conversation;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -14,21 +15,21 @@ final class ProgramConversation implements Conversation<TransferFrame, TransferF
     private static final Logger LOG = System.getLogger(ProgramConversation.class.getName());
     private static final int FRAME_BYTES = 128 * 1024;
 
-    private final Program.Running running;
+    private final RunningProgram running;
     private final boolean checked;
     private final byte[] buffer = new byte[FRAME_BYTES];
     private boolean ended;
 
     /** @param checked whether a failure of the program becomes a last frame with its error */
-    ProgramConversation(Program.Running running, boolean checked) {
+    ProgramConversation(RunningProgram running, boolean checked) {
         this.running = running;
         this.checked = checked;
     }
 
     @Override
     public void send(TransferFrame frame) throws IOException {
-        frame.getData().writeTo(running.process.getOutputStream());
-        running.process.getOutputStream().flush();
+        frame.getData().writeTo(running.input());
+        running.input().flush();
     }
 
     @Override
@@ -36,7 +37,7 @@ final class ProgramConversation implements Conversation<TransferFrame, TransferF
         if (ended) {
             return Optional.empty();
         }
-        int length = running.process.getInputStream().read(buffer);
+        int length = running.output().read(buffer);
         if (length >= 0) {
             return Optional.of(TransferFrame.newBuilder()
                     .setData(ByteString.copyFrom(buffer, 0, length))
@@ -59,7 +60,7 @@ final class ProgramConversation implements Conversation<TransferFrame, TransferF
     @Override
     public void end() {
         try {
-            running.process.getOutputStream().close();
+            running.input().close();
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "the program has ended first: {0}", e.getMessage());
         }

@@ -6,6 +6,8 @@ import dev.muster.api.TransferGrpc;
 import dev.muster.api.TransferPass;
 import dev.muster.api.TransferRequest;
 import dev.muster.api.WorkVolume;
+import dev.muster.host.SearchPath;
+import dev.muster.host.Tool;
 import dev.muster.pki.Caller;
 import dev.muster.rpc.Conversation;
 import dev.muster.wire.GrpcConversation;
@@ -44,7 +46,7 @@ final class Sender extends TransferGrpc.TransferImplBase {
 
     /** Serves the work's peer until this thread is interrupted. */
     void serve(StorageWork work, TransferServer server) throws InterruptedException {
-        Program.require("rsync");
+        Tool.RSYNC.require(SearchPath.ofProcess());
         var offer = new Offer(work);
         offers.put(work.getOperationId(), offer);
         try (var _ = server.open()) {

@@ -1,5 +1,6 @@
 package dev.muster.worker.storage;
 
+import dev.muster.host.ProgramFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -110,7 +111,7 @@ final class Sweeper {
         try (var _ = claim.get()) {
             Disk.delete(tree);
             logged.remove(tree);
-        } catch (WorkFailure e) {
+        } catch (WorkFailure | ProgramFailure e) {
             warn(tree, e);
         }
     }

@@ -1,5 +1,6 @@
 package dev.muster.worker.storage;
 
+import dev.muster.host.ProgramFailure;
 import dev.muster.pki.Caller;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
@@ -96,7 +97,7 @@ public final class TransferServer implements LayerCache.Port {
         yielded = toManager;
         try {
             update();
-        } catch (WorkFailure e) {
+        } catch (WorkFailure | ProgramFailure e) {
             LOG.log(Level.WARNING, "{0}", e.getMessage());
         }
     }

@@ -5,6 +5,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.TransferFrame;
 import dev.muster.api.TransferPass;
 import dev.muster.api.TransferRequest;
+import dev.muster.host.Program;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.task.NodeServices;
 import java.io.IOException;
@@ -117,12 +118,12 @@ final class VolumeReader {
             var daemon = new Program("rsync", List.of("--server", "--daemon", "--config=" + config, "."))
                     .environment(Map.of("MUSTER_VOLUME", content));
             // The client gets the daemon's errors.
-            return new ProgramConversation(daemon.urgent(request.getLast()).start(), false);
+            return new ProgramConversation(daemon.background(!request.getLast()).start(), false);
         }
         try {
             return new ProgramConversation(
                     changes(request, live, cloned ? Optional.of(content) : Optional.empty())
-                            .urgent(request.getLast())
+                            .background(!request.getLast())
                             .start(),
                     request.getLast());
         } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package dev.muster.worker.storage;
 
+import dev.muster.host.ProgramFailure;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.volume.VolumeFailure;
 import java.io.IOException;
@@ -18,7 +19,10 @@ public final class WorkFailure extends RuntimeException {
 
     /** The text for users. */
     static String message(Exception failure) {
-        return failure instanceof WorkFailure || failure instanceof VolumeFailure || failure instanceof RuntimeFailure
+        return failure instanceof WorkFailure
+                        || failure instanceof ProgramFailure
+                        || failure instanceof VolumeFailure
+                        || failure instanceof RuntimeFailure
                 ? String.valueOf(failure.getMessage())
                 : failure.toString();
     }

@@ -2,12 +2,12 @@ package dev.muster.worker.task;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.muster.api.ContainerSpec;
+import dev.muster.host.AtomicFiles;
 import dev.muster.worker.volume.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -82,14 +82,9 @@ public final class TaskDirectories {
     /** Keeps the spec with which the container is made: expanded, and with what comes from the image filled in. */
     void keepSpec(String taskId, ContainerSpec spec) {
         var file = directory(taskId).resolve(SPEC);
-        var beside = file.resolveSibling(SPEC + ".new");
         try {
             Files.createDirectories(file.getParent());
-            Files.deleteIfExists(beside);
-            Files.createFile(
-                    beside, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.write(beside, spec.toByteArray());
-            Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.replaceWithoutSync(file, spec.toByteArray());
         } catch (IOException e) {
             throw TaskFailure.temporary("could not write " + file + ": " + e.getMessage());
         }

@@ -1,13 +1,11 @@
 package dev.muster.worker.volume;
 
 import java.io.IOException;
-import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
@@ -69,12 +67,5 @@ public final class FileTrees {
             return -1;
         }
         return total[1] > MAX_FILES ? -1 : total[0];
-    }
-
-    /** Writes one file, or the entries of one directory, to the disk. Unlike a FileChannel, it ignores interrupts. */
-    public static void sync(Path path) throws IOException {
-        try (var channel = AsynchronousFileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 }

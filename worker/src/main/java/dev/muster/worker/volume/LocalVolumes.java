@@ -1,11 +1,11 @@
 package dev.muster.worker.volume;
 
+import dev.muster.host.AtomicFiles;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.lock.StateLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -187,7 +187,7 @@ public final class LocalVolumes {
             makeContent(beside);
             if (filler.fill(beside)) {
                 // Moving over an empty directory is atomic: the volume is empty or complete, even after a crash.
-                Files.move(beside, content, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.rename(beside, content);
             } else {
                 FileTrees.delete(beside);
             }

@@ -1,19 +1,15 @@
 package dev.muster.worker.volume;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.muster.api.container.MountRules;
+import dev.muster.host.Program;
 import dev.muster.worker.mount.MountFailure;
 import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.mount.Renames;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 
 /**
  * Makes the file system enforce a volume's option {@code size}: by a project quota on xfs, by a subvolume with a quota
@@ -104,21 +100,7 @@ final class SizeLimits {
         return (Long) Files.getAttribute(path, "unix:ino");
     }
 
-    private static String run(String... command) throws IOException {
-        var line = new ArrayList<>(List.of("timeout", "--signal=KILL", Long.toString(TIMEOUT.toSeconds())));
-        line.addAll(List.of(command));
-        var process = new ProcessBuilder(line).redirectErrorStream(true).start();
-        try (var output = process.getInputStream()) {
-            var said = new String(output.readNBytes(1024), UTF_8).strip();
-            output.transferTo(OutputStream.nullOutputStream());
-            if (process.waitFor() != 0) {
-                throw new IOException(command[0] + " failed: " + said);
-            }
-            return said;
-        } catch (InterruptedException e) {
-            process.destroy();
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for " + command[0], e);
-        }
+    private static String run(String program, String... arguments) throws IOException {
+        return new Program(program, arguments).answer(TIMEOUT);
     }
 }

@@ -3,12 +3,12 @@ package dev.muster.worker.volume;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -55,18 +55,13 @@ final class VolumeFile {
         root.put("anonymous", volume.anonymous());
         root.set("options", JSON.valueToTree(volume.options()));
         root.set("labels", JSON.valueToTree(volume.labels()));
-        var beside = directory.resolve(NAME + ".new");
-        Files.write(beside, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(root));
-        // An anonymous volume does not outlive a power loss for long, and its container's start would wait for the
-        // disk.
-        if (!volume.anonymous()) {
-            FileTrees.sync(beside);
-        }
-        Files.move(
-                beside, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        if (!volume.anonymous()) {
-            FileTrees.sync(directory);
-            FileTrees.sync(directory.resolve(".."));
+        var content = JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(root);
+        if (volume.anonymous()) {
+            // It does not outlive a power loss for long, and its container's start would wait for the disk.
+            AtomicFiles.replaceWithoutSync(directory.resolve(NAME), content);
+        } else {
+            AtomicFiles.replace(directory.resolve(NAME), content);
+            AtomicFiles.sync(directory.resolve(".."));
         }
     }
 

@@ -54,7 +54,7 @@ class ReachingManagersTest {
 
     @Test
     void pausesDoubleUpToEightSecondsWithJitter() {
-        var backoff = new Backoff(new Random(1));
+        var backoff = new ReconnectPauses(new Random(1));
         long full = 100;
         for (int i = 0; i < 10; i++) {
             assertThat(backoff.pause()).isBetween(Duration.ofMillis(full / 2), Duration.ofMillis(full));
@@ -67,12 +67,13 @@ class ReachingManagersTest {
     @Test
     void nodesThatAreToldOfALeaderTogetherDoNotComeTogether() {
         var comings = IntStream.range(0, 400)
-                .mapToObj(seed -> new Backoff(new Random(seed)).beforeFollowing())
+                .mapToObj(seed -> new ReconnectPauses(new Random(seed)).beforeFollowing())
                 .toList();
-        assertThat(comings).allMatch(pause -> pause.compareTo(Backoff.MAX_BEFORE_FOLLOWING) < 0);
+        assertThat(comings).allMatch(pause -> pause.compareTo(ReconnectPauses.MAX_BEFORE_FOLLOWING) < 0);
         for (int tenth = 0; tenth < 10; tenth++) {
-            var from = Backoff.MAX_BEFORE_FOLLOWING.multipliedBy(tenth).dividedBy(10);
-            var to = Backoff.MAX_BEFORE_FOLLOWING.multipliedBy(tenth + 1).dividedBy(10);
+            var from = ReconnectPauses.MAX_BEFORE_FOLLOWING.multipliedBy(tenth).dividedBy(10);
+            var to =
+                    ReconnectPauses.MAX_BEFORE_FOLLOWING.multipliedBy(tenth + 1).dividedBy(10);
             assertThat(comings)
                     .filteredOn(pause -> pause.compareTo(from) >= 0 && pause.compareTo(to) < 0)
                     .as("from %s to %s", from, to)
@@ -82,9 +83,9 @@ class ReachingManagersTest {
 
     @Test
     void anElectionIsNotWaitedForLongerThanASecondAtATime() {
-        var backoff = new Backoff(new Random(1));
+        var backoff = new ReconnectPauses(new Random(1));
         for (int i = 0; i < 10; i++) {
-            assertThat(backoff.pause(Backoff.ELECTION)).isLessThanOrEqualTo(Duration.ofSeconds(1));
+            assertThat(backoff.pause(ReconnectPauses.ELECTION)).isLessThanOrEqualTo(Duration.ofSeconds(1));
         }
         assertThat(backoff.pause()).isBetween(Duration.ofMillis(500), Duration.ofSeconds(1));
         assertThat(backoff.pause()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(2));

@@ -4,7 +4,7 @@ import static dev.muster.worker.backup.BackupLab.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.worker.storage.Program;
+import dev.muster.host.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,6 +8,7 @@ import dev.muster.api.ProxySettings;
 import dev.muster.api.ProxyStatus;
 import dev.muster.api.Route;
 import dev.muster.api.VirtualHost;
+import dev.muster.host.SearchPath;
 import dev.muster.net.OverlayTables;
 import dev.muster.pki.Pem;
 import java.io.DataInputStream;
@@ -67,7 +68,7 @@ public final class ProxyLab implements AutoCloseable {
     final Map<Integer, Integer> statuses = new ConcurrentHashMap<>();
 
     volatile Set<String> silent = Set.of();
-    volatile String path = ProxyHost.read().path();
+    volatile String path = ProxyHost.read().path().directories();
     Duration acknowledgementTimeout = Duration.ofMinutes(1);
     RouteProxy proxy;
     private final List<ServerSocket> servers = new ArrayList<>();
@@ -100,7 +101,9 @@ public final class ProxyLab implements AutoCloseable {
         return new RouteProxy(
                 directory,
                 () -> new ProxyHost(
-                        path, ProxyHost.read().user(), IPV6 ? List.of("127.0.0.1", "::1") : List.of("127.0.0.1")),
+                        new SearchPath(path),
+                        ProxyHost.read().user(),
+                        IPV6 ? List.of("127.0.0.1", "::1") : List.of("127.0.0.1")),
                 acknowledgementTimeout,
                 () -> silent,
                 _ -> {},

@@ -90,7 +90,7 @@ class RouteProcessTest {
                 Optional.of(new Routes(lab.settings.build(), lab.hosts)), lab::tables, () -> acknowledged.set(true));
         assertThat(acknowledged).isTrue();
 
-        lab.path = ProxyHost.read().path();
+        lab.path = ProxyHost.read().path().directories();
         lab.skip(Duration.ofSeconds(3));
         lab.await(() -> lab.status().getRunning() && lab.status().getProblem().isEmpty());
     }

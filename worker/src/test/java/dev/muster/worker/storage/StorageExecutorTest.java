@@ -1,13 +1,11 @@
 package dev.muster.worker.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.muster.api.BackupWork;
 import dev.muster.api.StorageWork;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -47,13 +45,5 @@ class StorageExecutorTest {
             await().atMost(StorageLab.DEADLINE).until(() -> steps.contains("second"));
             assertThat(steps).containsExactly("first", "other", "interrupted", "second");
         }
-    }
-
-    @Test
-    void aProgramsFailureSaysWhatToDo() throws InterruptedException {
-        assertThatThrownBy(new Program("no-such", List.of())::run)
-                .hasMessage("no-such is not installed on this node: apt install no-such");
-        assertThat(new Program("sh", List.of("-c", "seq 9 >&2; exit 3")).run().failure())
-                .hasMessage("sh failed: 5; 6; 7; 8; 9");
     }
 }

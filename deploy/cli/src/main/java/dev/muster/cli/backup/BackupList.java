@@ -7,10 +7,10 @@ import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.progress.StorageProgress;
+import dev.muster.host.SizeText;
 import java.util.stream.Stream;
 
 /** {@code muster backup ls}: the backups that managers know of, with the last attempt if it has failed. */
@@ -82,7 +82,7 @@ final class BackupList {
                                 "Node",
                                 backup.getNode(),
                                 "Size",
-                                Bytes.onDisk(backup.getBytes()),
+                                SizeText.onDisk(backup.getBytes()),
                                 "Snapshot",
                                 backup.getSnapshot()
                                         .substring(

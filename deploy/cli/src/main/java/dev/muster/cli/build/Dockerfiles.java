@@ -79,7 +79,7 @@ final class Dockerfiles {
     static String text(String name, InputStream in) throws IOException {
         byte[] bytes = in.readNBytes(MAX_BYTES + 1);
         if (bytes.length == 0 || bytes.length > MAX_BYTES) {
-            throw new CommandFailure(name + " is " + (bytes.length == 0 ? "empty" : "larger than 1 MiB"));
+            throw new CommandFailure(name + " is " + (bytes.length == 0 ? "empty" : "larger than 1 MB"));
         }
         try {
             return Dockerfile.decode(name, bytes);

@@ -8,7 +8,6 @@ import dev.muster.api.CreateClientResponse;
 import dev.muster.api.Durations;
 import dev.muster.api.ListClientsRequest;
 import dev.muster.api.RemoveClientRequest;
-import dev.muster.api.RoughDuration;
 import dev.muster.api.Timestamps;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.EachOf;
@@ -20,6 +19,7 @@ import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
+import dev.muster.host.DurationText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -123,8 +123,8 @@ public final class ClientCommands {
 
     private static String end(Duration left) {
         return left.isPositive()
-                ? "in " + RoughDuration.words(left)
-                : "expired " + RoughDuration.words(left.negated()) + " ago";
+                ? "in " + DurationText.rough(left)
+                : "expired " + DurationText.rough(left.negated()) + " ago";
     }
 
     private static int remove(Invocation invocation) {

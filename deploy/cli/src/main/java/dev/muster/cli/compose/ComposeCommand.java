@@ -10,8 +10,8 @@ import dev.muster.cli.flag.Flags;
 import dev.muster.cli.settings.ClientSettings;
 import dev.muster.cli.transport.DaemonAddress;
 import dev.muster.cli.transport.TlsFiles;
+import dev.muster.host.SearchPath;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,13 +71,11 @@ public final class ComposeCommand {
         }
         directories.add(ClientSettings.directory(console).resolve("cli-plugins").toString());
         directories.addAll(PLUGINS);
-        directories.addAll(List.of(console.variable("PATH").split(":", -1)));
+        directories.add(console.variable("PATH"));
         var started = List.of(console.variable(STARTED).split(":", -1));
-        return directories.stream()
-                .map(directory -> Path.of(directory, "docker-compose"))
-                // A project's directory must not be able to supply the program.
-                .filter(Path::isAbsolute)
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+        // A project's directory must not be able to supply the program, so only absolute directories count.
+        return new SearchPath(String.join(":", directories))
+                .all("docker-compose")
                 .filter(file -> !started.contains(file.toString()))
                 .findFirst();
     }

@@ -1,17 +1,17 @@
 package dev.muster.cli.container;
 
 import dev.muster.api.Filter;
-import dev.muster.api.RoughDuration;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.json.JsonValue;
-import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Words;
 import dev.muster.cli.settings.ClientSettings;
+import dev.muster.host.DurationText;
+import dev.muster.host.SizeText;
 import dev.muster.stack.grammar.SyntaxFailure;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,7 +108,7 @@ final class ContainerList {
                         "Image", whole ? image : Words.image(image),
                         "Command", "\"" + (whole ? command : shortened(command)) + "\"",
                         "CreatedAt", TIME_FORMAT.format(made),
-                        "RunningFor", RoughDuration.words(Duration.between(made, now)) + " ago",
+                        "RunningFor", DurationText.rough(Duration.between(made, now)) + " ago",
                         "Status", container.text("Status"),
                         "State", container.text("State"),
                         "Ports", ports(container),
@@ -155,7 +155,7 @@ final class ContainerList {
     }
 
     private static String size(JsonValue container) {
-        return Bytes.onDisk(container.number("SizeRw")) + " (virtual " + Bytes.onDisk(container.number("SizeRootFs"))
-                + ")";
+        return SizeText.onDisk(container.number("SizeRw")) + " (virtual "
+                + SizeText.onDisk(container.number("SizeRootFs")) + ")";
     }
 }

@@ -3,12 +3,12 @@ package dev.muster.cli.container;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.JsonValue;
-import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Words;
 import dev.muster.cli.settings.ClientSettings;
 import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.host.SizeText;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -130,13 +130,14 @@ final class ContainerStats {
                 "CPUPerc",
                 percent(processors(now, before)),
                 "MemUsage",
-                Bytes.format(used) + " / " + Bytes.format(limit),
+                SizeText.memory(used) + " / " + SizeText.memory(limit),
                 "MemPerc",
                 percent(limit == 0 ? 0 : 100.0 * used / limit),
                 "NetIO",
-                Bytes.onDisk(received) + " / " + Bytes.onDisk(sent),
+                SizeText.onDisk(received) + " / " + SizeText.onDisk(sent),
                 "BlockIO",
-                Bytes.onDisk(disk.getOrDefault("read", 0L)) + " / " + Bytes.onDisk(disk.getOrDefault("write", 0L)),
+                SizeText.onDisk(disk.getOrDefault("read", 0L)) + " / "
+                        + SizeText.onDisk(disk.getOrDefault("write", 0L)),
                 "PIDs",
                 now.number("pids_stats", "current"));
     }

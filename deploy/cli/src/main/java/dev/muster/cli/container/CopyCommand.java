@@ -7,9 +7,9 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.JsonValue;
-import dev.muster.cli.output.Bytes;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.Route;
+import dev.muster.host.SizeText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,7 +84,7 @@ final class CopyCommand {
         try {
             long bytes = from.isPresent() ? read(from.get(), destination) : write(source, to.orElseThrow());
             if (!invocation.is("quiet") && !destination.equals(STREAM) && !source.equals(STREAM)) {
-                invocation.console().warn("Successfully copied " + Bytes.onDisk(bytes) + " to " + destination);
+                invocation.console().warn("Successfully copied " + SizeText.onDisk(bytes) + " to " + destination);
             }
         } catch (IOException failure) {
             throw new CommandFailure(String.valueOf(failure.getMessage()));

@@ -3,12 +3,12 @@ package dev.muster.cli.context;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.settings.ClientSettings;
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * The context that {@code muster context use} has chosen. Its name is stored in a separate file. Docker's client keeps
@@ -38,9 +38,7 @@ final class CurrentContext {
                 return;
             }
             Files.createDirectories(file.getParent());
-            Path next = file.resolveSibling(file.getFileName() + ".new");
-            Files.writeString(next, name + "\n", StandardCharsets.UTF_8);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.replace(file, (name + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException failure) {
             throw new CommandFailure("cannot write the current context: " + failure);
         }

@@ -2,7 +2,7 @@ package dev.muster.cli.host;
 
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.Durations;
-import dev.muster.stack.grammar.GoDuration;
+import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -33,7 +33,7 @@ public final class HeartbeatPlan {
             return spec;
         }
         var raised = spec.toBuilder().setHeartbeatPeriod(Durations.of(RAISED));
-        raised.getAnnotationsBuilder().putLabels(LABEL, GoDuration.format(period(spec)));
+        raised.getAnnotationsBuilder().putLabels(LABEL, DurationText.compact(period(spec)));
         return raised.build();
     }
 
@@ -64,11 +64,11 @@ public final class HeartbeatPlan {
     }
 
     static String consequence() {
-        return "a lost node is noticed only after " + GoDuration.format(RAISED.multipliedBy(PERIODS_TO_LIVE));
+        return "a lost node is noticed only after " + DurationText.compact(RAISED.multipliedBy(PERIODS_TO_LIVE));
     }
 
     static String advice(Duration usual) {
-        return "run the upgrade again, or 'muster swarm update --dispatcher-heartbeat " + GoDuration.format(usual)
+        return "run the upgrade again, or 'muster swarm update --dispatcher-heartbeat " + DurationText.compact(usual)
                 + "'";
     }
 

@@ -20,7 +20,7 @@ import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonAddress;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
-import dev.muster.stack.grammar.GoDuration;
+import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +116,7 @@ final class Nodes implements AutoCloseable {
         long start = nanos.getAsLong();
         for (Optional<String> last = ask(problem); last.isPresent(); last = ask(problem)) {
             if (nanos.getAsLong() - start > limit.toNanos()) {
-                throw new CommandFailure("after " + GoDuration.format(limit) + ": " + last.get());
+                throw new CommandFailure("after " + DurationText.compact(limit) + ": " + last.get());
             }
             LockSupport.parkNanos(POLL.toNanos());
         }

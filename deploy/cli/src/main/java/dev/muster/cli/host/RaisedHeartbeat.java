@@ -4,7 +4,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
-import dev.muster.stack.grammar.GoDuration;
+import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -68,8 +68,8 @@ final class RaisedHeartbeat implements AutoCloseable {
      * sends none within its old time to live is down.
      */
     private void awaitEffect(Duration before) {
-        console.warn("Raised the heartbeat period from " + GoDuration.format(before) + " to "
-                + GoDuration.format(HeartbeatPlan.RAISED) + ", so that nodes keep their tasks while they restart."
+        console.warn("Raised the heartbeat period from " + DurationText.compact(before) + " to "
+                + DurationText.compact(HeartbeatPlan.RAISED) + ", so that nodes keep their tasks while they restart."
                 + " Until it is set back, " + HeartbeatPlan.consequence() + ".");
         long wait = before.multipliedBy(HeartbeatPlan.PERIODS_TO_LIVE).toNanos();
         long start = console.nanos().getAsLong();
@@ -87,7 +87,7 @@ final class RaisedHeartbeat implements AutoCloseable {
         switch (Attempt.of(this::setBack)) {
             case Attempt.Done<Optional<Duration>>(Optional<Duration> period) ->
                 period.ifPresent(
-                        back -> console.warn("Set the heartbeat period back to " + GoDuration.format(back) + "."));
+                        back -> console.warn("Set the heartbeat period back to " + DurationText.compact(back) + "."));
             case Attempt.Failed<Optional<Duration>>(String reason) -> {
                 if (usual.isPresent()) {
                     throw new CommandFailure("The heartbeat period could not be set back (" + reason + "), so "

@@ -5,10 +5,10 @@ import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.JsonValue;
-import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
+import dev.muster.host.SizeText;
 import java.util.List;
 
 /** {@code muster history}: the steps in which an image was built. */
@@ -70,7 +70,7 @@ final class ImageHistory {
                 "CreatedBy",
                 whole || by.length() <= MAX_COMMAND ? by : by.substring(0, MAX_COMMAND - 1) + "…",
                 "Size",
-                human ? Bytes.onDisk(step.number("Size")) : String.valueOf(step.number("Size")),
+                human ? SizeText.onDisk(step.number("Size")) : String.valueOf(step.number("Size")),
                 "Comment",
                 step.text("Comment"));
     }

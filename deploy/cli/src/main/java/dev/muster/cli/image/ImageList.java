@@ -6,13 +6,13 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.JsonValue;
-import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Words;
 import dev.muster.cli.settings.ClientSettings;
 import dev.muster.cli.share.SharedList;
+import dev.muster.host.SizeText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -103,7 +103,7 @@ final class ImageList {
                         "ID", id(image.text("Id"), whole),
                         "CreatedSince", RelativeTime.ago(created, invocation.now()),
                         "CreatedAt", RelativeTime.stamp(created),
-                        "Size", Bytes.onDisk(image.number("Size")))
+                        "Size", SizeText.onDisk(image.number("Size")))
                 .withLabels(image.textMap("Labels"));
     }
 }

@@ -9,10 +9,10 @@ import dev.muster.api.PruneNodeRequest;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Prune;
 import dev.muster.cli.output.Row;
+import dev.muster.host.SizeText;
 import java.util.List;
 
 /** {@code muster node df} and {@code muster node prune}: the disk of any node, through a manager. */
@@ -33,10 +33,11 @@ final class DiskCommands {
         if (more > 0) {
             invocation.console().warn(more + " smaller items are not listed");
         }
-        invocation.print("\nContainers " + Bytes.onDisk(contents.getContainers().getBytes())
-                + ", images " + Bytes.onDisk(contents.getImages().getBytes())
-                + ", volumes " + Bytes.onDisk(contents.getVolumes().getBytes())
-                + ", free " + Bytes.onDisk(contents.getFreeBytes()));
+        invocation.print(
+                "\nContainers " + SizeText.onDisk(contents.getContainers().getBytes())
+                        + ", images " + SizeText.onDisk(contents.getImages().getBytes())
+                        + ", volumes " + SizeText.onDisk(contents.getVolumes().getBytes())
+                        + ", free " + SizeText.onDisk(contents.getFreeBytes()));
         return 0;
     }
 
@@ -52,7 +53,7 @@ final class DiskCommands {
                 "Name",
                 item.getName(),
                 "Size",
-                item.hasBytes() ? Bytes.onDisk(item.getBytes()) : "N/A",
+                item.hasBytes() ? SizeText.onDisk(item.getBytes()) : "N/A",
                 "Use",
                 item.getKind() == NodeItem.Kind.CONTAINER ? item.getState() : NodeItems.use(item));
     }
@@ -81,7 +82,7 @@ final class DiskCommands {
             return 0;
         }
         print(invocation, plan.getItemsList());
-        invocation.print("\nReclaimable space: " + Bytes.onDisk(plan.getBytes()));
+        invocation.print("\nReclaimable space: " + SizeText.onDisk(plan.getBytes()));
         if (plan.getMore() > 0) {
             invocation.console().warn(plan.getMore() + " more items are unused: prune again afterwards");
         }

@@ -5,10 +5,10 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeProblems;
 import dev.muster.api.Plugin;
 import dev.muster.api.Reachability;
-import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Outline;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Words;
+import dev.muster.host.SizeText;
 import dev.muster.stack.grammar.NanoCpus;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,7 +46,7 @@ final class NodePretty {
         out.line("Architecture", description.getPlatform().getArchitecture()).end();
         out.section("Resources")
                 .line("CPUs", NanoCpus.format(description.getResources().getNanoCpus()));
-        out.line("Memory", Bytes.format(description.getResources().getMemoryBytes()))
+        out.line("Memory", SizeText.memory(description.getResources().getMemoryBytes()))
                 .end();
         plugins(out, node);
         out.lineIf(

@@ -5,6 +5,7 @@ import dev.muster.cli.console.Console;
 import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
+import dev.muster.host.SizeText;
 import java.util.List;
 
 /** The flags, the question and the output of the prune commands. */
@@ -35,6 +36,6 @@ public final class Prune {
     }
 
     public static void printSpace(Console console, long bytes) {
-        console.print("Total reclaimed space: " + Bytes.onDisk(bytes));
+        console.print("Total reclaimed space: " + SizeText.onDisk(bytes));
     }
 }

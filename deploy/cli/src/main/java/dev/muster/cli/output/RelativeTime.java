@@ -1,7 +1,7 @@
 package dev.muster.cli.output;
 
 import com.google.protobuf.Timestamp;
-import dev.muster.api.RoughDuration;
+import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -30,6 +30,6 @@ public final class RelativeTime {
             return "";
         }
         Instant then = Instant.ofEpochSecond(time.getSeconds(), time.getNanos());
-        return RoughDuration.words(Duration.between(then, now)) + " ago";
+        return DurationText.rough(Duration.between(then, now)) + " ago";
     }
 }

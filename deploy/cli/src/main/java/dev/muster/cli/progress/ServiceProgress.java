@@ -8,7 +8,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
-import dev.muster.stack.grammar.GoDuration;
+import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -232,7 +232,7 @@ final class ServiceProgress {
                 .map(line -> "\n" + line.title() + ": " + line.text())
                 .collect(Collectors.joining(
                         "",
-                        "These services have not converged within " + GoDuration.format(waited)
+                        "These services have not converged within " + DurationText.compact(waited)
                                 + ". The deploy goes on in the cluster.",
                         ""));
     }

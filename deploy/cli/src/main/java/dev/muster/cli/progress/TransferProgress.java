@@ -3,7 +3,7 @@ package dev.muster.cli.progress;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.json.JsonValue;
-import dev.muster.cli.output.Bytes;
+import dev.muster.host.SizeText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -88,7 +88,7 @@ public final class TransferProgress {
         if (total > 0 && !console.colours()) {
             return;
         }
-        String count = total > 0 ? " " + Bytes.onDisk(numbers.number("current")) + "/" + Bytes.onDisk(total) : "";
+        String count = total > 0 ? " " + SizeText.onDisk(numbers.number("current")) + "/" + SizeText.onDisk(total) : "";
         layers.put(id, status + count);
         screen.draw(layers.entrySet().stream()
                 .map(layer -> new View.Line(layer.getKey(), layer.getValue()))

@@ -9,7 +9,7 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Outline;
-import dev.muster.stack.grammar.GoDuration;
+import dev.muster.host.DurationText;
 import dev.muster.stack.grammar.ShellWords;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -79,7 +79,7 @@ final class ServiceHooks {
                         String.join(" ", step.getEnvList()),
                         step.getPrivileged() ? "privileged" : "",
                         step.getPerReplica() ? "per replica" : "",
-                        step.hasTimeout() ? "timeout " + GoDuration.format(Hooks.timeout(step)) : "")
+                        step.hasTimeout() ? "timeout " + DurationText.compact(Hooks.timeout(step)) : "")
                 .filter(setting -> !setting.isEmpty())
                 .collect(Collectors.joining(", "));
         return ShellWords.join(step.getCommandList()) + (settings.isEmpty() ? "" : " (" + settings + ")");

@@ -17,10 +17,10 @@ import dev.muster.api.TaskSpec;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Outline;
 import dev.muster.cli.output.RelativeTime;
-import dev.muster.stack.grammar.GoDuration;
+import dev.muster.host.DurationText;
+import dev.muster.host.SizeText;
 import dev.muster.stack.grammar.NanoCpus;
 import dev.muster.stack.grammar.Vocabulary;
 import java.time.Duration;
@@ -123,7 +123,8 @@ final class ServicePretty {
         }
         out.line("On failure", LetterCase.lower(config.getFailureAction().name()));
         out.line(
-                "Monitoring Period", GoDuration.format(Durations.positive(config.getMonitor(), Duration.ofSeconds(5))));
+                "Monitoring Period",
+                DurationText.compact(Durations.positive(config.getMonitor(), Duration.ofSeconds(5))));
         out.line(
                 "Max failure ratio",
                 config.getMaxFailureRatio() == 0 ? "0" : Float.toString(config.getMaxFailureRatio()));
@@ -132,7 +133,7 @@ final class ServicePretty {
     }
 
     private static String duration(com.google.protobuf.Duration duration) {
-        return GoDuration.format(Durations.duration(duration));
+        return DurationText.compact(Durations.duration(duration));
     }
 
     private void container(ContainerSpec container) {
@@ -241,7 +242,7 @@ final class ServicePretty {
 
     private void amounts(long nanoCpus, long memoryBytes) {
         out.lineIf("CPU", nanoCpus == 0 ? "" : NanoCpus.format(nanoCpus));
-        out.lineIf("Memory", memoryBytes == 0 ? "" : Bytes.format(memoryBytes));
+        out.lineIf("Memory", memoryBytes == 0 ? "" : SizeText.memory(memoryBytes));
     }
 
     private void ports() {
@@ -277,6 +278,6 @@ final class ServicePretty {
     }
 
     private void line(String title, com.google.protobuf.Duration duration, Duration absent) {
-        out.plain("  " + title + ":\t" + GoDuration.format(Durations.positive(duration, absent)));
+        out.plain("  " + title + ":\t" + DurationText.compact(Durations.positive(duration, absent)));
     }
 }

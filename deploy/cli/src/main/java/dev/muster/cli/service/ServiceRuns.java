@@ -15,7 +15,7 @@ import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.progress.Progress;
-import dev.muster.stack.grammar.GoDuration;
+import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -91,7 +91,7 @@ final class ServiceRuns {
                 "Run", started ? Long.toString(run.getIteration()) : "",
                 "Due", run.hasDueAt() ? Timestamps.instant(run.getDueAt()).toString() : asked,
                 "Started", RelativeTime.ago(run.getStartedAt(), now),
-                "Duration", started ? GoDuration.format(Duration.ofSeconds(Math.max(0, took.toSeconds()))) : "",
+                "Duration", started ? DurationText.compact(Duration.ofSeconds(Math.max(0, took.toSeconds()))) : "",
                 "Revision", started ? Long.toString(run.getRevision()) : "",
                 "Result", JobRuns.result(run),
                 "Message", ShownText.line(run.getMessage()));

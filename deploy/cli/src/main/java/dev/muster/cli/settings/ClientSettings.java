@@ -4,11 +4,11 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.json.Json;
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -92,13 +92,15 @@ public final class ClientSettings {
             if (Files.isSymbolicLink(file)) {
                 file = file.toRealPath();
             }
+            // Two commands may write at the same time.
             Path next = Files.createTempFile(
                     file.getParent(),
                     FILE,
                     ".new",
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             Files.writeString(next, Json.indented(settings) + "\n");
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.sync(next);
+            AtomicFiles.move(next, file);
             return file;
         } catch (IOException failure) {
             throw new CommandFailure("cannot write " + file + ": " + failure);

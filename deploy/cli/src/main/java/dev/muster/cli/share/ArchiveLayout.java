@@ -5,7 +5,7 @@ import dev.muster.api.Architectures;
 import dev.muster.api.Digests;
 import dev.muster.api.ImageReference;
 import dev.muster.cli.json.JsonValue;
-import dev.muster.cli.output.Bytes;
+import dev.muster.host.SizeText;
 import dev.muster.tar.TarFailure;
 import dev.muster.tar.TarFile;
 import java.io.IOException;
@@ -176,8 +176,8 @@ final class ArchiveLayout {
         byte[] bytes = files.bytes(file, MAX_DOCUMENT_BYTES);
         readBytes += bytes.length;
         if (readBytes > MAX_TOTAL_BYTES) {
-            throw new TarFailure(
-                    "the archive has more than " + Bytes.format(MAX_TOTAL_BYTES) + " of manifests and configurations");
+            throw new TarFailure("the archive has more than " + SizeText.memory(MAX_TOTAL_BYTES)
+                    + " of manifests and configurations");
         }
         if (digest(file)
                 .filter(digest -> !digest.equals(Digests.of(bytes, "sha256")))

@@ -2,7 +2,7 @@ package dev.muster.cli.share;
 
 import dev.muster.api.ShownText;
 import dev.muster.cli.console.Console;
-import dev.muster.cli.output.Bytes;
+import dev.muster.host.SizeText;
 import java.time.Duration;
 
 /** Shows what takes long: on a terminal in one line that is overwritten, in a log with a line every few seconds. */
@@ -23,7 +23,7 @@ final class ShareProgress implements AutoCloseable {
     }
 
     void show(String step, long doneBytes, long totalBytes) {
-        show(step + ": " + Bytes.onDisk(doneBytes) + " of " + Bytes.onDisk(totalBytes));
+        show(step + ": " + SizeText.onDisk(doneBytes) + " of " + SizeText.onDisk(totalBytes));
     }
 
     void show(String text) {

@@ -11,11 +11,11 @@ import dev.muster.api.SharedName;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
-import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Words;
+import dev.muster.host.SizeText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -131,7 +131,7 @@ public final class SharedList {
                 "Digest", digest,
                 "Platforms", platforms.collect(Collectors.joining(",")),
                 "Size",
-                        Bytes.onDisk(image.getBlobsList().stream()
+                        SizeText.onDisk(image.getBlobsList().stream()
                                 .mapToLong(Blob::getSize)
                                 .sum()),
                 "SharedSince", RelativeTime.ago(line.sharedAt(), invocation.now()),

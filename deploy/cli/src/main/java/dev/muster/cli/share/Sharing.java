@@ -9,8 +9,8 @@ import dev.muster.api.ShareImageRequest;
 import dev.muster.api.ShareImageResponse;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.output.Bytes;
 import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.host.SizeText;
 import dev.muster.rpc.Call;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -156,7 +156,7 @@ public final class Sharing {
     private static String summary(ShareImageResponse response, List<Blob> sent, int layers) {
         String change = sent.size() + " of " + layers + (layers == 1 ? " layer" : " layers")
                 + (sent.size() == 1 ? " is" : " are") + " new, "
-                + Bytes.onDisk(sent.stream().mapToLong(Blob::getSize).sum());
+                + SizeText.onDisk(sent.stream().mapToLong(Blob::getSize).sum());
         if (sent.isEmpty()) {
             change = response.getUnchanged() ? "unchanged" : "no new layers";
         }

@@ -9,7 +9,7 @@ import dev.muster.api.StackAction;
 import dev.muster.api.TaskTurnover;
 import dev.muster.api.UpdateConfig;
 import dev.muster.cli.output.FieldChanges;
-import dev.muster.stack.grammar.GoDuration;
+import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,7 +81,7 @@ final class StackChanges {
         Duration delay = Durations.duration(update.getDelay());
         boolean together = update.getParallelism() == 0 || update.getParallelism() >= tasks.getReplacedTotal();
         return (together ? "" : update.getParallelism() + " at a time, ")
-                + (together || delay.isZero() ? "" : GoDuration.format(delay) + " apart, ")
+                + (together || delay.isZero() ? "" : DurationText.compact(delay) + " apart, ")
                 + (update.getOrder() == UpdateConfig.Order.START_FIRST
                         ? "new ones start first"
                         : "old ones stop first");
@@ -156,7 +156,7 @@ final class StackChanges {
             object.put("Parallelism", tasks.getUpdate().getParallelism());
             object.put(
                     "Delay",
-                    GoDuration.format(Durations.duration(tasks.getUpdate().getDelay())));
+                    DurationText.compact(Durations.duration(tasks.getUpdate().getDelay())));
             object.put("StartFirst", tasks.getUpdate().getOrder() == UpdateConfig.Order.START_FIRST);
         }
         return object;

@@ -20,6 +20,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.node.NodeNames;
 import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.host.SizeText;
 import dev.muster.stack.StackFiles;
 import dev.muster.stack.StackResult;
 import dev.muster.stack.StackTexts;
@@ -72,7 +73,8 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
             invocation
                     .console()
                     .warn("the stack's variables, env files and included files have more than "
-                            + StackTexts.MAX_BYTES / 1024 + " KB, so the cluster does not keep them for the dashboard");
+                            + SizeText.of(StackTexts.MAX_BYTES)
+                            + ", so the cluster does not keep them for the dashboard");
         }
         if (invocation.is("with-registry-auth")) {
             request.putAllRegistryAuths(auths(invocation, parsed.specs()));

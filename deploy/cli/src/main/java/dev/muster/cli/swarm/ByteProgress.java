@@ -1,12 +1,13 @@
 package dev.muster.cli.swarm;
 
 import dev.muster.cli.command.Invocation;
+import dev.muster.host.SizeText;
 
 /**
  * Shows on a terminal how much of a file has been transferred, megabyte by megabyte, in one line that is overwritten.
  */
 final class ByteProgress {
-    private static final long MEGABYTE = 1_000_000;
+    private static final long MEGABYTE = 1 << 20;
 
     private final Invocation invocation;
     private final boolean shown;
@@ -21,7 +22,7 @@ final class ByteProgress {
         long before = bytes;
         bytes += more;
         if (shown && before / MEGABYTE != bytes / MEGABYTE) {
-            invocation.console().draw("\r" + megabytes(bytes));
+            invocation.console().draw("\r" + SizeText.of(bytes) + "  ");
         }
     }
 
@@ -34,9 +35,5 @@ final class ByteProgress {
 
     long bytes() {
         return bytes;
-    }
-
-    static String megabytes(long bytes) {
-        return "%d.%03d MB".formatted(bytes / MEGABYTE, bytes % MEGABYTE / 1000);
     }
 }

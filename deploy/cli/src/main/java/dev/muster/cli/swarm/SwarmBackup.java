@@ -9,6 +9,8 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
+import dev.muster.host.AtomicFiles;
+import dev.muster.host.SizeText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -16,7 +18,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
@@ -62,10 +63,10 @@ final class SwarmBackup {
         Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
         try {
             long bytes = write(invocation, unfinished);
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.move(unfinished, file);
             confirm(invocation);
             if (!invocation.is("quiet")) {
-                invocation.print(file + ": " + ByteProgress.megabytes(bytes)
+                invocation.print(file + ": " + SizeText.of(bytes)
                         + ". Anyone who has this file controls the cluster, its secrets"
                         + " included, unless managers are locked: then the unlock key is needed too.");
             }

@@ -4,10 +4,10 @@ import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.JsonValue;
-import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Words;
+import dev.muster.host.SizeText;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -67,7 +67,7 @@ final class DiskUseCommand {
                 VOLUMES,
                 use.items("Volumes").stream().map(DiskUseCommand::volume).toList());
         if (invocation.text("format").isEmpty()) {
-            invocation.print("Build cache usage: " + Bytes.onDisk(cacheBytes(use, _ -> true)));
+            invocation.print("Build cache usage: " + SizeText.onDisk(cacheBytes(use, _ -> true)));
         }
         return 0;
     }
@@ -127,8 +127,8 @@ final class DiskUseCommand {
                 "Type", type,
                 "TotalCount", String.valueOf(all.size()),
                 "Active", String.valueOf(all.stream().filter(active).count()),
-                "Size", Bytes.onDisk(bytes),
-                "Reclaimable", Bytes.onDisk(free) + part);
+                "Size", SizeText.onDisk(bytes),
+                "Reclaimable", SizeText.onDisk(free) + part);
     }
 
     private static Row image(JsonValue image) {
@@ -137,9 +137,9 @@ final class DiskUseCommand {
         return Row.of(
                 "Names", tags.isEmpty() ? "<none>" : String.join(",", tags),
                 "ID", Words.shortId(id.substring(id.indexOf(':') + 1)),
-                "Size", Bytes.onDisk(image.number("Size")),
-                "Shared", Bytes.onDisk(image.number("SharedSize")),
-                "Unique", Bytes.onDisk(image.number("Size") - image.number("SharedSize")),
+                "Size", SizeText.onDisk(image.number("Size")),
+                "Shared", SizeText.onDisk(image.number("SharedSize")),
+                "Unique", SizeText.onDisk(image.number("Size") - image.number("SharedSize")),
                 "Containers", String.valueOf(image.number("Containers")));
     }
 
@@ -147,7 +147,7 @@ final class DiskUseCommand {
         return Row.of(
                 "ID", Words.shortId(container.text("Id")),
                 "Image", container.text("Image"),
-                "Size", Bytes.onDisk(container.number("SizeRw")),
+                "Size", SizeText.onDisk(container.number("SizeRw")),
                 "State", container.text("State"),
                 "Names", String.join(",", container.texts("Names")).replace("/", ""));
     }
@@ -157,6 +157,6 @@ final class DiskUseCommand {
         return Row.of(
                 "Name", volume.text("Name"),
                 "Links", String.valueOf(use.number("RefCount")),
-                "Size", use.number("Size") < 0 ? "N/A" : Bytes.onDisk(use.number("Size")));
+                "Size", use.number("Size") < 0 ? "N/A" : SizeText.onDisk(use.number("Size")));
     }
 }

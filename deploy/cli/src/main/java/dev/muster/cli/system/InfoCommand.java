@@ -8,7 +8,6 @@ import dev.muster.api.LocalNodeState;
 import dev.muster.api.Node;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.Plugin;
-import dev.muster.api.RoughDuration;
 import dev.muster.api.RouteSettings;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
@@ -18,10 +17,11 @@ import dev.muster.cli.flag.Flags;
 import dev.muster.cli.host.HeartbeatPlan;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.node.NodeNames;
-import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.output.Outline;
 import dev.muster.cli.transport.UnreachableFailure;
+import dev.muster.host.DurationText;
+import dev.muster.host.SizeText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -155,10 +155,10 @@ public final class InfoCommand {
         out.plain("   Election Tick: 10");
         out.plain("  Dispatcher:");
         Duration heartbeat = Durations.positive(spec.getHeartbeatPeriod(), Duration.ofSeconds(5));
-        out.plain("   Heartbeat Period: " + LetterCase.lower(RoughDuration.words(heartbeat)));
+        out.plain("   Heartbeat Period: " + LetterCase.lower(DurationText.rough(heartbeat)));
         out.plain("  CA Configuration:");
         Duration expiry = Durations.positive(spec.getNodeCertExpiry(), Duration.ofDays(90));
-        out.plain("   Expiry Duration: " + LetterCase.lower(RoughDuration.words(expiry)));
+        out.plain("   Expiry Duration: " + LetterCase.lower(DurationText.rough(expiry)));
         out.plain("   Force Rotate: " + spec.getCaForceRotate());
         String signing = spec.getSigningCaCertificatePem().toStringUtf8().strip();
         if (!signing.isEmpty()) {
@@ -211,7 +211,7 @@ public final class InfoCommand {
         out.plain(" OSType: linux");
         out.plain(" Architecture: " + node.getArchitecture());
         out.plain(" CPUs: " + node.getCpus());
-        out.plain(" Total Memory: " + Bytes.format(node.getMemoryBytes()));
+        out.plain(" Total Memory: " + SizeText.memory(node.getMemoryBytes()));
         out.plain(" Name: " + node.getHostname());
         out.plain(" Root Dir: " + node.getDataDir());
     }

@@ -8,7 +8,6 @@ import dev.muster.api.HealthProblem;
 import dev.muster.api.LetterCase;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoRequest;
-import dev.muster.api.RoughDuration;
 import dev.muster.api.ShownText;
 import dev.muster.api.Timestamps;
 import dev.muster.cli.command.Command;
@@ -18,6 +17,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -107,7 +107,7 @@ public final class StatusCommand {
         for (var problem : health.getProblemsList()) {
             var age = Duration.between(Timestamps.instant(problem.getSince()), now);
             lines.add(problem.getSeverity() + "  " + title(problem)
-                    + (problem.hasSince() ? " (for " + LetterCase.lower(RoughDuration.words(age)) + ")" : ""));
+                    + (problem.hasSince() ? " (for " + LetterCase.lower(DurationText.rough(age)) + ")" : ""));
             problem.getWhy().lines().forEach(line -> lines.add("         " + line));
             problem.getFix().lines().forEach(line -> lines.add("         " + line));
         }

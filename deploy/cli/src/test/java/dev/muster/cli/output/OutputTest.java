@@ -6,8 +6,9 @@ import com.google.protobuf.Timestamp;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
-import dev.muster.api.RoughDuration;
 import dev.muster.cli.json.Json;
+import dev.muster.host.DurationText;
+import dev.muster.host.SizeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -69,7 +70,7 @@ class OutputTest {
         "31536000, 12 months", "63072000, 2 years", "-5, Less than a second"
     })
     void relativeTimes(double seconds, String words) {
-        assertThat(RoughDuration.words(Duration.ofMillis((long) (seconds * 1000))))
+        assertThat(DurationText.rough(Duration.ofMillis((long) (seconds * 1000))))
                 .isEqualTo(words);
     }
 
@@ -147,6 +148,6 @@ class OutputTest {
     @ParameterizedTest
     @CsvSource({"0, 0B", "1023, 1023B", "1024, 1KiB", "536870912, 512MiB", "1610612736, 1.5GiB", "7881084928, 7.34GiB"})
     void sizes(long bytes, String text) {
-        assertThat(Bytes.format(bytes)).isEqualTo(text);
+        assertThat(SizeText.memory(bytes)).isEqualTo(text);
     }
 }

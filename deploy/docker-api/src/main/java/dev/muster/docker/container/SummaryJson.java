@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.LetterCase;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
-import dev.muster.api.RoughDuration;
 import dev.muster.docker.form.StandaloneForms;
 import dev.muster.docker.request.DockerJson;
+import dev.muster.host.DurationText;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.container.TaskContainer.State;
@@ -79,13 +79,13 @@ record SummaryJson(NodeServices node) {
             case PAUSED -> "Up " + since(container, now) + " (Paused)";
             case EXITED, RESTARTING ->
                 (container.state() == State.EXITED ? "Exited (" : "Restarting (") + container.exitCode() + ") "
-                        + RoughDuration.words(
+                        + DurationText.rough(
                                 Duration.between(container.finishedAt().orElse(now), now)) + " ago";
         };
     }
 
     private static String since(TaskContainer container, Instant now) {
-        return RoughDuration.words(Duration.between(container.startedAt().orElse(container.createdAt()), now));
+        return DurationText.rough(Duration.between(container.startedAt().orElse(container.createdAt()), now));
     }
 
     private static String health(TaskContainer container) {

@@ -1,11 +1,12 @@
 package dev.muster.node.api;
 
+import dev.muster.host.AtomicFiles;
 import dev.muster.manager.dashboard.view.Freshness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -54,9 +55,7 @@ record DashboardStateFile(String cluster, String address, List<Freshness.Peer> o
                         others.stream().map(other -> other.name() + SEPARATOR + other.address()))
                 .toList();
         try {
-            Path written = file.resolveSibling(file.getFileName() + ".new");
-            Files.write(written, lines);
-            Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.replace(file, (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
         }

@@ -4,6 +4,7 @@ import dev.muster.api.Blob;
 import dev.muster.api.SharedImage;
 import dev.muster.blob.BlobFailure;
 import dev.muster.blob.BlobStore;
+import dev.muster.host.SizeText;
 import dev.muster.manager.recovery.SavedStates;
 import dev.muster.worker.backup.Restic;
 import dev.muster.worker.storage.StorageLayout;
@@ -116,7 +117,7 @@ record ImageBackups(Restic restic, Path directory, String clusterId) {
             var sizes = blobs.stream().mapToLong(Blob::getSize).summaryStatistics();
             long needed = sizes.getSum() + sizes.getMax() + SavedStates.RESERVE_BYTES;
             if (Files.getFileStore(staging).getUsableSpace() < needed) {
-                throw new WorkFailure("they need " + (needed >> 20) + " MiB of free space in " + directory);
+                throw new WorkFailure("they need " + SizeText.of(needed) + " of free space in " + directory);
             }
             if (blobs.size() > MAX_NAMED) {
                 restic.restore(snapshot, staging, false);

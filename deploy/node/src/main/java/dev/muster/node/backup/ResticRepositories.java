@@ -4,6 +4,7 @@ import dev.muster.api.Repository;
 import dev.muster.api.SharedImage;
 import dev.muster.api.TargetSource;
 import dev.muster.api.Timestamps;
+import dev.muster.host.ProgramFailure;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.backup.TargetAddress;
@@ -93,7 +94,7 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
                 new ImageBackups(restic, store(), clusterId).forget();
             }
             restic.prune();
-        } catch (WorkFailure e) {
+        } catch (WorkFailure | ProgramFailure e) {
             // The state has arrived. Trying again would add a snapshot each time to a target that only appends.
             LOG.log(System.Logger.Level.WARNING, "old states stay at the backup target: {0}", e.getMessage());
         }
@@ -111,7 +112,7 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
                     : named(wanted, to.save(images(wanted), manager, at))
                             .map(names -> manager + " lacks layers of these shared images: " + names
                                     + ". If no other manager has them, share them again or unshare them");
-        } catch (IOException | WorkFailure e) {
+        } catch (IOException | WorkFailure | ProgramFailure e) {
             return Optional.of("the shared images were not sent: " + reason(e));
         }
     }
@@ -129,7 +130,7 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
                 return named(wanted, backups.restore(images(wanted), savedAt))
                         .map(names -> "The backup target lacks layers of these shared images: " + names
                                 + ". Share them again.");
-            } catch (IOException | WorkFailure e) {
+            } catch (IOException | WorkFailure | ProgramFailure e) {
                 return Optional.of("The shared images were not restored: " + reason(e)
                         + ". Share them again, or run 'muster swarm leave --force' and repeat the restore.");
             }
@@ -185,7 +186,7 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
     private <T> T use(Repository repository, Use<T> use) {
         try {
             return use.with(new Restic(repository, dataDir, nodeId));
-        } catch (WorkFailure e) {
+        } catch (WorkFailure | ProgramFailure e) {
             throw ControlFailure.precondition(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

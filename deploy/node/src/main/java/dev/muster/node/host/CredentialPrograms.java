@@ -2,26 +2,23 @@ package dev.muster.node.host;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.ImageReference;
+import dev.muster.host.Program;
+import dev.muster.host.ProgramFailure;
+import dev.muster.host.SearchPath;
+import dev.muster.host.SizeText;
 import dev.muster.manager.registry.Credentials;
 import dev.muster.manager.registry.LoginFailure;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 
 /**
  * Runs {@code docker-credential-NAME get} for the cluster's logins. No error quotes the program's output, which may
  * hold a secret. Blocks; any thread.
- *
- * @param path the directories to search, as in PATH
  */
-record CredentialPrograms(String path, Duration timeout) {
+record CredentialPrograms(SearchPath path, Duration timeout) {
     private static final int MAX_BYTES = 64 * 1024;
 
     /** The name under which helpers know Docker Hub. */
@@ -34,68 +31,37 @@ record CredentialPrograms(String path, Duration timeout) {
         String program = "docker-credential-" + helper;
         String server = registry.equals(ImageReference.DOCKER_HUB) ? DOCKER_HUB : registry;
         String advice = ": try `echo " + server + " | " + program + " get` as root on the managers";
-        Process process = start(program);
-        var output = new FutureTask<>(() -> output(process, server));
-        Thread.ofVirtual().name("credential-helper").start(output);
+        Path file = path.find(program)
+                .orElseThrow(() -> failure(program + " is not in the daemon's PATH (" + path.directories()
+                        + "): install it on every manager"));
+        var output = new ByteArrayOutputStream();
         try {
-            byte[] answer = output.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            if (answer.length > MAX_BYTES) {
-                throw failure(program + " printed more than " + MAX_BYTES / 1024 + " KB" + advice);
+            int code = new Program(file.toString(), "get")
+                    .environment(System.getenv())
+                    .input((server + "\n").getBytes(StandardCharsets.UTF_8))
+                    .timeout(timeout)
+                    .capture(output, MAX_BYTES + 1)
+                    .code();
+            if (output.size() > MAX_BYTES) {
+                throw failure(program + " printed more than " + SizeText.of(MAX_BYTES) + advice);
             }
-            if (process.exitValue() != 0) {
-                throw failure(program + " ended with status " + process.exitValue() + advice);
+            if (code != 0) {
+                throw failure(program + " ended with status " + code + advice);
             }
-            var json = JSON.readTree(answer);
+            var json = JSON.readTree(output.toByteArray());
             var credentials = new Credentials(
                     json.path("Username").asText(""), json.path("Secret").asText(""));
             if (!credentials.isValid()) {
                 throw failure(program + " printed no usable Username and Secret" + advice);
             }
             return credentials;
-        } catch (IOException | ExecutionException _) {
+        } catch (IOException _) {
             throw failure(program + " printed no JSON" + advice);
-        } catch (TimeoutException _) {
-            throw failure(program + " did not end within " + timeout.toSeconds() + " s" + advice);
+        } catch (ProgramFailure e) {
+            throw failure(e.getMessage() + advice);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw failure("interrupted while " + program + " ran");
-        } finally {
-            var children = process.descendants().toList();
-            process.toHandle().destroyForcibly();
-            children.forEach(ProcessHandle::destroyForcibly);
-        }
-    }
-
-    private Process start(String program) {
-        Path file = Stream.of(path.split(":", -1))
-                .filter(directory -> directory.startsWith("/"))
-                .map(directory -> Path.of(directory, program))
-                .filter(found -> Files.isRegularFile(found) && Files.isExecutable(found))
-                .findFirst()
-                .orElseThrow(() ->
-                        failure(program + " is not in the daemon's PATH (" + path + "): install it on every manager"));
-        try {
-            return new ProcessBuilder(file.toString(), "get")
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-        } catch (IOException e) {
-            throw failure("cannot start " + file + ": " + e.getMessage());
-        }
-    }
-
-    /** What the program has printed when it ends, or as soon as that is too much. */
-    private static byte[] output(Process process, String server) throws IOException, InterruptedException {
-        try (var input = process.getOutputStream()) {
-            input.write((server + "\n").getBytes(StandardCharsets.UTF_8));
-        } catch (IOException _) {
-            // A program may end without reading. Its output and its status tell the result.
-        }
-        try (var output = process.getInputStream()) {
-            byte[] bytes = output.readNBytes(MAX_BYTES + 1);
-            if (bytes.length <= MAX_BYTES) {
-                process.waitFor();
-            }
-            return bytes;
         }
     }
 

@@ -134,7 +134,7 @@ public final class DaemonFile {
         try (var in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new IllegalArgumentException("the file is larger than 1 MiB");
+                throw new IllegalArgumentException("the file is larger than 1 MB");
             }
             var problems = new Problems();
             return DaemonJson.parse(

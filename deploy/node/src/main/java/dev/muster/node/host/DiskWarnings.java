@@ -1,5 +1,6 @@
 package dev.muster.node.host;
 
+import dev.muster.host.SizeText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,8 +37,8 @@ public final class DiskWarnings {
     static Optional<String> of(Path directory, long freeBytes) {
         return freeBytes >= MIN_BYTES
                 ? Optional.empty()
-                : Optional.of("the disk is full: " + directory + " has " + freeBytes / MEGABYTE
-                        + " MB left. Containers keep running, but new images, logs and changes of the cluster need"
+                : Optional.of("the disk is full: " + directory + " has " + SizeText.of(freeBytes)
+                        + " left. Containers keep running, but new images, logs and changes of the cluster need"
                         + " room. Delete files that are not needed there: the rest then continues by itself.");
     }
 }

@@ -1,6 +1,7 @@
 package dev.muster.node.host;
 
 import dev.muster.api.ImageReference;
+import dev.muster.host.SearchPath;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.registry.Credentials;
 import dev.muster.manager.registry.LoginFailure;
@@ -38,8 +39,7 @@ public final class RegistryDigests implements ImageResolver, RegistryAccess, Aut
     private final RegistryClient registries;
     private final UserImages here;
     private final DigestResolver digests;
-    private final CredentialPrograms helpers =
-            new CredentialPrograms(System.getenv().getOrDefault("PATH", ""), HELPER_TIMEOUT);
+    private final CredentialPrograms helpers = new CredentialPrograms(SearchPath.ofProcess(), HELPER_TIMEOUT);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     RegistryDigests(RegistryClient registries, UserImages here) {

@@ -49,7 +49,8 @@ public final class MemberFactory {
                             request.getAvailability(),
                             membership.dataPathAddress(),
                             host.worker().description()),
-                    host.sources());
+                    host.sources(),
+                    host.options().registries.settings()::proxyTo);
             requireDataPathPort(membership, request.getDataPathPort());
             TlsContexts tls = tls(cluster.identity());
             LocalManager manager = manager(membership, tls);

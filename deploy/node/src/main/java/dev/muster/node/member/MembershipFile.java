@@ -1,14 +1,11 @@
 package dev.muster.node.member;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 /** Keeps the {@link Membership} in one small file, replaced as a whole. Not thread-safe: the daemon's lock guards it. */
@@ -46,15 +43,8 @@ final class MembershipFile {
     }
 
     void store(Membership membership) {
-        Path next = file.resolveSibling("membership.json.new");
         try {
-            Files.deleteIfExists(next);
-            Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.write(next, JSON.writeValueAsBytes(membership));
-            try (FileChannel channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.replace(file, JSON.writeValueAsBytes(membership));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
         }

@@ -74,9 +74,9 @@ class DashboardSettingsTest {
                 .orElseThrow();
 
         assertThat(provider.scopes()).containsExactly("email", "roles");
-        assertThat(provider.proxies().apply(provider.issuer()))
+        assertThat(provider.proxies().to(provider.issuer()))
                 .contains(new HttpProxy(InetSocketAddress.createUnresolved("proxy.example.com", 3128), "u:p"));
-        assertThat(provider.proxies().apply(URI.create("https://inside.example.com")))
+        assertThat(provider.proxies().to(URI.create("https://inside.example.com")))
                 .isEmpty();
     }
 

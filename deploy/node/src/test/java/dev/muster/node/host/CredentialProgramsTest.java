@@ -3,6 +3,7 @@ package dev.muster.node.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.host.SearchPath;
 import dev.muster.manager.registry.Credentials;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ class CredentialProgramsTest {
     private CredentialPrograms helpers(String script, Duration timeout) throws IOException {
         Path file = Files.writeString(directory.resolve("docker-credential-test"), "#!/bin/sh\n" + script + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
-        return new CredentialPrograms(directory.resolve("missing") + "::" + directory, timeout);
+        return new CredentialPrograms(new SearchPath(directory.resolve("missing") + "::" + directory), timeout);
     }
 
     @Test

@@ -220,7 +220,8 @@ public final class ManagerNode implements AutoCloseable {
     }
 
     private CfsslAuthority externalCa() {
-        return new CfsslAuthority(() -> Optional.of(tls.keyManager()));
+        return new CfsslAuthority(
+                () -> Optional.of(tls.keyManager()), context.outbound().proxies());
     }
 
     /** Writes the first change set of the log; throws {@link ManagerFailure} if it cannot. */

@@ -18,6 +18,7 @@ import dev.muster.api.Reachability;
 import dev.muster.api.RootCa;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.Timestamps;
+import dev.muster.dial.Proxies;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.control.node.ClusterSpecCheck;
 import dev.muster.manager.control.request.ControlFailure;
@@ -88,7 +89,7 @@ public final class NewCluster {
     }
 
     /** Makes keys and ids; nothing is stored. Throws {@code ControlFailure} for invalid settings. */
-    public static NewCluster prepare(Request request, TimeAndRandomness sources) {
+    public static NewCluster prepare(Request request, TimeAndRandomness sources, Proxies proxies) {
         ClusterSpecCheck.check(request.spec());
         if (request.spec().hasRoutes()) {
             throw ControlFailure.invalid("the settings of routes are given with swarm update, after swarm init");
@@ -97,7 +98,7 @@ public final class NewCluster {
         var root = root(request.spec(), sources);
         var subject = new PeerIdentity(
                 Ids.create(sources.secureRandom()), NodeRole.ROLE_MANAGER, Ids.create(sources.secureRandom()));
-        return new NewCluster(request, root, identity(request.spec(), root, subject, sources), sources);
+        return new NewCluster(request, root, identity(request.spec(), root, subject, sources, proxies), sources);
     }
 
     /** A root that is generated here, or that of an external CA, whose key is not known here. */
@@ -128,10 +129,10 @@ public final class NewCluster {
     }
 
     private static NodeIdentity identity(
-            ClusterSpec spec, RootCa root, PeerIdentity subject, TimeAndRandomness sources) {
+            ClusterSpec spec, RootCa root, PeerIdentity subject, TimeAndRandomness sources, Proxies proxies) {
         var random = sources.secureRandom();
         var keys = NodeKeys.generate(random);
-        var signers = new Signers(new CfsslAuthority(Optional::empty), random, sources.clock());
+        var signers = new Signers(new CfsslAuthority(Optional::empty, proxies), random, sources.clock());
         try {
             var chain = signers.issue(
                     spec,

@@ -5,7 +5,6 @@ import dev.muster.dial.HttpProxy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpClient;
@@ -31,18 +30,12 @@ final class AcmeTransport extends GenericAcmeProvider implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_BYTES = 256 * 1024;
 
-    private final Optional<HttpProxy> proxy;
     private final HttpDialer dialer;
     private int status;
     private Instant retryAfter = Instant.EPOCH;
 
     AcmeTransport(SSLContext tls, Optional<HttpProxy> proxy) {
-
-        this.proxy = proxy;
-        this.dialer = new HttpDialer(
-                tls,
-                CONNECT_TIMEOUT,
-                proxy.map(one -> ProxySelector.of(one.address())).orElse(HttpClient.Builder.NO_PROXY));
+        this.dialer = new HttpDialer(tls, CONNECT_TIMEOUT, _ -> proxy);
     }
 
     /** Whether the last answer says that the same request will never succeed. */
@@ -78,7 +71,7 @@ final class AcmeTransport extends GenericAcmeProvider implements AutoCloseable {
     }
 
     private HttpResponse<InputStream> send(HttpRequest.Builder request) throws IOException {
-        proxy.ifPresent(one -> one.authorize(request));
+
         HttpResponse.BodyHandler<InputStream> whole = _ -> HttpResponse.BodySubscribers.mapping(
                 HttpResponse.BodySubscribers.ofByteArray(), ByteArrayInputStream::new);
         try {

@@ -113,7 +113,7 @@ final class Authority {
     private AcmeTransport open() {
         try {
             var directory = URI.create(settings.url());
-            return new AcmeTransport(tls(), outbound.proxies().apply(directory));
+            return new AcmeTransport(tls(), outbound.proxies().to(directory));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException | PkiFailure e) {
             throw new OrderFailure(OrderFailure.Kind.TEMPORARY, words(e));
         }

@@ -1,7 +1,7 @@
 package dev.muster.manager.certificates;
 
 import dev.muster.api.CertificateOrder;
-import dev.muster.api.Durations;
+import dev.muster.host.Backoff;
 import dev.muster.manager.loop.LeaderTerm;
 import java.io.IOException;
 import java.net.URI;
@@ -29,8 +29,7 @@ import org.shredzone.acme4j.exception.AcmeServerException;
  * leader can go on with it. Blocks until it is done or interrupted.
  */
 record HttpOrder(Login login, String host, LeaderTerm term, InstantSource clock) {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(3);
+    private static final Backoff PAUSES = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(3));
     private static final int MAX_SEARCHED = 100;
     private static final Pattern NOT_ANSWERED =
             Pattern.compile(".*:(dns|connection|unauthorized|incorrectResponse|tls|malformed)");
@@ -82,7 +81,7 @@ record HttpOrder(Login login, String host, LeaderTerm term, InstantSource clock)
     List<X509Certificate> finish(CertificateOrder stored) throws AcmeException, IOException, InterruptedException {
         var order = login.bindOrder(URI.create(stored.getUrl()).toURL());
         var handled = EnumSet.noneOf(Status.class);
-        var pause = FIRST_PAUSE;
+        var pause = PAUSES.first();
         while (true) {
             var retryAfter = order.fetch().orElse(Instant.EPOCH);
             var status = order.getStatus();
@@ -94,12 +93,12 @@ record HttpOrder(Login login, String host, LeaderTerm term, InstantSource clock)
                 trigger(order);
             } else if (status == Status.READY && handled.add(status)) {
                 order.execute(stored.getRequest().toByteArray());
-                pause = FIRST_PAUSE;
+                pause = PAUSES.first();
             } else if (term.awaitClosed(
                     Collections.max(List.of(pause, Duration.between(clock.instant(), retryAfter))))) {
                 throw new InterruptedException();
             } else {
-                pause = Durations.min(pause.multipliedBy(2), MAX_PAUSE);
+                pause = PAUSES.next(pause);
             }
         }
     }

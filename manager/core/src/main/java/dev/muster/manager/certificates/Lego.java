@@ -2,8 +2,13 @@ package dev.muster.manager.certificates;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.host.Program;
+import dev.muster.host.ProgramFailure;
+import dev.muster.host.SearchPath;
+import dev.muster.host.Tool;
 import dev.muster.manager.route.RouteSecrets;
 import dev.muster.pki.Pem;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -15,30 +20,25 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * One order with the challenge DNS-01, made by the program lego. It gets the account's key and a signing request in a
- * directory in memory, which closing removes. Use it on a platform thread: the kernel kills lego when the thread that
- * started it ends.
+ * directory in memory, which closing removes. One thread.
  */
 final class Lego implements AutoCloseable {
-    /** Debian reserves this id, so no other process can read lego's files or environment, as one of nobody could. */
-    static final int USER = 65_443;
+    /** Debian reserves this id and systemd does not give it out, so no other process can read lego's files or environment. */
+    static final int USER = 65_531;
 
     private static final Path MEMORY = Path.of("/dev/shm");
-    private static final String STANDARD_PATH = "/usr/local/bin:/usr/bin:/bin";
     private static final Pattern INHERITED = Pattern.compile("(?i)(https?|no)_proxy|SSL_CERT_(FILE|DIR)");
     private static final Pattern LOG_TIME = Pattern.compile("(?m)^\\d{4}/\\d\\d/\\d\\d \\d\\d:\\d\\d:\\d\\d ");
     private static final int MAX_BYTES = 256 * 1024;
 
     private final OrderSettings settings;
     private final Map<String, String> daemon;
-    private final String program;
+    private final Tool.Installed program;
     private final Path directory;
     private final boolean root;
 
@@ -52,13 +52,11 @@ final class Lego implements AutoCloseable {
     Lego(OrderSettings settings, Map<String, String> daemon) throws IOException {
         this.settings = settings;
         this.daemon = daemon;
-        this.program = Stream.of(daemon.getOrDefault("PATH", STANDARD_PATH).split(":"))
-                .map(place -> Path.of(place, "lego"))
-                .filter(file -> file.isAbsolute() && Files.isExecutable(file))
-                .findFirst()
-                .orElseThrow(() -> new OrderFailure(
-                        OrderFailure.Kind.TEMPORARY, "lego is not installed: run `apt install lego` on every manager"))
-                .toString();
+        try {
+            this.program = Tool.LEGO.require(SearchPath.of(daemon));
+        } catch (ProgramFailure e) {
+            throw new OrderFailure(OrderFailure.Kind.TEMPORARY, e.getMessage() + ", on every manager");
+        }
         if (!Files.getFileStore(MEMORY).type().equals("tmpfs")) {
             throw new OrderFailure(OrderFailure.Kind.TEMPORARY, "lego needs a tmpfs at " + MEMORY + " on the leader");
         }
@@ -121,42 +119,27 @@ final class Lego implements AutoCloseable {
         }
     }
 
-    private Exit run(List<String> arguments, Map<String, String> variables) throws IOException {
-        var command =
-                new ArrayList<>(List.of("choom", "-n", "800", "--", "setpriv", "--pdeathsig=KILL", "--no-new-privs"));
-        if (root) {
-            command.addAll(List.of("--reuid=" + USER, "--regid=" + USER, "--clear-groups"));
-        }
-        command.add(program);
-        command.add("--path=" + directory);
-        command.addAll(arguments);
-        var builder = new ProcessBuilder(command)
-                .directory(directory.getRoot().toFile())
-                .redirectErrorStream(true);
-        builder.environment().clear();
-        builder.environment().putAll(daemon);
-        builder.environment().keySet().removeIf(INHERITED.asMatchPredicate().negate());
-        builder.environment().putAll(variables);
-        var process = builder.start();
+    private Exit run(List<String> arguments, Map<String, String> variables) {
+        var all = new ArrayList<>(List.of("--path=" + directory));
+        all.addAll(arguments);
+        var inherited = new HashMap<>(daemon);
+        inherited.keySet().removeIf(INHERITED.asMatchPredicate().negate());
+        var output = new ByteArrayOutputStream();
         try {
-            process.getOutputStream().close();
-            var output = new FutureTask<>(() -> {
-                try (var stream = process.getInputStream()) {
-                    return new String(stream.readNBytes(MAX_BYTES), UTF_8);
-                }
-            });
-            Thread.ofPlatform().daemon().name("output-of-lego").start(output);
-            return new Exit(process.waitFor(), output.get());
-        } catch (ExecutionException e) {
-            throw new IOException("its output cannot be read", e);
+            int code = new Program(program.file().toString(), all)
+                    .directory(Path.of("/"))
+                    .environment(inherited)
+                    .environment(variables)
+                    .confine(root ? OptionalInt.of(USER) : OptionalInt.empty())
+                    .mergeErrors()
+                    .capture(output, MAX_BYTES)
+                    .code();
+            return new Exit(code, output.toString(UTF_8));
+        } catch (ProgramFailure e) {
+            throw new OrderFailure(OrderFailure.Kind.TEMPORARY, String.valueOf(e.getMessage()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new OrderFailure(OrderFailure.Kind.REFUSED, "lego did not finish in time");
-        } finally {
-            process.destroyForcibly()
-                    .onExit()
-                    .completeOnTimeout(process, 2, TimeUnit.SECONDS)
-                    .join();
         }
     }
 

@@ -1,10 +1,8 @@
 package dev.muster.manager.certificates;
 
-import dev.muster.dial.HttpProxy;
-import java.net.URI;
+import dev.muster.dial.Proxies;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * How the daemon reaches servers outside the cluster.
@@ -12,6 +10,6 @@ import java.util.function.Function;
  * @param proxies gives the proxy for an address, and throws {@link IllegalArgumentException} if that cannot be used
  * @param environment the daemon's, with its proxy options as variables
  */
-public record Outbound(Function<URI, Optional<HttpProxy>> proxies, Map<String, String> environment) {
+public record Outbound(Proxies proxies, Map<String, String> environment) {
     public static final Outbound DIRECT = new Outbound(_ -> Optional.empty(), Map.of());
 }

@@ -5,7 +5,9 @@ import dev.muster.api.CsiReport;
 import dev.muster.api.CsiStep;
 import dev.muster.api.CsiWork;
 import dev.muster.api.Timestamps;
+import dev.muster.host.Backoff;
 import dev.muster.manager.state.ClusterState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,13 +17,11 @@ import java.util.stream.Stream;
 
 /** The work that nodes have for cluster volumes, and what their reports change. Pure. */
 public final class CsiWorks {
+    private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(64));
     private static final int MAX_ERROR = 1000;
 
     /** CSI limits each map to 4 KiB. */
     private static final int MAX_REPORT_BYTES = 32 << 10;
-
-    /** The pause after a failure doubles from one second to about a minute. */
-    private static final int MAX_DOUBLINGS = 6;
 
     private CsiWorks() {}
 
@@ -129,7 +129,7 @@ public final class CsiWorks {
                 .clearWorkId()
                 .setFailures(step.getFailures() + 1)
                 .setError(error.length() > MAX_ERROR ? error.substring(0, MAX_ERROR) + "…" : error)
-                .setRetryAt(Timestamps.of(now.plusSeconds(1L << Math.min(step.getFailures(), MAX_DOUBLINGS))))
+                .setRetryAt(Timestamps.of(now.plus(PAUSES.after(step.getFailures() + 1L))))
                 .build();
     }
 }

@@ -12,8 +12,8 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
+import dev.muster.host.DurationText;
 import dev.muster.stack.grammar.ByteSize;
-import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.NanoCpus;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -152,7 +152,7 @@ final class SpecFields {
 
     private static String text(FieldDescriptor field, Object value) {
         return switch (value) {
-            case Duration duration -> GoDuration.format(Durations.duration(duration));
+            case Duration duration -> DurationText.compact(Durations.duration(duration));
             case EnumValueDescriptor word -> word(word);
             case ByteString bytes -> bytes.size() + " bytes";
             case Long cpus when field.getName().equals("nano_cpus") -> NanoCpus.format(cpus);

@@ -2,6 +2,7 @@ package dev.muster.manager.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.host.SizeText;
 import dev.muster.stack.load.FileReader;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -46,7 +47,7 @@ public final class Checkout implements FileReader {
         }
         files++;
         if (files > MAX_FILES || bytes > MAX_BYTES) {
-            throw new GitFailure("the stack reads more than " + MAX_FILES + " files or " + (MAX_BYTES >> 20) + " MB");
+            throw new GitFailure("the stack reads more than " + MAX_FILES + " files or " + SizeText.of(MAX_BYTES));
         }
         var answer = sandbox.run(
                 commit + ":" + ROOT.relativize(file) + "\n",

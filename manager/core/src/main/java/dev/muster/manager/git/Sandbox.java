@@ -2,7 +2,14 @@ package dev.muster.manager.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.api.Durations;
 import dev.muster.api.ShownText;
+import dev.muster.host.Program;
+import dev.muster.host.ProgramFailure;
+import dev.muster.host.SearchPath;
+import dev.muster.host.SizeText;
+import dev.muster.host.Tool;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,34 +18,32 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Runs git without privileges and without the host's configuration, with limits on time, memory and the size of files.
  * All that it writes is in a directory in memory, which closing removes. One thread.
  */
 final class Sandbox implements AutoCloseable {
-    /** Debian reserves this id, so no other process can read git's files or environment. */
-    private static final int USER = 65_442;
+    /** Debian reserves this id and systemd does not give it out, so no other process can read git's files or environment. */
+    private static final int USER = 65_530;
 
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final String PREFIX = "muster-git-";
     private static final Pattern INHERITED = Pattern.compile("(?i)(https?|no)_proxy|GIT_SSL_CA(INFO|PATH)");
     private static final long MAX_MEMORY_BYTES = 512 << 20;
-    private static final int MAX_ERROR_BYTES = 16 << 10;
     private static final int MAX_ERROR_LENGTH = 400;
-    private static final int KILLED = 128 + 9;
 
     private final Git git;
     private final Remote remote;
     private final Duration timeout;
     private final Instant deadline;
-    private final String path;
+    private final Path program;
     private final Path directory;
     private final Path repository;
     private final boolean root;
@@ -48,9 +53,10 @@ final class Sandbox implements AutoCloseable {
         this.remote = remote;
         this.timeout = timeout;
         this.deadline = git.clock().instant().plus(timeout);
-        this.path = git.environment().getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin");
-        if (Stream.of(path.split(":")).noneMatch(place -> Files.isExecutable(Path.of(place, "git")))) {
-            throw new GitFailure("git is not installed: run `apt install git` on every manager");
+        try {
+            this.program = Tool.GIT.require(SearchPath.of(git.environment())).file();
+        } catch (ProgramFailure e) {
+            throw new GitFailure(e.getMessage() + ", on every manager");
         }
         try {
             if (!Files.getFileStore(MEMORY).type().equals("tmpfs")) {
@@ -71,41 +77,33 @@ final class Sandbox implements AutoCloseable {
 
     /** Returns the first bytes of the output. */
     byte[] run(String input, int maxBytes, String... arguments) {
+        // All objects stay in one file, so the limit for a file is the limit for the commit.
+        var all = new ArrayList<>(List.of("-c", "fetch.unpackLimit=1", "-c", "pack.threads=1"));
+        all.addAll(List.of(arguments));
+        var output = new ByteArrayOutputStream();
         try {
-            var output = directory.resolve("output");
-            var errors = directory.resolve("errors");
-            var builder = new ProcessBuilder(command(arguments))
-                    .directory(repository.toFile())
-                    .redirectInput(
-                            Files.writeString(directory.resolve("input"), input).toFile())
-                    .redirectOutput(output.toFile())
-                    .redirectError(errors.toFile());
-            builder.environment().clear();
-            builder.environment().putAll(environment());
-            int status = await(builder.start());
-            if (status != 0) {
-                throw new GitFailure(reason(status, new String(start(errors, MAX_ERROR_BYTES), UTF_8)));
+            var exit = new Program(program.toString(), all)
+                    .directory(repository)
+                    .environment(environment())
+                    .input(input.getBytes(UTF_8))
+                    .confine(root ? OptionalInt.of(USER) : OptionalInt.empty())
+                    .limit(MAX_MEMORY_BYTES, git.maxBytes())
+                    .timeout(Durations.min(Duration.between(git.clock().instant(), deadline), timeout))
+                    .capture(output, maxBytes + 1);
+            if (exit.code() != 0 && output.size() <= maxBytes) {
+                throw new GitFailure(reason(exit.code(), String.join("\n", exit.errorLines())));
             }
-            return start(output, maxBytes);
+            return Arrays.copyOf(output.toByteArray(), Math.min(output.size(), maxBytes));
+        } catch (ProgramFailure e) {
+            throw e.kind() == ProgramFailure.Kind.TIMEOUT
+                    ? new GitFailure("git did not finish within " + timeout.toSeconds() + " s for " + remote.url())
+                    : failure(e);
         } catch (IOException e) {
             throw failure(e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new GitFailure("git was interrupted");
         }
-    }
-
-    /** timeout(1) kills git's own children too, and still does so if the daemon has died. */
-    private List<String> command(String... arguments) {
-        long millis =
-                Math.clamp(Duration.between(git.clock().instant(), deadline).toMillis(), 1, timeout.toMillis());
-        var command = new ArrayList<>(List.of("timeout", "--signal=KILL", millis / 1000.0 + "s"));
-        command.addAll(List.of("prlimit", "--core=0", "--fsize=" + git.maxBytes(), "--data=" + MAX_MEMORY_BYTES));
-        command.addAll(List.of("choom", "-n", "800", "--", "setpriv", "--no-new-privs"));
-        if (root) {
-            command.addAll(List.of("--reuid=" + USER, "--regid=" + USER, "--clear-groups"));
-        }
-        // All objects stay in one file, so the limit for a file is the limit for the commit.
-        command.addAll(List.of("git", "-c", "fetch.unpackLimit=1", "-c", "pack.threads=1"));
-        command.addAll(List.of(arguments));
-        return command;
     }
 
     private Map<String, String> environment() {
@@ -114,7 +112,7 @@ final class Sandbox implements AutoCloseable {
         Map.of("SSL_CERT_FILE", "GIT_SSL_CAINFO", "SSL_CERT_DIR", "GIT_SSL_CAPATH", "HTTP_PROXY", "http_proxy")
                 .forEach((usual, ofGit) ->
                         variables.computeIfAbsent(ofGit, _ -> git.environment().get(usual)));
-        variables.put("PATH", path);
+        variables.put("PATH", SearchPath.of(git.environment()).directories());
         variables.put("GIT_DIR", repository.toString());
         variables.put("GIT_CONFIG_NOSYSTEM", "1");
         variables.put("GIT_TERMINAL_PROMPT", "0");
@@ -122,25 +120,10 @@ final class Sandbox implements AutoCloseable {
         return variables;
     }
 
-    private static int await(Process process) {
-        try {
-            return process.waitFor();
-        } catch (InterruptedException _) {
-            // timeout(1) passes the signal on to its process group.
-            process.destroy();
-            process.onExit().completeOnTimeout(process, 2, TimeUnit.SECONDS).join();
-            Thread.currentThread().interrupt();
-            throw new GitFailure("git was interrupted");
-        }
-    }
-
     private String reason(int status, String errors) throws IOException {
-        if (status == KILLED) {
-            return "git did not finish within " + timeout.toSeconds() + " s for " + remote.url();
-        }
         if (files(directory).stream().anyMatch(file -> file.toFile().length() >= git.maxBytes())) {
-            return "the commit has more than " + (git.maxBytes() >> 20)
-                    + " MB: keep the stack's files in a smaller repository or branch";
+            return "the commit has more than " + SizeText.of(git.maxBytes())
+                    + ": keep the stack's files in a smaller repository or branch";
         }
         if (errors.contains("could not read Username")) {
             return remote.url()
@@ -154,12 +137,6 @@ final class Sandbox implements AutoCloseable {
         return text.isEmpty()
                 ? "git ended with status " + status
                 : "git: " + text.substring(0, Math.min(text.length(), MAX_ERROR_LENGTH));
-    }
-
-    private static byte[] start(Path file, int maxBytes) throws IOException {
-        try (var stream = Files.newInputStream(file)) {
-            return stream.readNBytes(maxBytes);
-        }
     }
 
     private static GitFailure failure(Exception cause) {

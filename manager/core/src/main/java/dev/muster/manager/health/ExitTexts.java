@@ -6,6 +6,7 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.host.SizeText;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.state.ClusterState;
@@ -33,7 +34,7 @@ public final class ExitTexts {
             return new Cause(
                     Explained.of(limit > 0 ? Code.OUT_OF_MEMORY : Code.RESOURCES, status.getErr()),
                     limit > 0
-                            ? "it was killed at its memory limit of " + Words.bytes(limit)
+                            ? "it was killed at its memory limit of " + SizeText.of(limit)
                             : "it was killed because its node ran out of memory",
                     "out of memory");
         }

@@ -6,6 +6,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.host.DurationText;
 import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.RestartRule;
@@ -203,7 +204,7 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
         if (status.getState() == TaskState.TASK_COMPLETE) {
             long seconds =
                     Math.max(1, RestartRule.lifetime(last.get()).plusMillis(500).toSeconds());
-            return slot + " ends by itself after " + Words.duration(Duration.ofSeconds(seconds)) + often;
+            return slot + " ends by itself after " + DurationText.exact(Duration.ofSeconds(seconds)) + often;
         }
         Cause cause = ExitTexts.cause(state, last.get());
         return switch (cause.stored().code()) {

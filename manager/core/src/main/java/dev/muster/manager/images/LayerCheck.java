@@ -3,6 +3,7 @@ package dev.muster.manager.images;
 import dev.muster.api.Blob;
 import dev.muster.api.Digests;
 import dev.muster.blob.BlobFailure;
+import dev.muster.host.SizeText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,7 +99,7 @@ final class LayerCheck implements AutoCloseable {
                     positionAtOutput = position;
                     size += count;
                     if (size > maxUnpackedBytes) {
-                        return "unpacked, it is larger than " + (maxUnpackedBytes >> 20) + " MiB";
+                        return "unpacked, it is larger than " + SizeText.of(maxUnpackedBytes);
                     }
                 }
             }

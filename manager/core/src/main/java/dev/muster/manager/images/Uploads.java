@@ -6,6 +6,7 @@ import dev.muster.api.UploadLayerRequest;
 import dev.muster.blob.BlobFailure;
 import dev.muster.blob.BlobStore;
 import dev.muster.blob.BlobWriter;
+import dev.muster.host.SizeText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,8 +52,8 @@ public final class Uploads {
             throw refused("a layer needs a SHA-256 digest, a diff id and a size");
         }
         if (Long.compareUnsigned(given.getSize(), MAX_LAYER_BYTES) > 0) {
-            throw refused("layer " + given.getDigest() + " is larger than " + (MAX_LAYER_BYTES >> 30)
-                    + " GiB: split the step that makes it, or use a registry");
+            throw refused("layer " + given.getDigest() + " is larger than " + SizeText.of(MAX_LAYER_BYTES)
+                    + ": split the step that makes it, or use a registry");
         }
         if (given.getMediaType().endsWith("zstd")) {
             throw refused(LayerCheck.NO_ZSTD);
@@ -74,7 +75,7 @@ public final class Uploads {
         try {
             var layer = layer(part.getLayer());
             if (part.getData().size() > MAX_PART_BYTES) {
-                throw refused("a part of a layer has at most " + (MAX_PART_BYTES >> 20) + " MiB");
+                throw refused("a part of a layer has at most " + SizeText.of(MAX_PART_BYTES));
             }
             return receive(layer, part);
         } catch (BlobFailure e) {

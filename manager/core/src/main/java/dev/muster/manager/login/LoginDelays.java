@@ -1,7 +1,7 @@
 package dev.muster.manager.login;
 
-import dev.muster.api.Durations;
 import dev.muster.api.Names;
+import dev.muster.host.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -36,9 +36,8 @@ public final class LoginDelays {
         if (known == null || known.count() < FREE_FAILURES) {
             return Duration.ZERO;
         }
-        int doubled = Math.min(known.count() - FREE_FAILURES, Long.numberOfTrailingZeros(1 << 6));
-        var delay = FIRST.multipliedBy(1L << doubled);
-        var left = Duration.between(now, known.last().plus(Durations.min(delay, MAX_DURATION)));
+        var delay = new Backoff(FIRST, MAX_DURATION).after(known.count() - FREE_FAILURES + 1L);
+        var left = Duration.between(now, known.last().plus(delay));
         // A clock that was set back must not keep anybody out for longer.
         return left.isNegative() || left.compareTo(MAX_DURATION) > 0 ? Duration.ZERO : left;
     }

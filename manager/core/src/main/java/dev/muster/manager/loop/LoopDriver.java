@@ -4,6 +4,7 @@ import static java.lang.System.Logger.Level.ERROR;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.host.Backoff;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
@@ -22,6 +23,12 @@ import java.util.random.RandomGenerator;
  */
 public final class LoopDriver implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LoopDriver.class.getName());
+
+    /**
+     * Most failures come from a leadership or an object that has just changed, so the first is short. The longest costs
+     * nothing, and is short enough for an operator who has just repaired the cause.
+     */
+    private static final Backoff PAUSES = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(10));
 
     /** Up to this many consecutive rejections are normal: someone else wrote first. */
     private static final int ORDINARY_REJECTIONS = 3;
@@ -42,8 +49,8 @@ public final class LoopDriver implements AutoCloseable {
     private Touched unsettled = Touched.EVERYTHING;
     private Instant notBefore = Instant.MIN;
     private Duration pause = Duration.ZERO;
-    private Backoff errors = Backoff.NONE;
-    private Backoff rejections = Backoff.NONE;
+    private int errors;
+    private int rejections;
 
     public LoopDriver(
             ControlLoop loop, ClusterStates states, Proposer proposer, InstantSource clock, RandomGenerator random) {
@@ -137,16 +144,16 @@ public final class LoopDriver implements AutoCloseable {
 
     private void failed(RuntimeException e) {
         // Log only the first of consecutive failures: the same bug would otherwise fill the log.
-        if (errors.failures() == 0) {
+        if (errors == 0) {
             LOG.log(ERROR, "loop " + loop.name() + " failed; it is tried again, later each time", e);
         }
-        errors = errors.after();
+        errors++;
         unsettled = Touched.EVERYTHING;
         pauseFor(errors);
     }
 
-    private void pauseFor(Backoff backoff) {
-        pause = backoff.pause();
+    private void pauseFor(int failures) {
+        pause = PAUSES.after(failures);
         notBefore = clock.instant().plus(pause);
     }
 
@@ -156,26 +163,26 @@ public final class LoopDriver implements AutoCloseable {
     }
 
     private void settle(List<ProposalResult> results) {
-        errors = Backoff.NONE;
+        errors = 0;
         var failed = results.stream().filter(result -> !result.accepted()).toList();
         if (failed.isEmpty()) {
             unsettled = Touched.NOTHING;
-            rejections = Backoff.NONE;
+            rejections = 0;
             return;
         }
-        rejections = rejections.after();
+        rejections++;
         boolean conflictsOnly = failed.stream().allMatch(ProposalResult.Rejected.class::isInstance);
-        if (!conflictsOnly || rejections.failures() >= ORDINARY_REJECTIONS) {
+        if (!conflictsOnly || rejections >= ORDINARY_REJECTIONS) {
             pauseFor(rejections);
         }
-        if (rejections.failures() == REJECTIONS_TO_WARN) {
+        if (rejections == REJECTIONS_TO_WARN) {
             LOG.log(
                     WARNING,
                     "loop {0}: {1} of {2} changes were not taken, {3} times in a row; first: {4}",
                     loop.name(),
                     failed.size(),
                     results.size(),
-                    rejections.failures(),
+                    rejections,
                     failed.getFirst().message());
         }
     }

@@ -8,10 +8,8 @@ import dev.muster.manager.route.RouteSecrets;
 import dev.muster.stack.grammar.SyntaxFailure;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
@@ -86,10 +84,7 @@ public record SlackWebhook(Outbound outbound, Duration timeout) {
                 .timeout(timeout)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(json(text)));
-        var proxy = outbound.proxies().apply(url);
-        proxy.ifPresent(one -> one.authorize(request));
-        var proxies = proxy.map(one -> ProxySelector.of(one.address())).orElse(HttpClient.Builder.NO_PROXY);
-        try (var dialer = HttpDialer.withHostAuthorities(timeout, proxies)) {
+        try (var dialer = HttpDialer.withHostAuthorities(timeout, outbound.proxies())) {
             var response = dialer.send(url, request, HttpResponse.BodyHandlers.ofInputStream());
             // Not read: the timeout does not cover it.
             response.body().close();

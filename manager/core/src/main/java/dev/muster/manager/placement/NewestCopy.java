@@ -3,12 +3,12 @@ package dev.muster.manager.placement;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Cluster;
 import dev.muster.api.LetterCase;
-import dev.muster.api.RoughDuration;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
+import dev.muster.host.DurationText;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.time.Duration;
@@ -156,7 +156,7 @@ public record NewestCopy(
                 .map(home -> Duration.between(
                         Timestamps.instant(copy),
                         Timestamps.instant(home.getStatus().getSince())))
-                .map(age -> LetterCase.lower(RoughDuration.words(age)) + " earlier")
+                .map(age -> LetterCase.lower(DurationText.rough(age)) + " earlier")
                 .orElse(StorageOperations.time(copy));
     }
 }

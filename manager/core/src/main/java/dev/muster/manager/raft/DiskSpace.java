@@ -1,5 +1,6 @@
 package dev.muster.manager.raft;
 
+import dev.muster.host.SizeText;
 import dev.muster.manager.state.ProposalResult;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,10 +58,10 @@ public final class DiskSpace {
         long now = freeBytes();
         return now >= RESERVE_BYTES
                 ? Optional.empty()
-                : Optional.of(
-                        new ProposalResult.Refused("the leader's disk is full: " + directory + " has " + now / MEGABYTE
-                                + " MB left, and the last " + RESERVE_BYTES / MEGABYTE
-                                + " MB are kept so that the log stays whole;"
+                : Optional.of(new ProposalResult.Refused(
+                        "the leader's disk is full: " + directory + " has " + SizeText.of(now)
+                                + " left, and the last " + SizeText.of(RESERVE_BYTES)
+                                + " are kept so that the log stays whole;"
                                 + " nothing is changed until there is room again, containers and reads go on"));
     }
 
@@ -81,9 +82,9 @@ public final class DiskSpace {
         long now = freeBytes();
         return now - bytes >= SNAPSHOT_LEAVES_BYTES
                 ? Optional.empty()
-                : Optional.of("a snapshot of " + megabytes(bytes) + " MB has no room: " + directory + " has "
-                        + now / MEGABYTE + " MB left, of which " + SNAPSHOT_LEAVES_BYTES / MEGABYTE
-                        + " MB are for the log; the log stays longer until there is room");
+                : Optional.of("a snapshot of " + SizeText.of(bytes) + " has no room: " + directory + " has "
+                        + SizeText.of(now) + " left, of which " + SizeText.of(SNAPSHOT_LEAVES_BYTES)
+                        + " are for the log; the log stays longer until there is room");
     }
 
     /**
@@ -103,14 +104,10 @@ public final class DiskSpace {
     }
 
     private RaftException full(@Nullable Throwable cause) {
-        var message = "the disk of this manager is full: " + directory + " has " + freeBytes() / MEGABYTE
-                + " MB left; nothing is lost, and it goes on by itself when " + START_BYTES / MEGABYTE
-                + " MB are free";
+        var message = "the disk of this manager is full: " + directory + " has " + SizeText.of(freeBytes())
+                + " left; nothing is lost, and it goes on by itself when " + SizeText.of(START_BYTES)
+                + " are free";
         return RaftException.temporary(message, cause == null ? new IOException("too little room to start") : cause);
-    }
-
-    private static long megabytes(long bytes) {
-        return (bytes + MEGABYTE - 1) / MEGABYTE;
     }
 
     /** Recognizes Linux's messages for ENOSPC and EDQUOT, which Java passes on as text only. */

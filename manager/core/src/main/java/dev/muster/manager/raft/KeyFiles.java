@@ -1,6 +1,6 @@
 package dev.muster.manager.raft;
 
-import dev.muster.manager.raft.disk.PrivateFiles;
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -9,12 +9,12 @@ interface KeyFiles {
     KeyFiles DISK = new KeyFiles() {
         @Override
         public void replace(Path file, byte[] content) throws IOException {
-            PrivateFiles.replace(file, content);
+            AtomicFiles.replace(file, content);
         }
 
         @Override
         public void delete(Path file) throws IOException {
-            PrivateFiles.delete(file);
+            AtomicFiles.delete(file);
         }
     };
 

@@ -6,7 +6,7 @@ import dev.muster.api.DataKey;
 import dev.muster.api.Ids;
 import dev.muster.api.KeyRingContents;
 import dev.muster.api.Sealed;
-import dev.muster.manager.raft.disk.PrivateFiles;
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -91,7 +91,7 @@ public final class KeyRing {
             RandomGenerator random,
             KeyFiles files) {
         try {
-            PrivateFiles.createDirectories(directory);
+            AtomicFiles.createDirectories(directory);
             var kek = lock.map(one -> one.unlockKey().toByteArray()).orElseGet(() -> bytes(random));
             var ring = new KeyRing(directory, kek, random, files);
             keys.forEach(key -> ring.keys.put(key.getId(), key));

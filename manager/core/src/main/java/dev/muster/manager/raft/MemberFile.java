@@ -1,7 +1,7 @@
 package dev.muster.manager.raft;
 
+import dev.muster.host.AtomicFiles;
 import dev.muster.manager.raft.disk.GroupDirectories;
-import dev.muster.manager.raft.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,8 +49,8 @@ public final class MemberFile {
     public static Contents store(Path directory, MemberId member, long epoch) {
         var text = member.text() + "\n" + Long.toUnsignedString(epoch) + "\n";
         try {
-            PrivateFiles.createDirectories(directory);
-            PrivateFiles.replace(directory.resolve(NAME), text.getBytes(StandardCharsets.UTF_8));
+            AtomicFiles.createDirectories(directory);
+            AtomicFiles.replace(directory.resolve(NAME), text.getBytes(StandardCharsets.UTF_8));
             return new Contents(member, epoch);
         } catch (IOException e) {
             throw new RaftException("cannot write the member's id in " + directory + ": " + e.getMessage(), e);

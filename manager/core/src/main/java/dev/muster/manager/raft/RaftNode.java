@@ -4,8 +4,8 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.host.AtomicFiles;
 import dev.muster.manager.raft.disk.GroupDirectories;
-import dev.muster.manager.raft.disk.PrivateFiles;
 import dev.muster.manager.raft.ratis.ClosedMemberCheck;
 import dev.muster.manager.raft.ratis.EventLoops;
 import dev.muster.manager.raft.ratis.MemberLinks;
@@ -98,7 +98,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
         try {
             disk.requireToStart();
             StartFailure.requireListening(config);
-            PrivateFiles.createDirectories(GroupDirectories.storage(config.directory(), config.epoch()));
+            AtomicFiles.createDirectories(GroupDirectories.storage(config.directory(), config.epoch()));
             this.resumed = LogOnDisk.prepare(config, seed.isPresent());
             built = build(
                     RaftGroup.valueOf(groupId, first || seed.isPresent() ? List.of(self) : List.of()),

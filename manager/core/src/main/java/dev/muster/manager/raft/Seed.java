@@ -1,7 +1,7 @@
 package dev.muster.manager.raft;
 
+import dev.muster.host.AtomicFiles;
 import dev.muster.manager.raft.disk.GroupDirectories;
-import dev.muster.manager.raft.disk.PrivateFiles;
 import dev.muster.manager.state.ClusterState;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -35,9 +35,9 @@ public final class Seed {
         var file = directory.resolve("seed-" + Long.toUnsignedString(state.epoch()) + "_" + index);
         var unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
         try {
-            PrivateFiles.createDirectories(directory);
+            AtomicFiles.createDirectories(directory);
             SnapshotFile.write(unfinished, state, BEFORE_ALL_TERMS, index, keys.sealer(), () -> false);
-            PrivateFiles.move(unfinished, file);
+            AtomicFiles.move(unfinished, file);
         } catch (IOException e) {
             throw new RaftException("cannot write the state to begin with, " + file + ": " + e.getMessage(), e);
         }
@@ -63,11 +63,11 @@ public final class Seed {
     static void copyTo(Path seed, Path snapshot) throws IOException {
         var unfinished = snapshot.resolveSibling(snapshot.getFileName() + UNFINISHED);
         try (var from = Files.newInputStream(seed);
-                var to = PrivateFiles.create(unfinished)) {
+                var to = AtomicFiles.create(unfinished)) {
             from.transferTo(Channels.newOutputStream(to));
             to.force(true);
         }
-        PrivateFiles.move(unfinished, snapshot);
+        AtomicFiles.move(unfinished, snapshot);
     }
 
     /** The group has begun: deletes the seed and the logs of older epochs. */
@@ -77,7 +77,7 @@ public final class Seed {
         }
         GroupDirectories.deleteOthers(directory, epoch);
         for (var seed : list(directory)) {
-            PrivateFiles.delete(seed);
+            AtomicFiles.delete(seed);
         }
     }
 

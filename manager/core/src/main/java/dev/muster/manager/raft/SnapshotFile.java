@@ -9,7 +9,7 @@ import dev.muster.api.Sealed;
 import dev.muster.api.SnapshotHeader;
 import dev.muster.api.SnapshotTrailer;
 import dev.muster.api.StoredObject;
-import dev.muster.manager.raft.disk.PrivateFiles;
+import dev.muster.host.AtomicFiles;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateLoader;
 import dev.muster.manager.state.UnreadableLogException;
@@ -71,7 +71,7 @@ final class SnapshotFile {
      */
     static void write(Path file, ClusterState state, long term, long index, Sealer sealer, BooleanSupplier cancelled)
             throws IOException {
-        try (var channel = PrivateFiles.create(file)) {
+        try (var channel = AtomicFiles.create(file)) {
             write(Channels.newOutputStream(channel), state, TermIndex.valueOf(term, index), sealer, cancelled);
             channel.force(true);
         }

@@ -1,6 +1,6 @@
 package dev.muster.manager.raft;
 
-import dev.muster.manager.raft.disk.PrivateFiles;
+import dev.muster.host.AtomicFiles;
 import dev.muster.manager.state.ClusterState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ final class SnapshotStorage implements StateMachineStorage {
     @Override
     public synchronized void init(RaftStorage storage) throws IOException {
         directory = storage.getStorageDir().getStateMachineDir().toPath();
-        PrivateFiles.createDirectories(directory);
+        AtomicFiles.createDirectories(directory);
         try (var files = Files.newDirectoryStream(directory, "*" + UNFINISHED)) {
             for (var file : files) {
                 Files.delete(file);
@@ -97,7 +97,7 @@ final class SnapshotStorage implements StateMachineStorage {
         var unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
         try {
             SnapshotFile.write(unfinished, state, at.getTerm(), at.getIndex(), sealer, cancelled);
-            PrivateFiles.move(unfinished, file);
+            AtomicFiles.move(unfinished, file);
             newest = toInfo(file);
         } catch (IOException e) {
             Files.deleteIfExists(unfinished);

@@ -2,7 +2,8 @@ package dev.muster.manager.recovery;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Cluster;
-import dev.muster.manager.raft.disk.PrivateFiles;
+import dev.muster.host.AtomicFiles;
+import dev.muster.host.SizeText;
 import dev.muster.manager.state.ClusterState;
 import java.io.BufferedOutputStream;
 import java.io.FilterOutputStream;
@@ -100,7 +101,7 @@ public final class SavedStates {
         for (var one : all()) {
             if (!one.lock().equals(lock) && one.version() <= state.version()) {
                 Files.deleteIfExists(one.file());
-                PrivateFiles.sync(directory);
+                AtomicFiles.sync(directory);
             }
         }
     }
@@ -114,15 +115,15 @@ public final class SavedStates {
         var name = TIME.format(at) + "-v" + state.version() + lock(state) + ".backup";
         var unfinished = directory.resolve(UNFINISHED + name);
         var file = directory.resolve(prefix + name);
-        PrivateFiles.createDirectories(directory);
-        try (var channel = PrivateFiles.create(unfinished)) {
+        AtomicFiles.createDirectories(directory);
+        try (var channel = AtomicFiles.create(unfinished)) {
             // From here on, the next change of the lock finds the file. This is for one that came before.
             follow(current.get());
             var out = new BufferedOutputStream(leavingReserve(Channels.newOutputStream(channel)), 1 << 16);
             format.write(out, state);
             out.flush();
             channel.force(true);
-            PrivateFiles.move(unfinished, file);
+            AtomicFiles.move(unfinished, file);
         } finally {
             Files.deleteIfExists(unfinished);
         }
@@ -136,7 +137,7 @@ public final class SavedStates {
             public void write(byte[] bytes, int from, int length) throws IOException {
                 if (freeBytes.getAsLong() - length < RESERVE_BYTES) {
                     throw new IOException("the disk is too full: a file in " + directory + " must leave "
-                            + (RESERVE_BYTES >> 20) + " MB free");
+                            + SizeText.of(RESERVE_BYTES) + " free");
                 }
                 file.write(bytes, from, length);
             }

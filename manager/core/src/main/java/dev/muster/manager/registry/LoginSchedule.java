@@ -1,12 +1,12 @@
 package dev.muster.manager.registry;
 
 import dev.muster.api.ClusterLogin;
-import dev.muster.api.Durations;
 import dev.muster.api.Explained;
 import dev.muster.api.LoginStatus;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
+import dev.muster.host.Backoff;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +56,7 @@ final class LoginSchedule {
     }
 
     private static Duration pause(LoginStatus status) {
-        return Durations.min(FIRST_PAUSE.multipliedBy(1L << status.getRetries()), MAX_PAUSE);
+        return new Backoff(FIRST_PAUSE, MAX_PAUSE).after(status.getRetries() + 1L);
     }
 
     /** The registries that have refused a task its image since the last check of their login. */

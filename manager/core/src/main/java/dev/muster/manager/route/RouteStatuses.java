@@ -4,7 +4,6 @@ import dev.muster.api.Canaries;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Listening;
 import dev.muster.api.NodeState;
-import dev.muster.api.RoughDuration;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSettings;
 import dev.muster.api.RouteStatus;
@@ -15,6 +14,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.host.DurationText;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
 import java.time.Duration;
@@ -242,7 +242,7 @@ public final class RouteStatuses {
         if (time.toDays() >= 2) {
             return "in " + time.toDays() + " days";
         }
-        return time.isNegative() ? "now" : "in " + LetterCase.lower(RoughDuration.words(time));
+        return time.isNegative() ? "now" : "in " + LetterCase.lower(DurationText.rough(time));
     }
 
     /** The first reason why it does not work comes before any warnings. */

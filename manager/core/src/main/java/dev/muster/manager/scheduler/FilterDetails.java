@@ -6,6 +6,7 @@ import dev.muster.api.Platform;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Resources;
+import dev.muster.host.SizeText;
 import dev.muster.manager.placement.Constraint;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.FreeResources;
@@ -29,9 +30,6 @@ final class FilterDetails {
 
     /** The maximum length of a name that users chose. */
     private static final int MAX_LENGTH = 64;
-
-    private static final long MEBIBYTE = 1L << 20;
-    private static final long GIBIBYTE = 1L << 30;
 
     private FilterDetails() {}
 
@@ -84,8 +82,8 @@ final class FilterDetails {
     static String resources(Resources reserved, Collection<Candidate> leftOut) {
         var parts = new ArrayList<String>();
         maximum(leftOut, FreeResources::memoryBytes, reserved.getMemoryBytes())
-                .ifPresent(free -> parts.add("a task reserves " + memory(reserved.getMemoryBytes())
-                        + " of memory, and at most " + memory(free) + " is free there"));
+                .ifPresent(free -> parts.add("a task reserves " + SizeText.memory(reserved.getMemoryBytes())
+                        + " of memory, and at most " + SizeText.memory(free) + " is free there"));
         maximum(leftOut, FreeResources::nanoCpus, reserved.getNanoCpus())
                 .ifPresent(free -> parts.add("a task reserves " + cpus(reserved.getNanoCpus()) + " CPUs, and at most "
                         + cpus(free) + " are free there"));
@@ -170,12 +168,6 @@ final class FilterDetails {
 
     private static String cut(String text) {
         return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
-    }
-
-    private static String memory(long bytes) {
-        return bytes >= GIBIBYTE
-                ? decimal((double) bytes / GIBIBYTE) + "GiB"
-                : decimal((double) bytes / MEBIBYTE) + "MiB";
     }
 
     private static String cpus(long nanoCpus) {

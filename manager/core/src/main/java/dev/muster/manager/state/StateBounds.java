@@ -11,6 +11,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.host.SizeText;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -97,9 +98,9 @@ public final class StateBounds {
     private static Optional<String> refusal(long stateBytes, long capacity, long heapBytes) {
         return heapBytes == 0 || stateBytes <= Math.max(ALWAYS_BYTES, capacity)
                 ? Optional.empty()
-                : Optional.of("the cluster's state takes " + megabytes(stateBytes) + " MB, and this manager can hold "
-                        + megabytes(capacity) + " MB, as its daemon may use " + megabytes(heapBytes)
-                        + " MB: start it with a larger MUSTER_HEAP");
+                : Optional.of("the cluster's state takes " + SizeText.of(stateBytes) + ", and this manager can hold "
+                        + SizeText.of(capacity) + ", as its daemon may use " + SizeText.of(heapBytes)
+                        + ": start it with a larger MUSTER_HEAP");
     }
 
     /** Why a change is refused; empty if it is accepted. A change that makes the state smaller is always accepted. */
@@ -149,8 +150,8 @@ public final class StateBounds {
     }
 
     private static String full(ClusterState state, Node manager, long capacity) {
-        return "the cluster's state is full: it takes " + megabytes(state.heapBytes()) + " MB of the "
-                + megabytes(capacity) + " MB that manager "
+        return "the cluster's state is full: it takes " + SizeText.of(state.heapBytes()) + " of the "
+                + SizeText.of(capacity) + " that manager "
                 + manager.getDescription().getHostname()
                 + " can hold, and the rest is reserved for tasks; remove configs, secrets or services, or start"
                 + " the daemons of managers with a larger MUSTER_HEAP; containers and reads go on";
@@ -205,9 +206,5 @@ public final class StateBounds {
         return change.getAction() == Change.Action.CREATE
                 && USERS.contains(StoredObjects.key(StoredObjects.unwrap(change.getObject()))
                         .kind());
-    }
-
-    private static long megabytes(long bytes) {
-        return bytes / MEGABYTE;
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.manager.text;
 
+import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -14,8 +15,6 @@ public record Age(Instant at, Instant now) {
     private static final DateTimeFormatter DAY =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
 
-    private static final int DAYS_IN_YEAR = 365;
-
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("HH:mm").withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter DATE =
@@ -23,30 +22,17 @@ public record Age(Instant at, Instant now) {
 
     /** {@code 11 min}. */
     public String text() {
-        return text(Duration.between(at, now));
+        return DurationText.age(Duration.between(at, now));
     }
 
     /** The time left until a future moment: {@code 80 days}. */
     public String ahead() {
-        return text(Duration.between(now, at));
+        return DurationText.age(Duration.between(now, at));
     }
 
     /** For the end of a validity: {@code ends in 80 days}, {@code ended 2 h ago}. */
     public String ends() {
         return at.isAfter(now) ? "ends in " + ahead() : "ended " + text() + " ago";
-    }
-
-    private static String text(Duration age) {
-        if (age.toSeconds() < 60) {
-            return Math.max(0, age.toSeconds()) + " s";
-        }
-        if (age.toMinutes() < 60) {
-            return age.toMinutes() + " min";
-        }
-        if (age.toHours() < 48) {
-            return age.toHours() + " h";
-        }
-        return age.toDays() < 2 * DAYS_IN_YEAR ? age.toDays() + " days" : age.toDays() / DAYS_IN_YEAR + " years";
     }
 
     /** The time of day, with the date if that was not today; in UTC. */

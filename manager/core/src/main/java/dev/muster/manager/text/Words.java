@@ -1,9 +1,7 @@
 package dev.muster.manager.text;
 
 import dev.muster.api.LetterCase;
-import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -11,7 +9,6 @@ import java.util.stream.Collectors;
 /** Small functions that format English text. */
 public final class Words {
     private static final Pattern DIGEST = Pattern.compile("(sha256:\\p{XDigit}{12})\\p{XDigit}{52}");
-    private static final long MEGABYTE = 1024 * 1024;
 
     private Words() {}
 
@@ -33,30 +30,6 @@ public final class Words {
     /** {@code 1 node}, {@code 2 nodes}. */
     public static String count(long number, String one, String many) {
         return number + " " + (number == 1 ? one : many);
-    }
-
-    /** {@code 44 bytes}, {@code 900 kB}, {@code 12 MB}, {@code 3.2 GB}: in multiples of 1024, as limits are written. */
-    public static String bytes(long bytes) {
-        if (bytes < 1024) {
-            return bytes == 0 ? "0" : bytes + " bytes";
-        }
-        if (bytes < MEGABYTE) {
-            return (bytes + 1023) / 1024 + " kB";
-        }
-        return bytes < MEGABYTE * 1024
-                ? bytes / MEGABYTE + " MB"
-                : String.format(Locale.ROOT, "%.1f GB", (double) bytes / MEGABYTE / 1024);
-    }
-
-    /** {@code 10 s}, {@code 5 min}: one unit. */
-    public static String duration(Duration time) {
-        if (time.toHours() >= 2 && time.equals(Duration.ofHours(time.toHours()))) {
-            return time.toDays() >= 2 && time.toHoursPart() == 0 ? time.toDays() + " days" : time.toHours() + " h";
-        }
-        if (time.toSeconds() < 60) {
-            return time.toMillis() % 1000 == 0 ? time.toSeconds() + " s" : time.toMillis() + " ms";
-        }
-        return time.toSeconds() % 60 == 0 ? time.toMinutes() + " min" : time.toSeconds() + " s";
     }
 
     /** The first three, and the number of the others: {@code a, b, c and 2 more}. */

@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ExternalCa;
 import dev.muster.dial.HttpDialer;
+import dev.muster.dial.Proxies;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.PeerIdentity;
 import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;
 import java.io.IOException;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -46,10 +46,12 @@ public final class CfsslAuthority implements ExternalAuthority {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Supplier<Optional<X509ExtendedKeyManager>> ownCertificate;
+    private final Proxies proxies;
 
     /** @param ownCertificate the client certificate that this manager shows; empty before it has one */
-    public CfsslAuthority(Supplier<Optional<X509ExtendedKeyManager>> ownCertificate) {
+    public CfsslAuthority(Supplier<Optional<X509ExtendedKeyManager>> ownCertificate, Proxies proxies) {
         this.ownCertificate = ownCertificate;
+        this.proxies = proxies;
     }
 
     @Override
@@ -123,9 +125,9 @@ public final class CfsslAuthority implements ExternalAuthority {
     private <T> HttpResponse<T> send(
             ExternalCa authority, X509Certificate root, HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
         var tls = tls(root);
-        try (var dialer = new HttpDialer(tls, TIMEOUT, ProxySelector.getDefault())) {
+        try (var dialer = new HttpDialer(tls, TIMEOUT, proxies)) {
             return dialer.send(URI.create(authority.getUrl()), request.timeout(TIMEOUT), body);
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
             throw TrustFailure.temporary(
                     "the external CA at " + authority.getUrl() + " cannot be reached: " + reason(e));
         } catch (InterruptedException e) {

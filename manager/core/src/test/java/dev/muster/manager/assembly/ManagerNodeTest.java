@@ -27,6 +27,7 @@ import dev.muster.api.RootCertificateRequest;
 import dev.muster.api.Service;
 import dev.muster.api.TaskState;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.dial.Proxies;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerFailure;
@@ -101,7 +102,8 @@ class ManagerNodeTest {
                         Availability.AVAILABILITY_ACTIVE,
                         "127.0.0.1",
                         NodeDescription.newBuilder().setHostname("m1").build()),
-                SOURCES);
+                SOURCES,
+                Proxies.NONE);
         identity = cluster.identity();
         manager = new ManagerFactory(config, tls(identity), context()).found(cluster);
     }
@@ -134,7 +136,8 @@ class ManagerNodeTest {
                         Availability.AVAILABILITY_ACTIVE,
                         "",
                         NodeDescription.getDefaultInstance()),
-                SOURCES);
+                SOURCES,
+                Proxies.NONE);
     }
 
     private static int freePort() throws IOException {
@@ -305,7 +308,7 @@ class ManagerNodeTest {
                 Availability.AVAILABILITY_ACTIVE,
                 "",
                 NodeDescription.getDefaultInstance());
-        assertThatThrownBy(() -> NewCluster.prepare(request, SOURCES))
+        assertThatThrownBy(() -> NewCluster.prepare(request, SOURCES, Proxies.NONE))
                 .isInstanceOf(ControlFailure.class)
                 .hasMessageContaining("invalid snapshot interval");
 
@@ -318,7 +321,8 @@ class ManagerNodeTest {
                         Availability.AVAILABILITY_ACTIVE,
                         "",
                         NodeDescription.getDefaultInstance()),
-                SOURCES);
+                SOURCES,
+                Proxies.NONE);
         assertThatThrownBy(() -> new ManagerFactory(config, tls(again.identity()), context()).found(again))
                 .isInstanceOf(ManagerFailure.class)
                 .hasMessageContaining("holds the state of another cluster");

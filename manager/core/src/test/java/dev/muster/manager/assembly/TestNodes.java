@@ -15,6 +15,7 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.Reachability;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.UpdateNodeRequest;
+import dev.muster.dial.Proxies;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerKeys;
@@ -161,7 +162,8 @@ final class TestNodes implements AutoCloseable {
                         Availability.AVAILABILITY_ACTIVE,
                         "127.0.0.1",
                         NodeDescription.newBuilder().setHostname("m1").build()),
-                SOURCES);
+                SOURCES,
+                Proxies.NONE);
         var config = config(name).withFeatureLevel(level);
         return remember(new Running(
                 cluster.identity(), config, factory(cluster.identity(), config).found(cluster)));

@@ -7,6 +7,7 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.Stack;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackVariables;
+import dev.muster.host.SizeText;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.stack.KeptStack;
@@ -49,7 +50,7 @@ record Deployment(Calls calls) {
     private PlanView plan(Form form, KeptStack kept, EditedStack edited, StackResult.Parsed parsed) {
         if (kept.keepsInputs() && !StackTexts.fits(edited.reading().inputs())) {
             return PlanView.refused(List.of("Its variables, env files and included files have more than "
-                    + StackTexts.MAX_BYTES / 1024 + " KB together. Move large values into secrets or configs."));
+                    + SizeText.of(StackTexts.MAX_BYTES) + " together. Move large values into secrets or configs."));
         }
         var plan = apply(request(form, edited, parsed).setDryRun(true));
         if (!kept(form).version().equals(kept.version())) {

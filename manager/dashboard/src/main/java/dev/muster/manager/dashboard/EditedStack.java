@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.StackInputs;
+import dev.muster.host.SizeText;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.stack.KeptStack;
 import dev.muster.manager.dashboard.view.StackInputsView;
@@ -99,7 +100,7 @@ final class EditedStack {
         Optional<byte[]> file = NamedFiles.uploaded(form, dotEnv);
         if (file.filter(bytes -> bytes.length > StackTexts.MAX_BYTES).isPresent()) {
             throw new HttpFailure(
-                    400, ".env has more than " + StackTexts.MAX_BYTES / 1024 + " KB. Choose a smaller one.");
+                    400, ".env has more than " + SizeText.of(StackTexts.MAX_BYTES) + ". Choose a smaller one.");
         }
         Map<String, String> given = file.map(bytes -> envFile(bytes, typed)).orElseGet(HashMap::new);
         given.putAll(typed);

@@ -1,5 +1,6 @@
 package dev.muster.worker.runtime.containerd;
 
+import dev.muster.host.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -49,9 +50,9 @@ final class AppArmor {
             return Optional.empty();
         }
         try {
-            Path parser = Programs.find(PARSER, Programs.path(System.getenv()))
-                    .orElseThrow(() -> new IOException(PARSER + " is not installed"));
-            Programs.run(LOAD_LIMIT, text(PROFILES), parser.toString(), "--replace", "--skip-cache");
+            new Program(PARSER, "--replace", "--skip-cache")
+                    .input(text(PROFILES))
+                    .answer(LOAD_LIMIT);
             return Optional.of(PROFILE);
         } catch (IOException e) {
             boolean earlier = loaded();

@@ -1,5 +1,8 @@
 package dev.muster.worker.runtime.containerd;
 
+import dev.muster.host.Program;
+import dev.muster.host.ProgramFailure;
+import dev.muster.host.SearchPath;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.RuntimeFailure.Kind;
 import java.io.IOException;
@@ -11,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -95,8 +99,7 @@ public final class ContainerdDaemon implements AutoCloseable {
             boundOutput();
             Files.writeString(config.configFile(), ContainerdConfigFile.text(config));
             Files.setPosixFilePermissions(config.configFile(), PosixFilePermissions.fromString("rw-------"));
-            Process process = launch();
-            recordPid(process.pid());
+            recordPid(launch());
             if (!awaitAnswer(START_LIMIT)) {
                 stopProcess();
                 throw new RuntimeFailure(
@@ -113,10 +116,8 @@ public final class ContainerdDaemon implements AutoCloseable {
      * Starts containerd in its own session and cgroup. A shell moves itself into the cgroup and then execs containerd,
      * so the process id stays the same.
      */
-    private Process launch() throws IOException {
+    private long launch() throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                "setsid",
-                "sh",
                 "-c",
                 "while [ \"$1\" != -- ]; do echo $$ >\"$1/cgroup.procs\" || exit 1; shift; done; shift; exec \"$@\"",
                 "sh"));
@@ -125,17 +126,23 @@ public final class ContainerdDaemon implements AutoCloseable {
         }
         command.addAll(
                 List.of("--", "containerd", "--config", config.configFile().toString()));
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(Path.of("/").toFile())
-                .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
-                .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(config.outputFile().toFile()))
-                .redirectErrorStream(true);
+        var environment = new HashMap<>(System.getenv());
         // The shims, and what they run, are looked up there.
-        builder.environment().put("PATH", Programs.path(builder.environment()));
+        environment.put("PATH", SearchPath.ofProcess().directories());
         // Otherwise systemd would be told that the daemon is ready as soon as containerd is.
-        builder.environment().remove("NOTIFY_SOCKET");
-        return builder.start();
+        environment.remove("NOTIFY_SOCKET");
+        try {
+            var running = new Program("sh", command)
+                    .directory(Path.of("/"))
+                    .environment(environment)
+                    .outputTo(config.outputFile())
+                    .outliveDaemon()
+                    .start();
+            running.input().close();
+            return running.handle().pid();
+        } catch (ProgramFailure e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     private List<Path> daemonCgroups() throws IOException {

@@ -1,5 +1,7 @@
 package dev.muster.worker.runtime.containerd;
 
+import dev.muster.host.Program;
+import dev.muster.host.SearchPath;
 import dev.muster.worker.runtime.seccomp.SeccompFilters;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,14 +30,13 @@ public record OciRuntime(String program, String version) {
 
     /** Chooses the runtime for this host's containers. */
     public static OciRuntime of(ContainerdConfig config) {
-        return choose(config, Programs.path(System.getenv()), CgroupFiles.inBothVersions());
+        return choose(config, SearchPath.ofProcess(), CgroupFiles.inBothVersions());
     }
 
     /**
-     * @param path all directories with programs
      * @param mixedCgroups some controllers are in version 1 of cgroups and some in version 2, which crun refuses
      */
-    static OciRuntime choose(ContainerdConfig config, String path, boolean mixedCgroups) {
+    static OciRuntime choose(ContainerdConfig config, SearchPath path, boolean mixedCgroups) {
         if (config.ociRuntime().isPresent()) {
             return described(config.ociRuntime().get(), path);
         }
@@ -47,10 +48,9 @@ public record OciRuntime(String program, String version) {
         return CRUN_VERSIONS.matcher(crun.version()).matches() ? crun : described(RUNC, path);
     }
 
-    private static OciRuntime described(String program, String path) {
+    private static OciRuntime described(String program, SearchPath path) {
         return new OciRuntime(
-                program,
-                Programs.find(program, path).flatMap(OciRuntime::versionOf).orElse(""));
+                program, path.find(program).flatMap(OciRuntime::versionOf).orElse(""));
     }
 
     /** Whether this runtime gets {@link SeccompFilters}. */
@@ -60,7 +60,7 @@ public record OciRuntime(String program, String version) {
 
     private static Optional<String> versionOf(Path program) {
         try {
-            Matcher number = VERSION.matcher(Programs.run(ANSWER_LIMIT, new byte[0], program.toString(), "--version"));
+            Matcher number = VERSION.matcher(new Program(program.toString(), "--version").answer(ANSWER_LIMIT));
             return number.find() ? Optional.of(number.group(1)) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();

@@ -1,7 +1,11 @@
 package dev.muster.worker.runtime.containerd;
 
+import dev.muster.host.Program;
+import dev.muster.host.ProgramFailure;
+import dev.muster.host.RunningProgram;
 import dev.muster.worker.runtime.RuntimeFailure;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,7 +22,7 @@ final class Pauses implements AutoCloseable {
     private final ContainerTasks tasks;
     private final CommandStarts commands;
     private final ContainerdConfig config;
-    private final Map<String, Process> guards = new ConcurrentHashMap<>();
+    private final Map<String, RunningProgram> guards = new ConcurrentHashMap<>();
 
     Pauses(ContainerTasks tasks, CommandStarts commands, ContainerdConfig config) {
         this.tasks = tasks;
@@ -37,13 +41,12 @@ final class Pauses implements AutoCloseable {
 
     void freeze(String containerId) {
         commands.close(containerId);
-        var guard = new ProcessBuilder(
-                        "setsid", "sh", "-c", GUARD, config.socket().toString(), config.namespace(), containerId)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        var guard = new Program("sh", "-c", GUARD, config.socket().toString(), config.namespace(), containerId)
+                .outputTo(Path.of("/dev/null"))
+                .outliveDaemon();
         try {
             guards.put(containerId, guard.start());
-        } catch (IOException e) {
+        } catch (ProgramFailure e) {
             throw new RuntimeFailure(
                     RuntimeFailure.Kind.INTERNAL, "cannot pause container " + containerId + ": " + e.getMessage(), e);
         }
@@ -54,7 +57,7 @@ final class Pauses implements AutoCloseable {
         try {
             tasks.resume(containerId);
         } finally {
-            Optional.ofNullable(guards.remove(containerId)).ifPresent(Process::destroyForcibly);
+            Optional.ofNullable(guards.remove(containerId)).ifPresent(RunningProgram::close);
             commands.open(containerId);
         }
     }
@@ -64,7 +67,7 @@ final class Pauses implements AutoCloseable {
     public void close() {
         for (var guard : guards.values()) {
             try {
-                guard.getOutputStream().close();
+                guard.input().close();
             } catch (IOException _) {
                 // It has ended already.
             }

@@ -1,5 +1,6 @@
 package dev.muster.worker.runtime.containerd;
 
+import dev.muster.host.SearchPath;
 import dev.muster.net.KernelModule;
 import dev.muster.net.PreflightFinding;
 import dev.muster.net.PreflightFinding.Severity;
@@ -21,15 +22,8 @@ public final class RuntimePreflight {
     /**
      * The unmet requirements; empty if there are none. Programs are checked only for a private containerd; an external
      * one is its owner's responsibility.
-     *
-     * @param path this process's PATH; the directories that {@link ContainerdDaemon} adds are searched too
      */
-    public static List<PreflightFinding> check(ContainerdConfig config, String path) {
-        return inDirectories(config, path + ":" + Programs.STANDARD_PATH);
-    }
-
-    /** @param path all directories with programs */
-    static List<PreflightFinding> inDirectories(ContainerdConfig config, String path) {
+    public static List<PreflightFinding> check(ContainerdConfig config, SearchPath path) {
         List<PreflightFinding> result = new ArrayList<>();
         if (config.address().isEmpty()) {
             program("containerd", "containerd", path, result);
@@ -37,8 +31,10 @@ public final class RuntimePreflight {
             String runtime = OciRuntime.choose(config, path, CgroupFiles.inBothVersions())
                     .program();
             program(runtime, Path.of(runtime).getFileName().toString(), path, result);
-            program("setsid", "util-linux", path, result);
-            if (Programs.find("crun", path).isEmpty() && hasContainersOfCrun(config)) {
+            for (var name : List.of("setsid", "setpriv", "choom")) {
+                program(name, "util-linux", path, result);
+            }
+            if (path.find("crun").isEmpty() && hasContainersOfCrun(config)) {
                 result.add(new PreflightFinding(
                         Severity.WARNING,
                         "crun",
@@ -48,14 +44,14 @@ public final class RuntimePreflight {
         }
         overlayFileSystem(result);
         cgroups(result);
-        if (AppArmor.enabled() && Programs.find(AppArmor.PARSER, path).isEmpty()) {
+        if (AppArmor.enabled() && path.find(AppArmor.PARSER).isEmpty()) {
             result.add(new PreflightFinding(
                     Severity.WARNING,
                     "apparmor",
                     "The kernel has AppArmor, and there is no program to load profiles, so containers run without one.",
                     "Install it: apt-get install apparmor."));
         }
-        if (Programs.find("ctr", path).isEmpty()) {
+        if (path.find("ctr").isEmpty()) {
             result.add(new PreflightFinding(
                     Severity.WARNING,
                     "ctr",
@@ -82,8 +78,8 @@ public final class RuntimePreflight {
         }
     }
 
-    private static void program(String name, String debianPackage, String path, List<PreflightFinding> result) {
-        if (Programs.find(name, path).isEmpty()) {
+    private static void program(String name, String debianPackage, SearchPath path, List<PreflightFinding> result) {
+        if (path.find(name).isEmpty()) {
             result.add(new PreflightFinding(
                     Severity.FATAL,
                     name,

@@ -3,6 +3,7 @@ package dev.muster.worker.runtime.containerd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.muster.host.SearchPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ class AppArmorTest {
     /** As the kernel would get it, which works on kernels without AppArmor too. */
     @Test
     void theProfileHasTheNameThatSpecsUseAndIsUnderstood() throws IOException {
-        Optional<Path> parser = Programs.find(AppArmor.PARSER, Programs.STANDARD_PATH);
+        Optional<Path> parser = SearchPath.ofProcess().find(AppArmor.PARSER);
         assumeTrue(parser.isPresent(), AppArmor.PARSER + " is not installed");
         Path profile = Files.write(directory.resolve("profile"), AppArmor.text(Path.of("/etc/apparmor.d")));
         assertThat(run(parser.get(), "--names", profile)).isEqualTo("0 " + AppArmor.PROFILE + "\n");

@@ -2,6 +2,7 @@ package dev.muster.worker.runtime.containerd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.host.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ class OciRuntimeTest {
     private OciRuntime choose(Optional<Path> containerd, Optional<String> wanted, boolean mixedCgroups) {
         ContainerdConfig config = new ContainerdConfig(
                 directory, directory, containerd, "muster", Optional.empty(), wanted, Optional.empty());
-        return OciRuntime.choose(config, "/none:" + directory, mixedCgroups);
+        return OciRuntime.choose(config, new SearchPath("/none:" + directory), mixedCgroups);
     }
 
     @Test

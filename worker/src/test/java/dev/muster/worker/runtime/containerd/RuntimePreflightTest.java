@@ -2,6 +2,7 @@ package dev.muster.worker.runtime.containerd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.host.SearchPath;
 import dev.muster.net.PreflightFinding;
 import dev.muster.net.PreflightFinding.Severity;
 import java.io.IOException;
@@ -33,33 +34,29 @@ class RuntimePreflightTest {
         Path runc = Files.createFile(directory.resolve("runc"));
         Files.setPosixFilePermissions(runc, PosixFilePermissions.fromString("rwx------"));
         Files.createFile(directory.resolve("containerd"));
-        assertThat(fatal(RuntimePreflight.inDirectories(config(Optional.empty(), Optional.empty()), "::" + directory)))
+        assertThat(fatal(check(config(Optional.empty(), Optional.empty()), "::" + directory)))
                 .contains("containerd", "containerd-shim-runc-v2", "setsid")
                 .doesNotContain("runc");
-        assertThat(fatal(RuntimePreflight.inDirectories(
-                        config(Optional.of(Path.of("/run/other.sock")), Optional.empty()), directory.toString())))
+        assertThat(fatal(
+                        check(config(Optional.of(Path.of("/run/other.sock")), Optional.empty()), directory.toString())))
                 .doesNotContain("containerd", "runc");
     }
 
     @Test
     void missesCrunWhereItsContainersRun() throws IOException {
         ContainerdConfig config = config(Optional.empty(), Optional.empty());
-        assertThat(RuntimePreflight.inDirectories(config, ""))
-                .extracting(PreflightFinding::check)
-                .doesNotContain("crun");
+        assertThat(check(config, "")).extracting(PreflightFinding::check).doesNotContain("crun");
         Path container = Files.createDirectories(config.runtimeState().resolve("muster/c1"));
         Files.createFile(container.resolve("status"));
-        assertThat(RuntimePreflight.inDirectories(config, ""))
-                .extracting(PreflightFinding::check)
-                .contains("crun");
+        assertThat(check(config, "")).extracting(PreflightFinding::check).contains("crun");
     }
 
     @Test
     void missesAnInitForContainersOnlyWhereThereIsNone() {
-        assertThat(RuntimePreflight.inDirectories(config(Optional.empty(), Optional.empty()), ""))
+        assertThat(check(config(Optional.empty(), Optional.empty()), ""))
                 .extracting(PreflightFinding::check)
                 .contains("init");
-        assertThat(RuntimePreflight.inDirectories(config(Optional.empty(), Optional.of(Path.of("/tini"))), ""))
+        assertThat(check(config(Optional.empty(), Optional.of(Path.of("/tini"))), ""))
                 .extracting(PreflightFinding::check)
                 .doesNotContain("init");
     }
@@ -67,13 +64,17 @@ class RuntimePreflightTest {
     @Test
     void missesCtrAlsoWithAnExternalContainerd() throws IOException {
         var config = config(Optional.of(Path.of("/run/other.sock")), Optional.empty());
-        assertThat(RuntimePreflight.inDirectories(config, directory.toString()))
+        assertThat(check(config, directory.toString()))
                 .extracting(PreflightFinding::check)
                 .contains("ctr");
         Path ctr = Files.createFile(directory.resolve("ctr"));
         Files.setPosixFilePermissions(ctr, PosixFilePermissions.fromString("rwx------"));
-        assertThat(RuntimePreflight.inDirectories(config, directory.toString()))
+        assertThat(check(config, directory.toString()))
                 .extracting(PreflightFinding::check)
                 .doesNotContain("ctr");
+    }
+
+    private static List<PreflightFinding> check(ContainerdConfig config, String path) {
+        return RuntimePreflight.check(config, new SearchPath(path));
     }
 }

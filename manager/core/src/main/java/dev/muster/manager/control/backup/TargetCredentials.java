@@ -35,7 +35,7 @@ public final class TargetCredentials {
     /** Throws {@link ControlFailure}, whose message quotes nothing of the text. */
     public static Map<String, String> parse(ByteString saved) {
         if (saved.size() > MAX_BYTES) {
-            throw ControlFailure.invalid("the credentials are larger than 16 KiB: they must be lines KEY=VALUE");
+            throw ControlFailure.invalid("the credentials are larger than 16 kB: they must be lines KEY=VALUE");
         }
         var variables = new TreeMap<String, String>();
         var lines = decoded(saved).lines().map(String::strip).toList();

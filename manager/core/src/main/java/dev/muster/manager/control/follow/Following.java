@@ -10,6 +10,7 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.UnfollowStackRequest;
 import dev.muster.api.UnfollowStackResponse;
+import dev.muster.host.SizeText;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Redaction;
@@ -97,8 +98,7 @@ public final class Following {
                     "name the stack file by its path in the repository, as in -c deploy/stack.yml");
         }
         if (request.getSerializedSize() > StackTexts.MAX_BYTES) {
-            throw ControlFailure.invalid(
-                    "the variables and names have more than " + StackTexts.MAX_BYTES / 1024 + " KB");
+            throw ControlFailure.invalid("the variables and names have more than " + SizeText.of(StackTexts.MAX_BYTES));
         }
         if (FollowedStacks.all(state).size() >= MAX_STACKS
                 && FollowedStacks.named(state, request.getName()).isEmpty()) {

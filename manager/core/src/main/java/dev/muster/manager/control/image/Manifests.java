@@ -110,7 +110,7 @@ record Manifests(SharedImage image, Map<Blob, ByteString> documents) {
 
     private static ObjectNode config(ByteString bytes) {
         if (bytes.size() > MAX_CONFIG_BYTES) {
-            throw ControlFailure.invalid("the image's configuration is larger than 1 MiB");
+            throw ControlFailure.invalid("the image's configuration is larger than 1 MB");
         }
         try {
             if (JSON.readTree(bytes.toStringUtf8()) instanceof ObjectNode config) {

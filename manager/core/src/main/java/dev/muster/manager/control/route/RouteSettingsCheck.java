@@ -32,7 +32,7 @@ public final class RouteSettingsCheck {
 
     /** The settings as they are stored. Throws {@link ControlFailure}. */
     public static RouteSettings checked(ClusterState state, RouteSettings wanted, Instant now) {
-        require(wanted.getSerializedSize() <= MAX_BYTES, "the settings of routes may take at most 64 KiB");
+        require(wanted.getSerializedSize() <= MAX_BYTES, "the settings of routes may take at most 64 kB");
         wanted.getConstraintsList()
                 .forEach(constraint -> refuse("--route-constraint", ConstraintSyntax.problem(constraint)));
         checkAcme(state, wanted.getAcme());

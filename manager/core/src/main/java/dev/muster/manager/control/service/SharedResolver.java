@@ -2,11 +2,13 @@ package dev.muster.manager.control.service;
 
 import dev.muster.api.ImageReference;
 import dev.muster.api.LetterCase;
-import dev.muster.api.RoughDuration;
 import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
 import dev.muster.api.Timestamps;
 import dev.muster.api.TrustRule;
+import dev.muster.host.DurationText;
+import dev.muster.manager.control.service.ImageResolver.Resolution;
+import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.SharedImages;
@@ -56,7 +58,7 @@ public record SharedResolver(ImageResolver registries, ClusterStates states, Ins
                 .filter(shared -> shared.getDigest().equals(image.getId()))
                 .map(SharedName::getSharedAt)
                 .orElse(image.getMeta().getCreatedAt());
-        var age = RoughDuration.words(Duration.between(Timestamps.instant(sharedAt), clock.instant()));
+        var age = DurationText.rough(Duration.between(Timestamps.instant(sharedAt), clock.instant()));
         var note = "image " + name + " was shared with the cluster " + LetterCase.lower(age)
                 + " ago, so no registry was asked.";
         if (image.getHoldersList().stream().noneMatch(id -> state.managers().containsKey(id))) {

@@ -4,6 +4,7 @@ import dev.muster.api.Node;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.host.SizeText;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.StateBounds;
@@ -22,8 +23,6 @@ final class TaskLimit {
 
     /** The daemon's smallest default heap. Assumed for managers of older versions, which do not report theirs. */
     private static final long MIN_HEAP_BYTES = 512L * 1024 * 1024;
-
-    private static final long MEGABYTE = 1024 * 1024;
 
     private TaskLimit() {}
 
@@ -57,7 +56,7 @@ final class TaskLimit {
             throw ControlFailure.invalid(wanted + " tasks are more than this cluster can hold: at most " + free
                     + " for this service" + (others == 0 ? "" : ", as others have " + others) + ". Manager "
                     + smallest.map(node -> node.getDescription().getHostname()).orElse("") + " may use "
-                    + heap / MEGABYTE + " MB of memory: a larger MUSTER_HEAP for managers gives room for more");
+                    + SizeText.of(heap) + " of memory: a larger MUSTER_HEAP for managers gives room for more");
         }
     }
 

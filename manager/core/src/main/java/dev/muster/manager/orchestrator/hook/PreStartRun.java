@@ -12,6 +12,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
+import dev.muster.host.DurationText;
 import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;
@@ -22,7 +23,6 @@ import dev.muster.manager.revision.PreStarts;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.label.AutoscaleSpec;
 import java.time.Instant;
 import java.util.Comparator;
@@ -130,7 +130,7 @@ final class PreStartRun {
                 task,
                 Explained.of(
                         Code.PRE_START_FAILED,
-                        "it did not " + (started ? "end" : "start") + " within " + GoDuration.format(limit)
+                        "it did not " + (started ? "end" : "start") + " within " + DurationText.compact(limit)
                                 + (error.isEmpty() ? "" : ": " + error)));
     }
 

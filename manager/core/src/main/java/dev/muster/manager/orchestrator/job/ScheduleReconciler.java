@@ -8,6 +8,7 @@ import dev.muster.api.Service;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.host.DurationText;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.NewTasks;
@@ -15,7 +16,6 @@ import dev.muster.manager.schedule.ScheduledJobs;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
-import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.label.ScheduleOptions;
 import java.time.Duration;
 import java.time.Instant;
@@ -116,7 +116,8 @@ public final class ScheduleReconciler implements ControlLoop {
         var next = job.toBuilder();
         if (outcome == null) {
             var timeout = ScheduleOptions.of(job.getSpec()).timeout().orElseThrow();
-            ScheduledJobs.end(next, JobRun.Result.TIMED_OUT, "not complete after " + GoDuration.format(timeout), now);
+            ScheduledJobs.end(
+                    next, JobRun.Result.TIMED_OUT, "not complete after " + DurationText.compact(timeout), now);
         } else {
             ScheduledJobs.status(next).getCurrentBuilder().setFailedTask(outcome.failedTask());
             var result = outcome.failure().isEmpty() ? JobRun.Result.COMPLETE : JobRun.Result.FAILED;
@@ -143,7 +144,7 @@ public final class ScheduleReconciler implements ControlLoop {
         var next = job.toBuilder();
         long last = job.getJobStatus().getIteration();
         if (first.isAfter(now)) {
-            var why = "the managers could not start it within " + GoDuration.format(options.late());
+            var why = "the managers could not start it within " + DurationText.compact(options.late());
             skip(next, planned, JobRun.Result.MISSED, why, changes);
         } else if (!due.isAfter(now) && !JobRuns.isIdle(job) && !options.replaces()) {
             skip(next, due, JobRun.Result.SKIPPED, "run " + last + " has not ended", changes);

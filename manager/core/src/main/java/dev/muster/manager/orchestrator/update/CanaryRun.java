@@ -12,6 +12,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateStatus;
+import dev.muster.host.DurationText;
 import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.NewTasks;
@@ -22,7 +23,6 @@ import dev.muster.manager.revision.Rejections;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.label.CanarySpec;
 import dev.muster.stack.label.RouteLabels;
 import java.time.Duration;
@@ -198,9 +198,9 @@ final class CanaryRun {
             return report("canaries wait for promotion: they have had fewer than " + MIN_REQUESTS
                     + " requests, too few to judge them");
         }
-        var reason =
-                "no fault for " + GoDuration.format(Duration.between(since, now).truncatedTo(ChronoUnit.SECONDS))
-                        + (routed ? "; " + comparison() : "");
+        var reason = "no fault for "
+                + DurationText.compact(Duration.between(since, now).truncatedTo(ChronoUnit.SECONDS))
+                + (routed ? "; " + comparison() : "");
         return Decision.propose(
                 changes.update(CanaryTrial.promoted(service, now)).automatic("PromoteService", service, reason));
     }

@@ -1,5 +1,6 @@
 package dev.muster.manager.raft.disk;
 
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -52,8 +53,8 @@ public final class GroupDirectories {
 
     /** Puts Ratis' renames on the disk: of term and vote, of the members, and of the directory of snapshots. */
     public static void sync(Path group) throws IOException {
-        PrivateFiles.sync(log(group));
-        PrivateFiles.sync(group);
+        AtomicFiles.sync(log(group));
+        AtomicFiles.sync(group);
     }
 
     /** Deletes what other epochs have left, and the temporary group "rehearsal" of earlier versions. */

@@ -1,6 +1,6 @@
 /**
  * Where a Raft member's files are ({@link GroupDirectories}), and how they are written durably and for their owner only
- * ({@link PrivateFiles}).
+ * ({@link AtomicFiles}).
  *
  * <p>May depend on Ratis only.
  */

@@ -2,7 +2,7 @@ package dev.muster.manager.raft.ratis;
 
 import static java.lang.System.Logger.Level.WARNING;
 
-import dev.muster.manager.raft.disk.PrivateFiles;
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -53,7 +53,7 @@ public final class KeptMembers {
             return true;
         }
         try {
-            PrivateFiles.replace(file, members.toByteArray());
+            AtomicFiles.replace(file, members.toByteArray());
             unwritten = null;
             return true;
         } catch (IOException e) {

@@ -2,8 +2,8 @@ package dev.muster.manager.raft.ratis;
 
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.muster.host.AtomicFiles;
 import dev.muster.manager.raft.disk.GroupDirectories;
-import dev.muster.manager.raft.disk.PrivateFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -48,13 +48,13 @@ public final class RaftMeta {
         var vote = log.resolve(VOTE);
         if (Files.exists(vote) && !isWholeVote(vote)) {
             long term = Math.max(lastTerm(group), snapshotTerm) + TERMS_ABOVE;
-            PrivateFiles.replace(vote, ("term=" + term + "\nvotedFor=" + self + "\n").getBytes(StandardCharsets.UTF_8));
+            AtomicFiles.replace(vote, ("term=" + term + "\nvotedFor=" + self + "\n").getBytes(StandardCharsets.UTF_8));
             LOG.log(WARNING, "{0} was lost on a full disk; this member goes on in term {1}", vote, Long.toString(term));
         }
         var members = log.resolve(MEMBERS);
         var kept = new KeptMembers(group).read();
         if (Files.exists(members) && KeptMembers.readWhole(members).isEmpty() && kept.isPresent()) {
-            PrivateFiles.replace(members, kept.get());
+            AtomicFiles.replace(members, kept.get());
             LOG.log(WARNING, "{0} was lost on a full disk; it is restored from the stored copy", members);
         }
     }

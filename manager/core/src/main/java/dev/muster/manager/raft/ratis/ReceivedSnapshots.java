@@ -1,7 +1,7 @@
 package dev.muster.manager.raft.ratis;
 
+import dev.muster.host.AtomicFiles;
 import dev.muster.manager.raft.disk.GroupDirectories;
-import dev.muster.manager.raft.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ public final class ReceivedSnapshots {
     public static void sync(Path group) throws IOException {
         try (var paths = Files.walk(transfers(group))) {
             for (var path : paths.toList()) {
-                PrivateFiles.sync(path);
+                AtomicFiles.sync(path);
             }
         }
     }
@@ -50,7 +50,7 @@ public final class ReceivedSnapshots {
             if (Files.exists(snapshots)) {
                 GroupDirectories.delete(former);
             } else {
-                PrivateFiles.move(former, snapshots);
+                AtomicFiles.move(former, snapshots);
             }
         }
         discard(group);
@@ -65,7 +65,7 @@ public final class ReceivedSnapshots {
         var segments = Files.isDirectory(log) ? GroupDirectories.segments(log) : List.<LogSegmentPath>of();
         if (!segments.isEmpty() && lastIndex(segments.getLast()) < snapshotIndex) {
             for (var segment : segments) {
-                PrivateFiles.delete(segment.getPath());
+                AtomicFiles.delete(segment.getPath());
             }
         }
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Duration;
 import com.google.protobuf.ProtocolMessageEnum;
 import dev.muster.api.Durations;
+import dev.muster.host.DurationText;
 import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.NanoCpus;
@@ -30,7 +31,7 @@ record Format(Function<Object, String> show, Function<String, Object> parse, Lis
     static final Format BYTES =
             free(bytes -> ByteSize.format((Long) bytes), ByteSize::parse).expecting("a size, such as 512M or 2G");
     static final Format TIME = free(
-                    time -> GoDuration.format(Durations.duration((Duration) time)),
+                    time -> DurationText.compact(Durations.duration((Duration) time)),
                     text -> Durations.of(GoDuration.parse(text)))
             .expecting("a time with its unit, such as 10s or 1m30s");
     static final Format WORDS = free(

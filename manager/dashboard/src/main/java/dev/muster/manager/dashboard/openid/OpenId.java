@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.openid;
 
-import dev.muster.dial.HttpProxy;
+import dev.muster.dial.Proxies;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.session.GroupRoles;
 import dev.muster.rpc.UserRole;
@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.BinaryOperator;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -54,7 +53,7 @@ public final class OpenId {
             List<String> scopes,
             String claim,
             GroupRoles roles,
-            Function<URI, Optional<HttpProxy>> proxies) {}
+            Proxies proxies) {}
 
     /** A person whom the provider has authenticated. */
     public record Person(String name, UserRole role) {}

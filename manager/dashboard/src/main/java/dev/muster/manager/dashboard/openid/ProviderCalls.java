@@ -8,7 +8,6 @@ import dev.muster.dial.HttpDialer;
 import dev.muster.dial.HttpProxy;
 import dev.muster.http.HttpFailure;
 import java.io.IOException;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -180,9 +179,7 @@ final class ProviderCalls {
     private HttpResponse<String> send(HttpRequest.Builder request) {
         URI address = request.build().uri();
         Optional<HttpProxy> proxy = proxyTo(address);
-        proxy.ifPresent(one -> one.authorize(request));
-        var selector = proxy.map(one -> ProxySelector.of(one.address())).orElseGet(ProxySelector::getDefault);
-        try (var client = HttpDialer.withHostAuthorities(TIMEOUT, selector)) {
+        try (var client = HttpDialer.withHostAuthorities(TIMEOUT, _ -> proxy)) {
             return client.send(
                     address,
                     request.timeout(TIMEOUT).header("Accept", "application/json"),
@@ -199,7 +196,7 @@ final class ProviderCalls {
 
     private Optional<HttpProxy> proxyTo(URI address) {
         try {
-            return settings.proxies().apply(address);
+            return settings.proxies().to(address);
         } catch (IllegalArgumentException e) {
             throw broken(String.valueOf(e.getMessage()));
         }

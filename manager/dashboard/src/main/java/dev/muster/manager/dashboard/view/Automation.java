@@ -5,6 +5,7 @@ import dev.muster.api.JobRuns;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceTraffic;
+import dev.muster.host.DurationText;
 import dev.muster.manager.health.UpdateTexts;
 import dev.muster.manager.placement.RebalanceRule;
 import dev.muster.manager.text.Age;
@@ -48,7 +49,7 @@ public record Automation(
                                 .of(spec)
                                 .map(follow -> Images.name(
                                                 spec.getTask().getContainer().getImage()) + ", checked every "
-                                        + Words.duration(follow.interval()))
+                                        + DurationText.exact(follow.interval()))
                                 .orElse(""))
                 .add("Rebalancing", rebalancing(model, service));
         return new Automation(

@@ -9,6 +9,7 @@ import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.host.DurationText;
 import dev.muster.manager.health.UpdateTexts;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
@@ -109,7 +110,7 @@ public record CanaryView(
         }
         return "All new connections go to the new tasks. The old tasks "
                 + settings.keep()
-                        .map(time -> "stay for " + Words.duration(time) + ", for a rollback.")
+                        .map(time -> "stay for " + DurationText.exact(time) + ", for a rollback.")
                         .orElse("stop.");
     }
 }

@@ -3,9 +3,9 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.ClusterName;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.ExternalCa;
+import dev.muster.host.DurationText;
 import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.text.Words;
-import dev.muster.stack.grammar.GoDuration;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -29,8 +29,8 @@ public record ClusterSettingsView(
         return new ClusterSettingsView(
                 ClusterName.of(spec),
                 spec.hasTaskHistoryLimit() ? spec.getTaskHistoryLimit() : TASK_HISTORY,
-                Words.shortDuration(GoDuration.format(ClusterSettings.heartbeatPeriod(spec))),
-                Words.shortDuration(GoDuration.format(ClusterSettings.certificateLifetime(spec))),
+                Words.shortDuration(DurationText.compact(ClusterSettings.heartbeatPeriod(spec))),
+                Words.shortDuration(DurationText.compact(ClusterSettings.certificateLifetime(spec))),
                 spec.getSnapshotInterval() == 0 ? ClusterSettings.SNAPSHOT_INTERVAL : spec.getSnapshotInterval(),
                 spec.getKeepOldSnapshots(),
                 spec.getAutolock(),

@@ -6,6 +6,7 @@ import dev.muster.api.NodeItem;
 import dev.muster.api.NodeItems;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Timestamps;
+import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.health.Mark;
 import dev.muster.manager.text.Age;
@@ -38,7 +39,7 @@ public record ContentsView(List<Fact> totals, Age measured, Table containers, Ta
                 .add("containers", total(contents.getContainers()) + ", without images and volumes")
                 .add("images", total(contents.getImages()) + ", shared layers counted once")
                 .add("volumes", total(contents.getVolumes()))
-                .add("free on the disk", Words.bytes(contents.getFreeBytes()));
+                .add("free on the disk", SizeText.of(contents.getFreeBytes()));
         var tables = new Tables(contents.getItemsList(), LetterCase.lower(filter.strip()), now);
         return new ContentsView(
                 totals.list(),
@@ -49,15 +50,11 @@ public record ContentsView(List<Fact> totals, Age measured, Table containers, Ta
     }
 
     private static String total(NodeContents.Total total) {
-        return total.getCount() + " with " + space(total.getBytes());
-    }
-
-    static String space(long bytes) {
-        return bytes == 0 ? "0 bytes" : Words.bytes(bytes);
+        return total.getCount() + " with " + SizeText.of(total.getBytes());
     }
 
     static String size(NodeItem item) {
-        return item.hasBytes() ? Words.bytes(item.getBytes()) : "unknown";
+        return item.hasBytes() ? SizeText.of(item.getBytes()) : "unknown";
     }
 
     private record Tables(List<NodeItem> items, String filter, Instant now) {

@@ -4,6 +4,8 @@ import dev.muster.api.Cluster;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Node;
 import dev.muster.api.Reachability;
+import dev.muster.host.DurationText;
+import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.health.Mark;
 import dev.muster.manager.health.NodeHealth;
@@ -124,12 +126,12 @@ public record HealthView(
     }
 
     private static Size size(ClusterState state) {
-        String takes = "The state takes " + Words.bytes(state.heapBytes());
+        String takes = "The state takes " + SizeText.of(state.heapBytes());
         var limit = StateBounds.limit(state);
         if (limit.isEmpty()) {
             return new Size(Mark.OK, takes + ".");
         }
-        String text = takes + " of the " + Words.bytes(limit.getAsLong()) + " that the managers can hold.";
+        String text = takes + " of the " + SizeText.of(limit.getAsLong()) + " that the managers can hold.";
         return StateBounds.room(state) > limit.getAsLong() / NEARLY_FULL
                 ? new Size(Mark.OK, text)
                 : new Size(
@@ -197,11 +199,13 @@ public record HealthView(
                         "managers locked",
                         settings.autolock() ? "yes: after a restart a manager needs the unlock key" : "no"),
                 new Fact("history", settings.history() + " ended tasks of each slot"),
-                new Fact("nodes report", "every " + Words.duration(ClusterSettings.heartbeatPeriod(cluster.getSpec()))),
+                new Fact(
+                        "nodes report",
+                        "every " + DurationText.exact(ClusterSettings.heartbeatPeriod(cluster.getSpec()))),
                 new Fact(
                         "certificates",
                         "of nodes are valid for "
-                                + Words.duration(ClusterSettings.certificateLifetime(cluster.getSpec()))),
+                                + DurationText.exact(ClusterSettings.certificateLifetime(cluster.getSpec()))),
                 new Fact("snapshots", "every " + settings.interval() + " log entries"),
                 new Fact(
                         "backup target",

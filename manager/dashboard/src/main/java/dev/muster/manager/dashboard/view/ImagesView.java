@@ -4,6 +4,7 @@ import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.ImageReference;
 import dev.muster.api.SharedImage;
 import dev.muster.api.Timestamps;
+import dev.muster.host.SizeText;
 import dev.muster.manager.health.Mark;
 import dev.muster.manager.images.ImageReconciler;
 import dev.muster.manager.state.ImageHealth;
@@ -72,7 +73,7 @@ public record ImagesView(Summary summary, List<Problem> problems, boolean isEmpt
         return new Summary(
                 few == 0 ? Mark.OK : Mark.WARN,
                 "The cluster has " + Words.count(rows.size(), "shared image", "shared images") + ", "
-                        + Words.bytes(ImageHealth.bytes(SharedImages.all(model.state()))) + " in all.",
+                        + SizeText.of(ImageHealth.bytes(SharedImages.all(model.state()))) + " in all.",
                 few == 0 ? "" : Words.count(few, "has", "have") + " too few copies.",
                 "images");
     }
@@ -88,7 +89,7 @@ public record ImagesView(Summary summary, List<Problem> problems, boolean isEmpt
                                 model.age(name.getSharedAt()),
                                 name.getSharedBy()))
                         .toList(),
-                Words.bytes(ImageHealth.bytes(List.of(image))),
+                SizeText.of(ImageHealth.bytes(List.of(image))),
                 Words.join(image.getPlatformsList(), platform -> platform.getOs() + "/" + platform.getArchitecture()),
                 model.age(image.getMeta().getCreatedAt()),
                 mark(health),

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Node;
 import dev.muster.api.NodeUsage;
+import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.ChartLines.Value;
 import dev.muster.manager.dashboard.view.UsageCharts.Chart;
 import dev.muster.manager.dashboard.view.UsageCharts.Line;
@@ -33,8 +34,8 @@ record NodeCharts(List<Point> points, Instant now) {
         var charts = new NodeCharts(points, model.now());
         return List.of(
                 charts.chart("CPU", Point::cpuPercent, percent, value -> 100 * value / percent + " %"),
-                charts.chart("Memory", Point::memoryBytes, has.getMemoryBytes(), Words::bytes),
-                charts.chart("Disk", Point::diskBytes, disk, Words::bytes));
+                charts.chart("Memory", Point::memoryBytes, has.getMemoryBytes(), SizeText::of),
+                charts.chart("Disk", Point::diskBytes, disk, SizeText::of));
     }
 
     private Chart chart(String title, ToLongFunction<Point> value, long total, LongFunction<String> unit) {

@@ -8,6 +8,7 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.TaskStates;
+import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.health.Mark;
 import dev.muster.manager.health.NodeHealth;
@@ -162,8 +163,8 @@ public record NodeView(
         return List.of(
                 new Resource("CPU", meter.cpu(), cpus(load.nanoCpus()), cpus(has.getNanoCpus())),
                 new Resource(
-                        "Memory", meter.memory(), Words.bytes(load.memoryBytes()), Words.bytes(has.getMemoryBytes())),
-                new Resource("Disk", meter.disk(), "", disk == 0 ? "" : Words.bytes(disk << 20)));
+                        "Memory", meter.memory(), SizeText.of(load.memoryBytes()), SizeText.of(has.getMemoryBytes())),
+                new Resource("Disk", meter.disk(), "", disk == 0 ? "" : SizeText.of(disk << 20)));
     }
 
     private static String cpus(long nanos) {

@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
+import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.text.Age;
-import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,7 +131,7 @@ public record PayloadView(
                 .collect(Collectors.joining(", "));
         return new Facts()
                 .add("id", payload.id())
-                .add("size", config ? Words.bytes(payload.data().size()) : "")
+                .add("size", config ? SizeText.of(payload.data().size()) : "")
                 .add("content", config && text.isEmpty() ? "no text" : "")
                 .add("stack", Stacks.of(payload.annotations()))
                 .add("labels", labels)

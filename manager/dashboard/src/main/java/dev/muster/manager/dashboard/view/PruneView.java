@@ -5,6 +5,7 @@ import dev.muster.api.NodeItem;
 import dev.muster.api.NodeItems;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.PrunePlan;
+import dev.muster.host.SizeText;
 import dev.muster.manager.health.Mark;
 import dev.muster.manager.text.Words;
 import java.util.List;
@@ -24,7 +25,7 @@ public record PruneView(String title, String note, List<Row> rows) {
         }
         return new PruneView(
                 "Remove " + Words.count(plan.getItemsCount(), "item", "items") + " from " + host + "?",
-                "This frees about " + ContentsView.space(plan.getBytes()) + "." + shared(plan.getItemsList())
+                "This frees about " + SizeText.of(plan.getBytes()) + "." + shared(plan.getItemsList())
                         + " What comes into use meanwhile is skipped."
                         + (plan.getMore() > 0 ? " Clean up again for " + plan.getMore() + " more." : ""),
                 plan.getItemsList().stream()
@@ -35,7 +36,7 @@ public record PruneView(String title, String note, List<Row> rows) {
     public static PruneView of(String host, PruneNodeResponse result) {
         return new PruneView(
                 Words.count(result.getRemovedCount(), "item is", "items are") + " removed from " + host + ".",
-                "This has freed " + ContentsView.space(result.getBytes()) + "." + shared(result.getRemovedList())
+                "This has freed " + SizeText.of(result.getBytes()) + "." + shared(result.getRemovedList())
                         + (result.getSkippedCount() > 0
                                 ? " " + Words.count(result.getSkippedCount(), "item was", "items were") + " skipped."
                                 : ""),

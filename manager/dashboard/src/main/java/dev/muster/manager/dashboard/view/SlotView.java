@@ -5,12 +5,12 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.host.SizeText;
 import dev.muster.manager.health.Cause;
 import dev.muster.manager.health.ExitTexts;
 import dev.muster.manager.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Age;
-import dev.muster.manager.text.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -109,7 +109,7 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
                 TaskView.ownAddress(state, task),
                 model.age(status.getTimestamp()),
                 usage.map(use -> use.cpuPercent() + " %").orElse("–"),
-                usage.map(use -> Words.bytes(use.memoryBytes())).orElse("–"));
+                usage.map(use -> SizeText.of(use.memoryBytes())).orElse("–"));
     }
 
     /** The dot for a task, given its predecessors. A task that keeps restarting is shown as failed, not as starting. */

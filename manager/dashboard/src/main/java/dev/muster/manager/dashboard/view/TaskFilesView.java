@@ -5,7 +5,6 @@ import dev.muster.api.TaskFile;
 import dev.muster.api.TaskFileRequest;
 import dev.muster.manager.health.Mark;
 import dev.muster.manager.state.SlotNames;
-import dev.muster.manager.text.Words;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -90,10 +89,6 @@ public record TaskFilesView(Summary summary, String task, String name, String pa
                     .append(letters.charAt(bits & 1));
         }
         return text.toString();
-    }
-
-    public static String size(long bytes) {
-        return bytes == 0 ? "0 bytes" : Words.bytes(bytes);
     }
 
     private static String encoded(String path) {

@@ -10,6 +10,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateStatus;
+import dev.muster.host.DurationText;
 import dev.muster.manager.health.Mark;
 import dev.muster.manager.health.UpdateTexts;
 import dev.muster.manager.revision.Dirtiness;
@@ -137,7 +138,7 @@ public record UpdateView(
                     case 1 -> "One slot at a time";
                     default -> config.getParallelism() + " slots at a time";
                 }
-                + (delay.isZero() ? "" : ", " + Words.duration(delay) + " apart");
+                + (delay.isZero() ? "" : ", " + DurationText.exact(delay) + " apart");
         String order = config.getOrder() == UpdateConfig.Order.START_FIRST
                 ? ". Each new task runs before the old one stops"
                 : "";

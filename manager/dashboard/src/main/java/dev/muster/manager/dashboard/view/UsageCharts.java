@@ -2,8 +2,8 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.host.SizeText;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.text.Words;
 import dev.muster.manager.usage.ClusterUsage.TaskPoint;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,7 +72,7 @@ public record UsageCharts(List<Chart> charts, int left) {
                                 model.now(),
                                 TaskPoint::memoryBytes,
                                 limits.getMemoryBytes(),
-                                Words::bytes)),
+                                SizeText::of)),
                 all.size() - drawn.size());
     }
 

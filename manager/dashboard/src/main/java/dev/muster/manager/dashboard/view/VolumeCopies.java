@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
+import dev.muster.host.SizeText;
 import dev.muster.manager.health.Mark;
 import dev.muster.manager.health.StorageHealth;
 import dev.muster.manager.placement.NewestCopy;
@@ -83,7 +84,7 @@ public record VolumeCopies(
                 volume.getPolicy().getSchedule(),
                 volume.getPolicy().getLive(),
                 volume.getBackupsList().reversed().stream()
-                        .map(one -> new Backup(model.age(one.getAt()), one.getNode(), Words.bytes(one.getBytes())))
+                        .map(one -> new Backup(model.age(one.getAt()), one.getNode(), SizeText.of(one.getBytes())))
                         .toList(),
                 Standby.of(model, volume),
                 Operations.all(state).reversed().stream()

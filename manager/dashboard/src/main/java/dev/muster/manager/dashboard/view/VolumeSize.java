@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.NodeVolume;
 import dev.muster.api.Timestamps;
+import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
@@ -28,7 +29,7 @@ public record VolumeSize(String sentence, List<Fact> facts) {
         return new VolumeSize(
                 name + " on " + host
                         + (volume.hasBytes()
-                                ? " has " + Words.bytes(volume.getBytes()) + "."
+                                ? " has " + SizeText.of(volume.getBytes()) + "."
                                 : " has more files than can be counted, or is not on the host's disk."),
                 facts);
     }

@@ -1,10 +1,11 @@
 package dev.muster.worker.agent;
 
+import dev.muster.host.Backoff;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** Pauses between attempts to reach a manager: 100 ms, doubling to 8 s, each shortened at random. Not thread-safe. */
-final class Backoff {
+final class ReconnectPauses {
     static final Duration FIRST = Duration.ofMillis(100);
     static final Duration MAX_DURATION = Duration.ofSeconds(8);
 
@@ -26,7 +27,7 @@ final class Backoff {
     private final RandomGenerator random;
     private Duration next = FIRST;
 
-    Backoff(RandomGenerator random) {
+    ReconnectPauses(RandomGenerator random) {
         this.random = random;
     }
 
@@ -42,7 +43,7 @@ final class Backoff {
     /** The next pause, limited to {@code longest}. Later pauses grow from the limited value. */
     Duration pause(Duration longest) {
         var full = Math.min(next.toNanos(), longest.toNanos());
-        next = Duration.ofNanos(Math.min(2 * full, longest.toNanos()));
+        next = new Backoff(FIRST, longest).next(Duration.ofNanos(full));
         return Duration.ofNanos(full / 2 + random.nextLong(full / 2 + 1));
     }
 

@@ -1,7 +1,7 @@
-package dev.muster.manager.raft.disk;
+package dev.muster.host;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,14 +14,17 @@ import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
 
-/** Files and directories that only their owner may read, replaced whole and durably. */
-public final class PrivateFiles {
+/** Replaces files in one step. What it creates, only the owner may read. One writer for each file. */
+public final class AtomicFiles {
+    /** Ends the name of a new content until it is complete. A crash may leave such a file. */
+    public static final String UNFINISHED = ".new";
+
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
     private static final FileAttribute<?> FILE = PosixFilePermissions.asFileAttribute(OWNER_ONLY);
     private static final FileAttribute<?> DIRECTORY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
-    private PrivateFiles() {}
+    private AtomicFiles() {}
 
     public static void createDirectories(Path directory) throws IOException {
         Files.createDirectories(directory, DIRECTORY);
@@ -35,21 +38,31 @@ public final class PrivateFiles {
 
     /** Replaces the file's content: after a crash it is the old or the new, never a mixture. */
     public static void replace(Path file, byte[] content) throws IOException {
-        var temporary = file.resolveSibling(file.getFileName() + ".new");
-        try (var channel = create(temporary)) {
-            var buffer = ByteBuffer.wrap(content);
-            while (buffer.hasRemaining()) {
-                channel.write(buffer);
-            }
-            channel.force(true);
-        }
-        move(temporary, file);
+        var beside = writeBeside(file, content);
+        sync(beside);
+        move(beside, file);
+    }
+
+    /** Readers see the old or the new content, but a loss of power may leave neither. It does not wait for the disk. */
+    public static void replaceWithoutSync(Path file, byte[] content) throws IOException {
+        rename(writeBeside(file, content), file);
+    }
+
+    private static Path writeBeside(Path file, byte[] content) throws IOException {
+        var beside = file.resolveSibling(file.getFileName() + UNFINISHED);
+        Files.deleteIfExists(beside);
+        return Files.write(Files.createFile(beside, FILE), content);
+    }
+
+    /** Gives a file or a directory another name in one step, in place of what has that name. */
+    public static void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Renames a file whose content is on the disk, and syncs the new name to the disk too. */
     public static void move(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        sync(Objects.requireNonNull(to.getParent()));
+        rename(from, to);
+        sync(Objects.requireNonNull(to.toAbsolutePath().getParent()));
     }
 
     public static void delete(Path file) throws IOException {
@@ -58,9 +71,9 @@ public final class PrivateFiles {
         }
     }
 
-    /** Puts a file's content, or the names in a directory, on the disk. */
+    /** Puts a file's content, or the names in a directory, on the disk. Unlike a FileChannel, it ignores interrupts. */
     public static void sync(Path path) throws IOException {
-        try (var channel = FileChannel.open(path, StandardOpenOption.READ)) {
+        try (var channel = AsynchronousFileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

@@ -1,0 +1,110 @@
+package dev.muster.host;
+
+import dev.muster.host.ProgramFailure.Kind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The programs that features of Muster need, each with the oldest version that works. */
+public enum Tool {
+    /** 2.6 has {@code fd-hard-limit}. */
+    HAPROXY("haproxy", "2.6", "routes", "-v"),
+    /** 0.14 has the repository format with compression. */
+    RESTIC("restic", "0.14", "backups", "version"),
+    /** 3.1 takes the path of a module from the environment, and compares times in nanoseconds. */
+    RSYNC("rsync", "3.1.3", "moves and standby copies of volumes", "--version"),
+    /** 1.28 has additional build contexts and cache mounts. */
+    BUILDAH("buildah", "1.28", "builds", "--version"),
+    /** 2.31 takes its configuration from the environment. */
+    GIT("git", "2.31", "followed stacks", "--version"),
+    /** Debian 12 has 4.9. */
+    LEGO("lego", "4.9", "certificates with DNS challenges", "--version");
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,6}(\\.\\d{1,6})+");
+
+    private final String program;
+    private final String least;
+    private final String purpose;
+    private final String versionArgument;
+
+    /**
+     * A program that was found.
+     *
+     * @param version such as {@code 2.6.12}; empty if the program does not tell, as builds from source may not
+     */
+    public record Installed(Path file, String version) {
+        /** A program that does not tell its version is taken for neither old nor new. */
+        public boolean isOlderThan(String other) {
+            return !version.isEmpty() && Arrays.compare(parts(version), parts(other)) < 0;
+        }
+
+        public boolean isAtLeast(String other) {
+            return !version.isEmpty() && !isOlderThan(other);
+        }
+
+        private static int[] parts(String version) {
+            return Stream.of(version.split("\\.", -1))
+                    .mapToInt(Integer::parseInt)
+                    .toArray();
+        }
+    }
+
+    Tool(String program, String least, String purpose, String versionArgument) {
+        this.program = program;
+        this.least = least;
+        this.purpose = purpose;
+        this.versionArgument = versionArgument;
+    }
+
+    public String program() {
+        return program;
+    }
+
+    /** What needs it, in the plural. */
+    public String purpose() {
+        return purpose;
+    }
+
+    /** Finds the program, and runs it to learn its version. */
+    public Optional<Installed> find(SearchPath path) {
+        return path.find(program).map(file -> new Installed(file, version(file, versionArgument)));
+    }
+
+    /** The first version number that a program prints; empty if there is none. */
+    public static String version(Path file, String argument) {
+        try {
+            var number = NUMBER.matcher(new Program(file.toString(), argument)
+                    .answer(TIMEOUT)
+                    .lines()
+                    .findFirst()
+                    .orElse(""));
+            return number.find() ? number.group() : "";
+        } catch (IOException _) {
+            return "";
+        }
+    }
+
+    /** What is wrong with a result of {@link #find}, and what to do; empty if the program is fine. */
+    public Optional<String> problem(Optional<Installed> found) {
+        if (found.isEmpty()) {
+            return Optional.of(program + " is not installed: apt install " + program);
+        }
+        return found.filter(installed -> installed.isOlderThan(least))
+                .map(installed -> program + " " + installed.version() + " is too old: " + purpose + " need " + least
+                        + " or later. Install a newer one, from your system's backports or into /usr/local/bin");
+    }
+
+    /** @throws ProgramFailure if the program is missing or too old */
+    public Installed require(SearchPath path) {
+        var found = find(path);
+        problem(found).ifPresent(problem -> {
+            throw new ProgramFailure(Kind.UNAVAILABLE, problem);
+        });
+        return found.orElseThrow();
+    }
+}
