@@ -42,6 +42,7 @@ public final class Program {
     private byte[] input = new byte[0];
     private OptionalInt user = OptionalInt.empty();
     private String hostname = "";
+    private final List<String> replacements = new ArrayList<>();
     private boolean confined;
     private boolean background;
     private boolean outlives;
@@ -115,6 +116,19 @@ public final class Program {
     /** Lets it see this name in place of the host's, unless it is empty. */
     public Program hostname(String other) {
         hostname = other;
+        return this;
+    }
+
+    /** Lets it see a file in place of one of the host. Needs root. */
+    public Program replaceFile(Path ofHost, Path replacement) {
+        replacements.addAll(List.of(
+                "unshare",
+                "--mount",
+                "sh",
+                "-c",
+                "mount --bind \"$0\" \"$1\" && shift && exec \"$@\"",
+                replacement.toString(),
+                ofHost.toString()));
         return this;
     }
 
@@ -286,6 +300,7 @@ public final class Program {
         if (background) {
             command.addAll(List.of("sh", "-c", IN_BACKGROUND, "sh"));
         }
+        command.addAll(replacements);
         command.addAll(limits);
         user.ifPresent(_ -> command.addAll(List.of("unshare", "--pid", "--kill-child")));
         if (confined) {

@@ -21,7 +21,9 @@ public enum Tool {
     BUILDAH("buildah", "1.28", "builds", "--version"),
     /** 2.31 takes its configuration from the environment. */
     GIT("git", "2.31", "followed stacks", "--version"),
-    /** Debian 12 has 4.9. */
+    /** 7.0 has the keys and options that git servers use today. */
+    SSH("ssh", "7.0", "followed stacks with SSH addresses", "-V"),
+    /** Debian 12 has 4.9. Version 5 has other commands, options and files. */
     LEGO("lego", "4.9", "certificates with DNS challenges", "--version");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -89,14 +91,25 @@ public enum Tool {
         }
     }
 
-    /** What is wrong with a result of {@link #find}, and what to do; empty if the program is fine. */
-    public Optional<String> problem(Optional<Installed> found) {
+    /** What is wrong with a result of {@link #find}: "not installed", "too old" or "too new". Empty if it is fine. */
+    public Optional<String> fault(Optional<Installed> found) {
         if (found.isEmpty()) {
-            return Optional.of(program + " is not installed: apt install " + program);
+            return Optional.of("not installed");
         }
-        return found.filter(installed -> installed.isOlderThan(least))
-                .map(installed -> program + " " + installed.version() + " is too old: " + purpose + " need " + least
-                        + " or later. Install a newer one, from your system's backports or into /usr/local/bin");
+        if (found.get().isOlderThan(least)) {
+            return Optional.of("too old");
+        }
+        return this == LEGO && found.get().isAtLeast("5") ? Optional.of("too new") : Optional.empty();
+    }
+
+    /** The fault as a sentence, with what to do. */
+    public Optional<String> problem(Optional<Installed> found) {
+        return fault(found)
+                .map(fault -> found.map(installed -> program + " " + installed.version() + " is " + fault + ": "
+                                + purpose + " need " + least + (this == LEGO ? " or a later version 4" : " or later")
+                                + ". Install one from your system's backports, or into /usr/local/bin")
+                        .orElse(program + " is " + fault + ": apt install "
+                                + (this == SSH ? "openssh-client" : program)));
     }
 
     /** @throws ProgramFailure if the program is missing or too old */

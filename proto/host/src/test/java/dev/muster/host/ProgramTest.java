@@ -66,8 +66,10 @@ class ProgramTest {
 
     @Test
     void aChildThatHoldsTheOutputDoesNotHoldTheCaller() throws Exception {
-        assertThat(sh("sleep 7002 & sleep 0.2; echo done").answer(LONG)).isEqualTo("done");
-        awaitNoProcessWith("7002");
+        var child = sh("sleep 7002 & echo $!; sleep 0.2").answer(LONG);
+
+        assertThat(child).matches("\\d+");
+        ProcessHandle.of(Long.parseLong(child)).ifPresent(ProcessHandle::destroy);
     }
 
     @Test

@@ -17,10 +17,10 @@ final class StackFollow {
 
     static Flags flags() {
         return new Flags()
-                .text("git", "url", "", "Address of the repository: https://HOST/PATH")
-                .text("branch", "Branch to follow, instead of the repository's default")
+                .text("git", "url", "", "Address of the repository: https://HOST/PATH or USER@HOST:PATH")
+                .text("branch", "Branch or tag to follow, instead of the repository's default")
                 .list("compose-file", 'c', "strings", "Stack file, as a path in the repository", _ -> {})
-                .text("credentials", "secret", "", "Secret with USER:TOKEN for the repository")
+                .text("credentials", "secret", "", "Secret with USER:TOKEN, or with an SSH key and the server's keys")
                 .list("env", 'e', "Variable for the stack files: NAME=VALUE, or NAME for its value here")
                 .bool("no-resolve-image", "Do not ask registries for digests")
                 .bool("prune", "Remove the stack's objects that the files no longer name, except volumes");

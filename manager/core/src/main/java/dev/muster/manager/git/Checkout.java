@@ -59,6 +59,12 @@ public final class Checkout implements FileReader {
         var header = new String(answer, 0, Math.min(answer.length, MAX_HEADER_BYTES), UTF_8);
         var blob = BLOB.matcher(header);
         if (blob.lookingAt()) {
+            var start = header.substring(blob.end());
+            if (start.startsWith("version https://git-lfs") || start.startsWith("\0GITCRYPT\0")) {
+                throw new GitFailure(
+                        ROOT.relativize(file) + " is stored with " + (start.startsWith("v") ? "Git LFS" : "git-crypt")
+                                + ", so the commit does not have its content: commit the file itself, or use an external secret or config");
+            }
             return Arrays.copyOfRange(
                     answer, blob.end(), blob.end() + (int) Math.min(Long.parseLong(blob.group(1)), max + 1L));
         }

@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Asks git servers. Blocks; any thread. Methods throw {@link GitFailure}.
@@ -20,29 +21,42 @@ public record Git(Map<String, String> environment, InstantSource clock, Duration
     /** Short, so that a server that hangs does not keep other repositories waiting. */
     private static final Duration HEAD_TIMEOUT = Duration.ofSeconds(30);
 
+    private static final int SHA1_DIGITS = 40;
     private static final int MAX_REFS_BYTES = 1 << 20;
 
     public Git(Map<String, String> environment, InstantSource clock) {
         this(environment, clock, Duration.ofMinutes(2), 64 << 20);
     }
 
-    /** The branch's newest commit. Fetches nothing. */
+    /** The commit of the branch or tag. Fetches nothing. */
     public String head(Remote remote) {
         try (var sandbox = new Sandbox(this, remote, Durations.min(timeout, HEAD_TIMEOUT))) {
-            return new String(sandbox.run("", MAX_REFS_BYTES, "ls-remote", "--", remote.url(), remote.ref()), UTF_8)
-                    .lines()
-                    .filter(line -> line.matches("\\p{XDigit}{40,64}\t" + Pattern.quote(remote.ref())))
-                    .map(line -> line.substring(0, line.indexOf('\t')))
-                    .findFirst()
-                    .orElseThrow(() -> new GitFailure(
-                            remote.url() + " has no " + remote.branchInWords() + ": name another with --branch"));
+            return find(sandbox, remote).commit();
         }
     }
 
-    /** Fetches the branch's newest commit, without history or submodules. It is removed when the reader returns. */
+    private record Head(String ref, String commit) {}
+
+    private static Head find(Sandbox sandbox, Remote remote) {
+        var arguments = Stream.concat(Stream.of("ls-remote", "--", remote.url()), remote.refs().stream());
+        var lines = new String(sandbox.run("", MAX_REFS_BYTES, arguments.toArray(String[]::new)), UTF_8)
+                .lines()
+                .toList();
+        return remote.refs().stream()
+                .flatMap(ref -> lines.stream()
+                        .filter(line -> line.matches("\\p{XDigit}{40,64}\t" + Pattern.quote(ref)))
+                        .map(line -> new Head(ref.replace("^{}", ""), line.substring(0, line.indexOf('\t')))))
+                .findFirst()
+                .orElseThrow(() -> new GitFailure(
+                        remote.url() + " has no " + remote.branchInWords() + ": name another with --branch"));
+    }
+
+    /** Fetches the commit of the branch or tag, without history or submodules. It is removed when the reader returns. */
     public <T> T read(Remote remote, Function<Checkout, T> reader) {
         try (var sandbox = new Sandbox(this, remote, timeout)) {
-            sandbox.run("", 0, "init", "--quiet", "--bare", "--template=");
+            var head = find(sandbox, remote);
+            var format = head.commit().length() == SHA1_DIGITS ? "sha1" : "sha256";
+            sandbox.run("", 0, "init", "--quiet", "--bare", "--template=", "--object-format=" + format);
             sandbox.run(
                     "",
                     0,
@@ -53,7 +67,7 @@ public record Git(Map<String, String> environment, InstantSource clock, Duration
                     "--no-auto-gc",
                     "--",
                     remote.url(),
-                    remote.ref());
+                    head.ref());
             var commit = sandbox.run("", MAX_REFS_BYTES, "rev-parse", "--verify", "FETCH_HEAD^{commit}");
             return reader.apply(new Checkout(sandbox, new String(commit, UTF_8).strip()));
         }

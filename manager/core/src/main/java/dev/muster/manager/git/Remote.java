@@ -2,16 +2,20 @@ package dev.muster.manager.git;
 
 import java.net.URL;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A branch on a server, with the credentials for it. Immutable. */
+/** A branch or a tag on a server, with the credentials for it. Immutable. */
 public final class Remote {
     private static final int MAX_LENGTH = 4096;
-    private static final Pattern URL =
-            Pattern.compile("((https?|git)://(?:\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])(?::\\d{1,5})?)/[\\w.~%+@/-]*");
-    private static final Pattern WITH_USER = Pattern.compile("https?://[^/]*@");
+    private static final String HOST = "(?:\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])";
+    private static final String PATH = "[\\w.~%+@/-]*";
+    private static final Pattern URL = Pattern.compile("((https?|git)://" + HOST + "(?::\\d{1,5})?)/" + PATH);
+    private static final Pattern SSH_URL = Pattern.compile(
+            "ssh://(\\w[\\w.-]*@)?" + HOST + "(:\\d{1,5})?/" + PATH + "|\\w[\\w.-]*@" + HOST + ":[\\w.~/]" + PATH);
+    private static final Pattern WITH_USER = Pattern.compile("https?://[^/]*@|ssh://[^/]*:[^/]*@");
 
     /** The rules of git-check-ref-format(1). */
     private static final Pattern NOT_IN_BRANCH =
@@ -23,35 +27,37 @@ public final class Remote {
     private final String branch;
     private final String user;
     private final String password;
+    private final Optional<SshLogin> ssh;
 
     /**
-     * @param branch empty for the repository's default
-     * @param credentials {@code USER:TOKEN}, or only a token
+     * @param branch or a tag; empty for the repository's default
+     * @param credentials {@code USER:TOKEN}, or only a token; for SSH, see {@link SshLogin}
      * @throws GitFailure if a value is wrong. An address is not quoted: it may have a password
      */
     public Remote(String url, String branch, Optional<String> credentials) {
         var parts = URL.matcher(url);
-        if (url.length() > MAX_LENGTH || !parts.matches()) {
+        if (url.length() > MAX_LENGTH || !(parts.matches() || isSsh(url))) {
             throw new GitFailure(
                     WITH_USER.matcher(url).lookingAt()
                             ? "the repository's address must have no user or password: put USER:TOKEN into a secret,"
                                     + " and name that with --credentials"
-                            : "write the repository's address as https://HOST/PATH. http:// and git:// work too,"
-                                    + " but SSH and local paths do not");
+                            : "write the repository's address as https://HOST/PATH, or USER@HOST:PATH for SSH."
+                                    + " ssh://, http:// and git:// work too, but local paths do not");
         }
         if (branch.length() > MAX_LENGTH || NOT_IN_BRANCH.matcher(branch).find()) {
             throw new GitFailure("invalid branch: write its name, such as main or release/2");
         }
         this.url = url;
-        this.server = parts.group(1);
-        this.scheme = parts.group(2);
+        this.ssh = isSsh(url) ? Optional.of(SshLogin.parse(credentials.orElse(""))) : Optional.empty();
+        this.server = ssh.isPresent() ? "" : parts.group(1);
+        this.scheme = ssh.isPresent() ? "ssh" : parts.group(2);
         this.branch = branch;
-        var line = credentials.orElse("").replace("\uFEFF", "").strip();
+        var login = credentials.filter(_ -> ssh.isEmpty());
+        var line = login.orElse("").replace("\uFEFF", "").strip();
         int colon = line.indexOf(':');
         this.user = colon > 0 ? line.substring(0, colon) : "git";
         this.password = line.substring(colon + 1);
-        if (credentials.isPresent()
-                && (password.isEmpty() || line.length() > MAX_LENGTH || !line.matches("\\p{Print}+"))) {
+        if (login.isPresent() && (password.isEmpty() || line.length() > MAX_LENGTH || !line.matches("\\p{Print}+"))) {
             throw new GitFailure(
                     "the secret of --credentials must have one line in ASCII: USER:TOKEN, or only a token");
         }
@@ -60,16 +66,27 @@ public final class Remote {
         }
     }
 
+    public static boolean isSsh(String url) {
+        return SSH_URL.matcher(url).matches();
+    }
+
+    Optional<SshLogin> ssh() {
+        return ssh;
+    }
+
     String url() {
         return url;
     }
 
-    String ref() {
-        return branch.isEmpty() ? "HEAD" : "refs/heads/" + branch;
+    /** The names that it may have on the server, in the order in which they count. */
+    List<String> refs() {
+        return branch.isEmpty()
+                ? List.of("HEAD")
+                : List.of("refs/heads/" + branch, "refs/tags/" + branch + "^{}", "refs/tags/" + branch);
     }
 
     String branchInWords() {
-        return branch.isEmpty() ? "default branch" : "branch " + branch;
+        return branch.isEmpty() ? "default branch" : "branch or tag " + branch;
     }
 
     /** After a redirect, git uses no weaker protocol, and gives the credentials to no other server. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.api.Durations;
 import dev.muster.api.ShownText;
+import dev.muster.host.AtomicFiles;
 import dev.muster.host.Program;
 import dev.muster.host.ProgramFailure;
 import dev.muster.host.SearchPath;
@@ -36,6 +37,8 @@ final class Sandbox implements AutoCloseable {
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final String PREFIX = "muster-git-";
     private static final Pattern INHERITED = Pattern.compile("(?i)(https?|no)_proxy|GIT_SSL_CA(INFO|PATH)");
+    private static final String SSH =
+            "ssh -F /dev/null -o BatchMode=yes -o IdentitiesOnly=yes -o StrictHostKeyChecking=yes -o GlobalKnownHostsFile=/dev/null";
     private static final long MAX_MEMORY_BYTES = 512 << 20;
     private static final int MAX_ERROR_LENGTH = 400;
 
@@ -55,6 +58,7 @@ final class Sandbox implements AutoCloseable {
         this.deadline = git.clock().instant().plus(timeout);
         try {
             this.program = Tool.GIT.require(SearchPath.of(git.environment())).file();
+            remote.ssh().ifPresent(_ -> Tool.SSH.require(SearchPath.of(git.environment())));
         } catch (ProgramFailure e) {
             throw new GitFailure(e.getMessage() + ", on every manager");
         }
@@ -70,8 +74,20 @@ final class Sandbox implements AutoCloseable {
                 Files.setAttribute(directory, "unix:gid", USER);
                 Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x---"));
             }
+            if (remote.ssh().isPresent()) {
+                write("key", remote.ssh().get().key());
+                write("known_hosts", remote.ssh().get().knownHosts());
+                write("passwd", "git:x:" + USER + ":" + USER + "::/nonexistent:/bin/sh\n");
+            }
         } catch (IOException e) {
             throw failure(e);
+        }
+    }
+
+    private void write(String name, String text) throws IOException {
+        AtomicFiles.replaceWithoutSync(directory.resolve(name), text.getBytes(UTF_8));
+        if (root) {
+            Files.setAttribute(directory.resolve(name), "unix:uid", USER);
         }
     }
 
@@ -82,8 +98,12 @@ final class Sandbox implements AutoCloseable {
         all.addAll(List.of(arguments));
         var output = new ByteArrayOutputStream();
         try {
-            var exit = new Program(program.toString(), all)
-                    .directory(repository)
+            var command = new Program(program.toString(), all);
+            if (root && remote.ssh().isPresent()) {
+                // ssh does not run as a user whom the host does not know.
+                command.replaceFile(Path.of("/etc/passwd"), directory.resolve("passwd"));
+            }
+            var exit = command.directory(repository)
                     .environment(environment())
                     .input(input.getBytes(UTF_8))
                     .confine(root ? OptionalInt.of(USER) : OptionalInt.empty())
@@ -116,6 +136,9 @@ final class Sandbox implements AutoCloseable {
         variables.put("GIT_DIR", repository.toString());
         variables.put("GIT_CONFIG_NOSYSTEM", "1");
         variables.put("GIT_TERMINAL_PROMPT", "0");
+        variables.put(
+                "GIT_SSH_COMMAND",
+                SSH + " -i " + directory.resolve("key") + " -o UserKnownHostsFile=" + directory.resolve("known_hosts"));
         variables.putAll(remote.environment());
         return variables;
     }
@@ -124,6 +147,14 @@ final class Sandbox implements AutoCloseable {
         if (files(directory).stream().anyMatch(file -> file.toFile().length() >= git.maxBytes())) {
             return "the commit has more than " + SizeText.of(git.maxBytes())
                     + ": keep the stack's files in a smaller repository or branch";
+        }
+        if (errors.contains("Host key verification failed")) {
+            return "the server of " + remote.url()
+                    + " has another key than the secret of --credentials. If that is expected, put what `ssh-keyscan [-p PORT] HOST` prints into the secret";
+        }
+        if (errors.contains("Permission denied (publickey")) {
+            return "the server of " + remote.url()
+                    + " does not accept the key of --credentials: add it as a deploy key there. It must have no passphrase";
         }
         if (errors.contains("could not read Username")) {
             return remote.url()

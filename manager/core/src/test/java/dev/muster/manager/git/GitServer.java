@@ -34,8 +34,12 @@ public final class GitServer implements AutoCloseable {
     private final HttpServer server;
 
     public GitServer(Path directory) throws IOException {
+        this(directory, "sha1");
+    }
+
+    GitServer(Path directory, String hash) throws IOException {
         this.directory = directory;
-        git("init", "--quiet", "--initial-branch=main", "--template=");
+        git("init", "--quiet", "--initial-branch=main", "--template=", "--object-format=" + hash);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", this::answer);
@@ -67,7 +71,7 @@ public final class GitServer implements AutoCloseable {
         return git("rev-parse", "HEAD").strip();
     }
 
-    private String git(String... arguments) throws IOException {
+    String git(String... arguments) throws IOException {
         return run(Map.of(), new byte[0], arguments);
     }
 

@@ -90,8 +90,15 @@ class GitTest {
 
     @Test
     void refusesOtherTransportsAndWrongValues() {
-        for (var url :
-                List.of(directory.toString(), "file://" + directory, "ext::true", "git@127.0.0.1:a", "--help", "")) {
+        for (var url : List.of(
+                directory.toString(),
+                "file://" + directory,
+                "ext::true",
+                "-oProxyCommand=x@a:b",
+                "git@-x:a",
+                "ssh://-x/a",
+                "--help",
+                "")) {
             assertThatThrownBy(() -> new Remote(url, "", Optional.empty())).hasMessageContaining("https://HOST/PATH");
         }
         assertThatThrownBy(() -> new Remote(server.url().replace("//", "//ann:t0k@"), "", Optional.empty()))
@@ -100,8 +107,58 @@ class GitTest {
         assertThatThrownBy(() -> new Remote(server.url(), "a:b", Optional.empty()))
                 .hasMessageContaining("invalid branch");
         assertThatThrownBy(() -> remote("ann\nt0k")).hasMessageContaining("one line");
+    }
+
+    @Test
+    void refusesAGitThatIsTooOld() throws IOException {
+        var old = Files.writeString(directory.resolve("git"), "#!/bin/sh\necho git version 2.25.1");
+        assertThat(old.toFile().setExecutable(true)).isTrue();
+
         assertThatThrownBy(() -> new Git(Map.of("PATH", directory.toString()), CLOCK).head(remote()))
-                .hasMessageContaining("apt install git");
+                .hasMessageContaining("git 2.25.1 is too old");
+    }
+
+    @Test
+    void followsTheCommitOfATagUnlessABranchHasItsName() throws IOException {
+        var tagged = server.commit("a", "1");
+        server.git("tag", "light");
+        server.git("tag", "main");
+        server.git("-c", "user.name=a", "-c", "user.email=a@a.test", "tag", "--message=release", "v1.0");
+        var newest = server.commit("a", "2");
+
+        Map.of("light", tagged, "v1.0", tagged, "main", newest).forEach((name, commit) -> {
+            var remote = new Remote(server.url(), name, Optional.empty());
+            assertThat(List.of(git.head(remote), git.read(remote, Checkout::commit)))
+                    .as(name)
+                    .containsOnly(commit);
+        });
+    }
+
+    @Test
+    void readsARepositoryWithSha256(@TempDir Path other) throws IOException {
+        try (var second = new GitServer(other, "sha256")) {
+            var commit = second.commit("a", "1");
+
+            assertThat(git.<String>read(
+                            new Remote(second.url(), "", Optional.empty()),
+                            checkout -> checkout.commit() + text(checkout, "a")))
+                    .isEqualTo(commit + "1")
+                    .hasSize(65);
+        }
+    }
+
+    @Test
+    void refusesFilesWhoseContentIsElsewhereOrEncrypted() throws IOException {
+        server.commit(
+                "large",
+                "version https://git-lfs.github.com/spec/v1\noid sha256:00\nsize 3\n",
+                "locked",
+                "\0GITCRYPT\0abc");
+
+        assertThatThrownBy(() -> git.read(remote(), checkout -> text(checkout, "large")))
+                .hasMessageStartingWith("large is stored with Git LFS");
+        assertThatThrownBy(() -> git.read(remote(), checkout -> text(checkout, "locked")))
+                .hasMessageStartingWith("locked is stored with git-crypt");
     }
 
     @Test

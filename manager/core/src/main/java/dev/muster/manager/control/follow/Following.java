@@ -72,7 +72,7 @@ public final class Following {
                 .setCommit(read.commit())
                 .addAllWarnings(warnings)
                 .setWebhookPath(WEBHOOK_PATH + wanted.getWebhookToken());
-        if (!request.getSource().getUrl().startsWith("https:")) {
+        if (request.getSource().getUrl().matches("(http|git)://.*")) {
             response.addWarnings(
                     "the repository is read without TLS: whoever is on the way can read secrets, and deploy anything");
         }

@@ -279,7 +279,7 @@ class FollowingTest {
     void storesNothingThatDoesNotWork() throws IOException {
         int proposals = cluster.proposals();
         assertThatThrownBy(() -> follow(source().setUrl(server.url() + "x"))).hasMessageContaining("not found");
-        assertThatThrownBy(() -> follow(source().setBranch("next"))).hasMessageContaining("has no branch next");
+        assertThatThrownBy(() -> follow(source().setBranch("next"))).hasMessageContaining("has no branch or tag next");
         assertThatThrownBy(() -> follow(source().setCredentials("none"))).hasMessage("secret none not found");
         assertThatThrownBy(() -> follow(source().addFiles("b.yml")))
                 .hasMessage("open b.yml: no such file or directory");
