@@ -3,13 +3,14 @@ package dev.muster.worker;
 import dev.muster.api.ContainerCounts;
 import dev.muster.containerd.images.ListImagesRequest;
 import dev.muster.worker.container.Containers;
+import dev.muster.worker.route.RouteProxy;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
 import java.time.Duration;
 import java.util.stream.Collectors;
 
-/** The version of containerd, and how much it holds. Any thread. Throws {@link RuntimeFailure} if containerd does not answer. */
-public record Inventory(ContainerdClient client, Containers containers) {
+/** The version of containerd, and what this node holds and serves. Any thread. Throws {@link RuntimeFailure} if containerd does not answer. */
+public record Inventory(ContainerdClient client, Containers containers, RouteProxy proxy) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     public String containerdVersion() {
@@ -30,6 +31,10 @@ public record Inventory(ContainerdClient client, Containers containers) {
     }
 
     /** How many different images are here. */
+    public boolean servesRoutes() {
+        return proxy.status().isPresent();
+    }
+
     public int imageCount() {
         var listed = client.call("list images", () -> client.images().list(ListImagesRequest.getDefaultInstance()));
         return listed.getImagesList().stream()

@@ -319,7 +319,7 @@ public final class WorkerNode implements AutoCloseable {
 
     /** What containerd tells about itself and its content. */
     public Inventory inventory() {
-        return new Inventory(client, containers);
+        return new Inventory(client, containers, services.proxy());
     }
 
     /**

@@ -6,8 +6,11 @@ import dev.muster.api.Durations;
 import dev.muster.api.LetterCase;
 import dev.muster.api.LocalNodeState;
 import dev.muster.api.Node;
+import dev.muster.api.NodeCalls;
+import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.Plugin;
+import dev.muster.api.ProgramVersion;
 import dev.muster.api.RouteSettings;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
@@ -16,7 +19,6 @@ import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.host.HeartbeatPlan;
 import dev.muster.cli.json.Json;
-import dev.muster.cli.node.NodeNames;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.output.Outline;
 import dev.muster.cli.transport.UnreachableFailure;
@@ -57,7 +59,9 @@ public final class InfoCommand {
         invocation.console().out().print(client.plain("").plain("Server:"));
         NodeInfoResponse node;
         try {
-            node = NodeNames.self(invocation);
+            node = invocation.call(
+                    NodeCalls.nodeInfo(),
+                    NodeInfoRequest.newBuilder().setPrograms(true).build());
         } catch (UnreachableFailure failure) {
             throw new CommandFailure("ERROR: " + failure.getMessage());
         }
@@ -189,6 +193,7 @@ public final class InfoCommand {
         setting(out, "ACME Email", acme.getEmail());
         setting(out, "ACME URL", acme.getUrl());
         setting(out, "ACME Root", acme.getRootPem().isEmpty() ? "" : "custom");
+        setting(out, "ACME EAB Secret", acme.getEabSecret());
         setting(out, "ACME DNS Provider", acme.getDnsProvider());
         setting(out, "ACME DNS Secret", acme.getDnsSecret());
     }
@@ -203,6 +208,7 @@ public final class InfoCommand {
         out.plain(" Runtimes: " + node.getOciRuntime());
         out.plain(" containerd version: " + node.getContainerdVersion());
         out.plain(" " + node.getOciRuntime() + " version: " + node.getOciRuntimeVersion());
+        programs(out, node.getProgramsList());
         out.plain(" Security Options:");
         node.getSecurityOptionsList()
                 .forEach(each -> out.plain("  " + each.replace("name=", "").replace(",profile=", "\n   Profile: ")));
@@ -214,5 +220,17 @@ public final class InfoCommand {
         out.plain(" Total Memory: " + SizeText.memory(node.getMemoryBytes()));
         out.plain(" Name: " + node.getHostname());
         out.plain(" Root Dir: " + node.getDataDir());
+    }
+
+    private static void programs(Outline out, List<ProgramVersion> programs) {
+        if (!programs.isEmpty()) {
+            out.plain(" Programs:");
+        }
+        for (var program : programs) {
+            String version = program.getVersion().isEmpty() ? "installed" : program.getVersion();
+            String problem =
+                    (program.getVersion() + " " + program.getProblem()).strip() + " (for " + program.getPurpose() + ")";
+            out.plain("  " + program.getName() + ": " + (program.getProblem().isEmpty() ? version : problem));
+        }
     }
 }

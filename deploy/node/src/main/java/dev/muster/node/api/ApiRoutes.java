@@ -71,7 +71,7 @@ final class ApiRoutes {
                 .unary(NodeCalls.confirmBackup(), _ -> node.confirmBackup())
                 .unary(NodeCalls.restore(), node::restore)
                 .clientStreaming(NodeCalls.restoreUpload(), node::restoreUpload)
-                .unary(NodeCalls.nodeInfo(), _ -> node.nodeInfo())
+                .unary(NodeCalls.nodeInfo(), node::nodeInfoAsAsked)
                 .unary(NodeCalls.version(), _ -> LocalStatus.version(host));
         var worker = host.worker();
         var clock = host.sources().clock();

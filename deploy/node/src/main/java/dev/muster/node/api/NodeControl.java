@@ -9,6 +9,7 @@ import dev.muster.api.JoinResponse;
 import dev.muster.api.LeaveRequest;
 import dev.muster.api.LeaveResponse;
 import dev.muster.api.LocalNodeState;
+import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.NodeRole;
 import dev.muster.api.RestoreRequest;
@@ -238,6 +239,14 @@ final class NodeControl {
         } catch (IllegalArgumentException e) {
             throw ControlFailure.invalid(String.valueOf(e.getMessage()));
         }
+    }
+
+    NodeInfoResponse nodeInfoAsAsked(NodeInfoRequest request) {
+        var answer = nodeInfo().toBuilder();
+        if (request.getPrograms()) {
+            LocalPrograms.add(answer, host, part);
+        }
+        return answer.build();
     }
 
     NodeInfoResponse nodeInfo() {

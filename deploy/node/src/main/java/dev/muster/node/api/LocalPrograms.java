@@ -1,0 +1,82 @@
+package dev.muster.node.api;
+
+import dev.muster.api.Cluster;
+import dev.muster.api.NodeInfoResponse;
+import dev.muster.api.VolumeLabels;
+import dev.muster.host.SearchPath;
+import dev.muster.host.Tool;
+import dev.muster.manager.git.Remote;
+import dev.muster.manager.route.RouteNodes;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FollowedStacks;
+import dev.muster.node.host.Host;
+import dev.muster.node.member.ClusterPart;
+import dev.muster.node.member.Member;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The programs of this host for {@code info}, with a warning for each that a feature in use cannot work with. */
+final class LocalPrograms {
+    private LocalPrograms() {}
+
+    static void add(NodeInfoResponse.Builder answer, Host host, ClusterPart part) {
+        var state = part.member()
+                .flatMap(Member::manager)
+                .map(manager -> manager.states().current());
+        var labels = host.worker().volumes().list().stream()
+                .flatMap(volume -> volume.labels().keySet().stream())
+                .collect(Collectors.toSet());
+        add(
+                answer,
+                SearchPath.ofProcess(),
+                inUse(state, host.worker().inventory().servesRoutes(), labels));
+    }
+
+    static void add(NodeInfoResponse.Builder answer, SearchPath path, Set<Tool> inUse) {
+        for (var tool : Tool.values()) {
+            var found = tool.find(path);
+            answer.addProgramsBuilder()
+                    .setName(tool.program())
+                    .setVersion(found.map(Tool.Installed::version).orElse(""))
+                    .setProblem(tool.fault(found).orElse(""))
+                    .setPurpose(tool.purpose());
+            tool.problem(found)
+                    .filter(_ -> inUse.contains(tool))
+                    .ifPresent(
+                            problem -> answer.addWarnings(tool.purpose() + " fail on this node, because " + problem));
+        }
+    }
+
+    /**
+     * @param state of the cluster, which only a manager has
+     * @param volumeLabels the names of the labels of this node's volumes
+     */
+    static Set<Tool> inUse(Optional<ClusterState> state, boolean servesRoutes, Set<String> volumeLabels) {
+        var addresses = state.stream()
+                .flatMap(cluster -> FollowedStacks.all(cluster).stream())
+                .map(stack -> stack.getSource().getUrl())
+                .toList();
+        boolean hasTarget = state.flatMap(ClusterState::cluster)
+                .filter(Cluster::hasBackupTarget)
+                .isPresent();
+        return Stream.of(Tool.values())
+                .filter(tool -> switch (tool) {
+                    case HAPROXY -> servesRoutes;
+                    case RESTIC -> hasTarget || volumeLabels.contains(VolumeLabels.BACKUP);
+                    case RSYNC -> volumeLabels.contains(VolumeLabels.STANDBY);
+                    case GIT -> !addresses.isEmpty();
+                    case SSH -> addresses.stream().anyMatch(Remote::isSsh);
+                    case LEGO ->
+                        state.filter(cluster -> !RouteNodes.settings(cluster)
+                                        .getAcme()
+                                        .getDnsProvider()
+                                        .isEmpty())
+                                .isPresent();
+                    // A build says so itself, and leaves nothing that needs it later.
+                    case BUILDAH -> false;
+                })
+                .collect(Collectors.toSet());
+    }
+}
