@@ -16,6 +16,7 @@ final class RouteFlags {
                 .section("Routes")
                 .text("acme-dns", "provider", "", "DNS provider, as lego names it, for wildcards and private hosts")
                 .text("acme-dns-secret", "secret", "", "Secret with the DNS provider's variables, as lines KEY=VALUE")
+                .text("acme-eab-secret", "secret", "", "Secret with KEY_ID:HMAC_KEY, if the authority needs an account")
                 .text(
                         "acme-email",
                         "address",
@@ -41,6 +42,7 @@ final class RouteFlags {
         var acme = routes.getAcmeBuilder();
         flags.find("acme-dns").ifPresent(acme::setDnsProvider);
         flags.find("acme-dns-secret").ifPresent(acme::setDnsSecret);
+        flags.find("acme-eab-secret").ifPresent(acme::setEabSecret);
         flags.find("acme-email").ifPresent(acme::setEmail);
         flags.find("acme-root").ifPresent(file -> acme.setRootPem(file.isEmpty() ? "" : PemFile.read(file)));
         flags.find("acme-url").ifPresent(acme::setUrl);

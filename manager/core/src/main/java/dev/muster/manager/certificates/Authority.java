@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.api.CertificateIssuer;
 import dev.muster.dial.HostAuthorities;
+import dev.muster.manager.route.ExternalAccount;
 import dev.muster.pki.ApiCertificates;
 import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;
+import dev.muster.stack.grammar.SyntaxFailure;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
@@ -99,6 +101,7 @@ final class Authority {
                 | AcmeLazyLoadingException
                 | AcmeProtocolException
                 | IOException
+                | SyntaxFailure
                 | IllegalArgumentException e) {
             // The host may get another root, and the authority may have lost the account.
             tls = null;
@@ -144,11 +147,9 @@ final class Authority {
                 return session.login(known, keys);
             }
             var contact = URI.create("mailto:" + settings.acme().getEmail());
-            var login = new AccountBuilder()
-                    .useKeyPair(keys)
-                    .addContact(contact)
-                    .agreeToTermsOfService()
-                    .createLogin(session);
+            var login = register(
+                    session,
+                    new AccountBuilder().useKeyPair(keys).addContact(contact).agreeToTermsOfService());
             if (login.getAccount().getContacts().stream().anyMatch(other -> !other.equals(contact))) {
                 var change = login.getAccount().modify();
                 change.getContacts().clear();
@@ -161,8 +162,28 @@ final class Authority {
         }
     }
 
+    /** Some authorities accept the key of an external account only once, so it is sent only for a new account. */
+    private Login register(Session session, AccountBuilder account) throws AcmeException {
+        if (settings.eabSecret().isEmpty()) {
+            return account.createLogin(session);
+        }
+        try {
+            return new AccountBuilder().useKeyPair(keys).onlyExisting().createLogin(session);
+        } catch (AcmeServerException e) {
+            if (!e.getType().toString().endsWith(":accountDoesNotExist")) {
+                throw e;
+            }
+            var external = ExternalAccount.of(settings.eabSecret().get());
+            return account.withKeyIdentifier(external.keyId(), external.macKey())
+                    .withMacAlgorithm("HS256")
+                    .createLogin(session);
+        }
+    }
+
     static String words(Problem problem) {
-        return "the authority says: " + problem;
+        boolean needsBinding = problem.getType().toString().endsWith(":externalAccountRequired");
+        return "the authority says: " + problem
+                + (needsBinding ? "; give the key of your account there with --acme-eab-secret" : "");
     }
 
     private String words(Throwable failure) {

@@ -2,6 +2,7 @@ package dev.muster.manager.certificates;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.api.LetterCase;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,22 +31,33 @@ final class DnsVariables {
 
     private final Map<String, String> values = new HashMap<>();
 
+    /** Lines with other keys. They may be meant for the lego of another manager. */
+    private final List<Integer> skipped = new ArrayList<>();
+
+    private final String rule;
+
     /**
      * @param help what {@code lego dnshelp} prints for the provider. Its lists are incomplete, so prefixes count
      * @throws OrderFailure if a line is not allowed; it is not quoted, since it may be a bare token
      */
-    DnsVariables(String secret, String help) {
-        var prefixes = DOCUMENTED
+    DnsVariables(String secret, String provider, String help) {
+        var documented = DOCUMENTED
                 .matcher(help)
                 .results()
                 .map(found -> found.group(1))
                 .distinct()
                 .toList();
-        if (prefixes.isEmpty()) {
+        if (documented.isEmpty()) {
             throw new OrderFailure(
                     OrderFailure.Kind.TEMPORARY,
                     "--acme-dns needs a provider that `lego dnshelp` lists, other than exec and manual");
         }
+        // Later versions still read the variables that they no longer list.
+        var prefixes = Stream.concat(documented.stream(), Stream.of(LetterCase.upper(provider) + "_"))
+                .distinct()
+                .toList();
+        rule = " must be KEY=VALUE, with a key that begins with " + String.join(" or ", prefixes)
+                + " and names no file";
         var lines = secret.lines().map(String::strip).toList();
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).isEmpty() || lines.get(i).startsWith("#")) {
@@ -53,15 +65,26 @@ final class DnsVariables {
             }
             var line = LINE.matcher(lines.get(i));
             var name = line.matches() ? line.group(1) : "";
-            if (FILE.matcher(name).matches()
-                    || !(GENERAL.contains(name) || prefixes.stream().anyMatch(name::startsWith))) {
-                throw new OrderFailure(
-                        OrderFailure.Kind.TEMPORARY,
-                        "line " + (i + 1) + " of the secret of --acme-dns-secret must be KEY=VALUE, with a key that"
-                                + " begins with " + String.join(" or ", prefixes) + " and names no file");
+            if (name.isEmpty() || FILE.matcher(name).matches()) {
+                throw new OrderFailure(OrderFailure.Kind.TEMPORARY, ruleOf(i + 1));
+            } else if (GENERAL.contains(name) || prefixes.stream().anyMatch(name::startsWith)) {
+                values.put(name, line.group(3));
+            } else {
+                skipped.add(i + 1);
             }
-            values.put(name, line.group(3));
         }
+        if (!skipped.isEmpty() && GENERAL.containsAll(values.keySet())) {
+            throw new OrderFailure(OrderFailure.Kind.TEMPORARY, ruleOf(skipped.getFirst()));
+        }
+    }
+
+    private String ruleOf(int line) {
+        return "line " + line + " of the secret of --acme-dns-secret" + rule;
+    }
+
+    /** For the end of a failure's text: why a line was not passed on. Empty if all were. */
+    String hint() {
+        return skipped.isEmpty() ? "" : "; " + ruleOf(skipped.getFirst());
     }
 
     Map<String, String> environment() {

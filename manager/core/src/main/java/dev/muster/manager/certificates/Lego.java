@@ -16,6 +16,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +36,8 @@ final class Lego implements AutoCloseable {
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final Pattern INHERITED = Pattern.compile("(?i)(https?|no)_proxy|SSL_CERT_(FILE|DIR)");
     private static final Pattern LOG_TIME = Pattern.compile("(?m)^\\d{4}/\\d\\d/\\d\\d \\d\\d:\\d\\d:\\d\\d ");
+    private static final Pattern RETRY_AFTER =
+            Pattern.compile("retry after (\\d{4}-\\d\\d-\\d\\d)[ T](\\d\\d:\\d\\d:\\d\\d)( UTC|Z)");
     private static final int MAX_BYTES = 256 * 1024;
 
     private final OrderSettings settings;
@@ -70,7 +74,10 @@ final class Lego implements AutoCloseable {
             throw new OrderFailure(
                     OrderFailure.Kind.TEMPORARY, "lego ended with status " + help.code() + ": " + help.lastMessage());
         }
-        return new DnsVariables(settings.dnsSecret().map(RouteSecrets::text).orElse(""), help.output());
+        return new DnsVariables(
+                settings.dnsSecret().map(RouteSecrets::text).orElse(""),
+                settings.acme().getDnsProvider(),
+                help.output());
     }
 
     /** @param request in DER */
@@ -80,6 +87,8 @@ final class Lego implements AutoCloseable {
         var server = URI.create(settings.url()).getAuthority().replace(':', '_');
         var keys = Files.createDirectories(directory.resolve("accounts", server, email, "keys"));
         Files.write(keys.resolve(email + ".key"), Pem.ecPrivateKey(accountKey));
+        // With this file, lego looks the account up by its key. It then needs no values for --eab.
+        Files.writeString(keys.resolveSibling("account.json"), "{\"email\": \"" + email + "\"}");
         var environment = new HashMap<>(variables.environment());
         if (!settings.acme().getRootPem().isEmpty()) {
             environment.put(
@@ -92,6 +101,7 @@ final class Lego implements AutoCloseable {
         var arguments = new ArrayList<>(variables.options());
         arguments.addAll(List.of(
                 "--accept-tos",
+                "--eab",
                 "--server=" + settings.url(),
                 "--email=" + email,
                 "--csr=" + Files.write(directory.resolve("request.der"), request),
@@ -111,11 +121,23 @@ final class Lego implements AutoCloseable {
                     last.contains("unrecognized DNS provider")
                             ? "this lego was built without " + settings.acme().getDnsProvider()
                                     + ": put a release of lego 4 into /usr/local/bin on every manager"
-                            : "lego ended with status " + exit.code() + ": " + variables.hiddenIn(last));
+                            : "lego ended with status " + exit.code() + ": "
+                                    + variables.hiddenIn(last).strip() + variables.hint(),
+                    retryAfter(last));
         }
         try (var chain =
                 Files.newInputStream(directory.resolve("certificates/issued.crt"), LinkOption.NOFOLLOW_LINKS)) {
             return Pem.readCertificates(chain.readNBytes(MAX_BYTES));
+        }
+    }
+
+    /** lego does not pass on the header Retry-After, but Let's Encrypt has the time in its text too. */
+    static Instant retryAfter(String message) {
+        var time = RETRY_AFTER.matcher(message);
+        try {
+            return time.find() ? Instant.parse(time.group(1) + "T" + time.group(2) + "Z") : Instant.EPOCH;
+        } catch (DateTimeParseException _) {
+            return Instant.EPOCH;
         }
     }
 

@@ -1,10 +1,9 @@
 package dev.muster.manager.certificates;
 
-import dev.muster.api.AuditText;
 import dev.muster.api.ShownText;
 import java.time.Instant;
 
-/** Why an attempt brought no certificate. The message is one short line for users. */
+/** Why an attempt brought no certificate. The message is one line for users. */
 final class OrderFailure extends RuntimeException {
     enum Kind {
         /** The authority has not counted it, and the order may go on. */
@@ -15,6 +14,9 @@ final class OrderFailure extends RuntimeException {
         REFUSED
     }
 
+    /** Room for an authority's text with a signed link, such as the one that ends the pause of a name. */
+    private static final int MAX_LENGTH = 2000;
+
     private final Kind kind;
     private final Instant retryAfter;
 
@@ -23,9 +25,14 @@ final class OrderFailure extends RuntimeException {
     }
 
     OrderFailure(Kind kind, String message, Instant retryAfter) {
-        super(AuditText.shortened(ShownText.line(message.strip().replaceAll("\\s+", " "))));
+        super(line(message));
         this.kind = kind;
         this.retryAfter = retryAfter;
+    }
+
+    private static String line(String message) {
+        var line = ShownText.line(message.strip().replaceAll("\\s+", " "));
+        return line.length() > MAX_LENGTH ? line.substring(0, MAX_LENGTH) + "…" : line;
     }
 
     Kind kind() {

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  *
  * @param digest changes with each of them
  */
-record OrderSettings(AcmeSettings acme, Optional<Secret> dnsSecret, String digest) {
+record OrderSettings(AcmeSettings acme, Optional<Secret> dnsSecret, Optional<Secret> eabSecret, String digest) {
     private static final String LETS_ENCRYPT = "https://acme-v02.api.letsencrypt.org/directory";
 
     /** Names of one label, and top-level domains that are reserved or commonly private. */
@@ -23,7 +23,11 @@ record OrderSettings(AcmeSettings acme, Optional<Secret> dnsSecret, String diges
     static OrderSettings of(ClusterState state) {
         var routes = RouteNodes.settings(state);
         var secret = state.secretNamed(routes.getAcme().getDnsSecret());
-        return new OrderSettings(routes.getAcme(), secret, HostCertificates.settingsDigest(state));
+        return new OrderSettings(
+                routes.getAcme(),
+                secret,
+                state.secretNamed(routes.getAcme().getEabSecret()),
+                HostCertificates.settingsDigest(state));
     }
 
     String url() {

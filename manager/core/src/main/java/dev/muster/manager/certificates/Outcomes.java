@@ -30,6 +30,14 @@ final class Outcomes {
 
     private static final Duration HOUR = Duration.ofHours(1);
 
+    /** Let's Encrypt pauses a name after 1,152 failed validations in a row, and forgives one each day. */
+    private static final Duration DAY = Duration.ofDays(1);
+
+    private static final int HOURLY_ORDERS = 24;
+
+    /** About two weeks of refusals, after which an order follows only once a day. */
+    private static final int FREQUENT_FAILURES = 100;
+
     private Outcomes() {}
 
     static HostCertificate.Builder withoutAttempts(HostCertificate certificate) {
@@ -41,6 +49,7 @@ final class Outcomes {
                 .clearFailures()
                 .clearNextAttempt()
                 .clearNextUncheckedOrder()
+                .clearUncheckedOrders()
                 .clearSettings();
     }
 
@@ -57,7 +66,9 @@ final class Outcomes {
     static HostCertificate begun(HostCertificate certificate, CertificateOrder order, Instant now) {
         var next = certificate.toBuilder().setOrder(order);
         if (!certificate.getCheckProblem().isEmpty()) {
-            next.setNextUncheckedOrder(Timestamps.of(now.plus(HOUR)));
+            int count = certificate.getUncheckedOrders() + 1;
+            next.setUncheckedOrders(count)
+                    .setNextUncheckedOrder(Timestamps.of(now.plus(count < HOURLY_ORDERS ? HOUR : DAY)));
         }
         return next.build();
     }
@@ -76,6 +87,7 @@ final class Outcomes {
         var pauses = temporary ? AFTER_TEMPORARY : AFTER_REFUSAL;
         var pause = Collections.max(List.of(
                 pauses.get(Math.min(certificate.getFailures(), pauses.size() - 1)),
+                !temporary && certificate.getFailures() >= FREQUENT_FAILURES ? DAY : Duration.ZERO,
                 Durations.min(Duration.between(now, failure.retryAfter()), MAX_RETRY_AFTER)));
         return explained(next.setOrderProblem(failure.text())
                 .setFailures(certificate.getFailures() + 1)

@@ -7,6 +7,8 @@ import dev.muster.api.Route;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the certificate of a route. Pure. */
 public final class HostCertificates {
@@ -57,9 +59,10 @@ public final class HostCertificates {
     /** Changes with each setting on which the outcome of an order depends. */
     public static String settingsDigest(ClusterState state) {
         var routes = RouteNodes.settings(state);
-        var secret = state.secretNamed(routes.getAcme().getDnsSecret())
+        var secret = Stream.of(routes.getAcme().getDnsSecret(), routes.getAcme().getEabSecret())
+                .flatMap(name -> state.secretNamed(name).stream())
                 .map(one -> one.getId() + " " + one.getMeta().getVersion())
-                .orElse("");
+                .collect(Collectors.joining(" "));
         var bytes = routes.toBuilder().clearDashboard().build().toByteString().concat(ByteString.copyFromUtf8(secret));
         return UUID.nameUUIDFromBytes(bytes.toByteArray()).toString();
     }

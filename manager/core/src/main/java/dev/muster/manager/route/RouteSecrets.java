@@ -66,9 +66,12 @@ public final class RouteSecrets {
         var services = using(state, name).stream()
                 .filter(route -> !except.contains(route.getServiceId()))
                 .map(route -> RouteConflicts.isDashboard(route) ? "--dashboard-name" : route.getServiceName());
-        boolean forDns = RouteNodes.settings(state).getAcme().getDnsSecret().equalsIgnoreCase(name);
+        var acme = RouteNodes.settings(state).getAcme();
         boolean notifies = ClusterSettings.notifiesWith(state.cluster(), secret);
-        var settings = Stream.of(forDns ? "--acme-dns-secret" : "", notifies ? "--notify" : "");
+        var settings = Stream.of(
+                acme.getDnsSecret().equalsIgnoreCase(name) ? "--acme-dns-secret" : "",
+                acme.getEabSecret().equalsIgnoreCase(name) ? "--acme-eab-secret" : "",
+                notifies ? "--notify" : "");
         return Stream.concat(services, settings.filter(flag -> !flag.isEmpty())).toList();
     }
 

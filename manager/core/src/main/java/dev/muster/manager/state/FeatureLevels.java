@@ -109,6 +109,15 @@ public final class FeatureLevels {
         if (change.getObject().getService().getSpec().getTask().getContainer().hasHooks()) {
             return RELEASES;
         }
+        if (!change.getObject()
+                .getCluster()
+                .getSpec()
+                .getRoutes()
+                .getAcme()
+                .getEabSecret()
+                .isEmpty()) {
+            return SAFE_DATA;
+        }
         if (change.getObject().hasCertificate()
                 || change.getObject().hasIssuer()
                 || change.getObject().getCluster().getSpec().hasRoutes()) {

@@ -119,7 +119,7 @@ class CertificatePlanTest {
                 before.build(), new OrderFailure(kind, "no\n".repeat(999), Instant.ofEpochSecond(retryAfter)), NOW);
         assertThat(after.getNextAttempt().getSeconds()).isEqualTo(next);
         assertThat(after.hasOrder()).isEqualTo(keepsOrder);
-        assertThat(after.getProblem()).startsWith("no no").hasSize(301);
+        assertThat(after.getProblem()).startsWith("no no").hasSize(2001);
     }
 
     @ParameterizedTest

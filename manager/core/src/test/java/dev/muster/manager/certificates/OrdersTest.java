@@ -9,10 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpExchange;
+import dev.muster.api.CertificateOrder;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.ProxyStatus;
 import dev.muster.api.Timestamps;
 import dev.muster.dial.HttpProxy;
+import dev.muster.dial.Proxies;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
@@ -23,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +161,47 @@ class OrdersTest {
         pebble.serve(".well-known", this::answerChallenge);
         cluster.settleAfter(ofSeconds(3));
         assertIssued(SHOP, 3);
+    }
+
+    @Test
+    void ordersOnlyDailyOnceTheCheckHasFailedForADay() throws Exception {
+        pebble.serve(".well-known", exchange -> Pebble.answer(exchange, 404, "no"));
+        cluster.settle();
+        var certificate = cluster.acme(SHOP);
+        var pauses = new ArrayList<Duration>();
+
+        for (int i = 0; i < 24; i++) {
+            certificate = Outcomes.begun(certificate, CertificateOrder.getDefaultInstance(), Instant.EPOCH);
+            pauses.add(Duration.between(Instant.EPOCH, Timestamps.instant(certificate.getNextUncheckedOrder())));
+        }
+
+        assertThat(pauses.subList(0, 22)).containsOnly(ofHours(1));
+        assertThat(pauses.subList(22, 24)).containsOnly(ofHours(24));
+    }
+
+    @Test
+    void keepsALinkInTheAuthoritysTextWhole() {
+        var link = "https://portal.example.com/unpause?jwt=" + "e".repeat(400);
+        useDirectory(
+                pebble.serve(
+                        "paused",
+                        exchange -> Pebble.answer(
+                                exchange,
+                                429,
+                                "{\"type\": \"urn:ietf:params:acme:error:rateLimited\", \"detail\": \"visit " + link
+                                        + "\"}")),
+                cluster.now());
+
+        cluster.settle();
+
+        assertThat(cluster.acme(SHOP).getProblem()).endsWith(link);
+    }
+
+    @Test
+    void readsTheTimeOfTheNextAttemptFromLegosError() {
+        assertThat(Lego.retryAfter("rateLimited :: too many certificates, retry after 2026-03-01 18:21:07 UTC: see"))
+                .isEqualTo("2026-03-01T18:21:07Z");
+        assertThat(Lego.retryAfter("retry after 2026-13-01 18:21:07 UTC")).isEqualTo(Instant.EPOCH);
     }
 
     @Test
@@ -328,8 +372,8 @@ class OrdersTest {
         useDns(pebble.serve("hangs", _ -> asked.set(true)));
         cluster.runUntil(asked::get);
         var lego = ProcessHandle.current()
-                .children()
-                .filter(child -> child.info().commandLine().orElse("").contains("--dns=httpreq"))
+                .descendants()
+                .filter(child -> child.info().command().orElse("").endsWith("/lego"))
                 .findFirst()
                 .orElseThrow();
         var directory = Path.of(lego.info().commandLine().orElseThrow().replaceFirst(".*--path=(\\S+).*", "$1"));
@@ -339,17 +383,21 @@ class OrdersTest {
         cluster.close();
 
         CertificateCluster.until(() -> !Files.exists(directory));
-        assertThat(lego.isAlive()).isFalse();
+        CertificateCluster.until(() -> !lego.isAlive());
     }
 
     @ParameterizedTest
     @CsvSource({
-        "/nowhere,httpreq,lego is not installed",
-        "/usr/bin,exec,other than exec",
-        "/usr/bin,nosuch,is not yet supported"
+        "4.1.3,httpreq,lego 4.1.3 is too old",
+        "5.3.0,httpreq,lego 5.3.0 is too new",
+        "'',exec,other than exec",
+        "'',nosuch,is not yet supported"
     })
-    void saysWhyLegoCannotRun(String path, String provider, String problem) {
-        cluster.outbound = new Outbound(_ -> Optional.empty(), Map.of("PATH", path));
+    void saysWhyLegoCannotRun(String version, String provider, String problem, @TempDir Path programs)
+            throws IOException {
+        var other = Files.writeString(programs.resolve("lego"), "#!/bin/sh\necho lego version " + version);
+        assertThat(other.toFile().setExecutable(!version.isEmpty())).isTrue();
+        cluster.outbound = new Outbound(Proxies.NONE, Map.of("PATH", programs + ":" + System.getenv("PATH")));
         cluster.settings(acme -> acme.setDnsProvider(provider));
         cluster.settle();
         assertThat(cluster.acme(SHOP).getProblem()).contains(problem);

@@ -54,6 +54,11 @@ final class Pebble implements AutoCloseable {
     }
 
     void start() throws IOException {
+        start("");
+    }
+
+    /** @param settings more of its configuration, each with a comma before it */
+    void start(String settings) throws IOException {
         web.createContext(
                 "/",
                 exchange -> handlers.get(exchange.getRequestURI().getPath().split("/", -1)[1])
@@ -67,8 +72,8 @@ final class Pebble implements AutoCloseable {
                 Pem.certificates(List.of(RouteCertificates.issue(
                         root, keys.getPublic(), "localhost", Instant.now(), Duration.ofDays(1)))));
         Files.writeString(directory.resolve("config"), """
-                {"pebble": {"listenAddress": "127.0.0.1:%d", "certificate": "chain", "privateKey": "key", "httpPort": %d}}
-                """.formatted(port, webPort()));
+                {"pebble": {"listenAddress": "127.0.0.1:%d", "certificate": "chain", "privateKey": "key", "httpPort": %d%s}}
+                """.formatted(port, webPort(), settings));
         run(
                 recordsPort,
                 "pebble-challtestsrv",

@@ -7,6 +7,7 @@ import dev.muster.api.RouteSettings;
 import dev.muster.api.ShownText;
 import dev.muster.api.check.ConstraintSyntax;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.route.ExternalAccount;
 import dev.muster.manager.route.RouteConflicts;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.route.RouteSecrets;
@@ -35,8 +36,8 @@ public final class RouteSettingsCheck {
         require(wanted.getSerializedSize() <= MAX_BYTES, "the settings of routes may take at most 64 kB");
         wanted.getConstraintsList()
                 .forEach(constraint -> refuse("--route-constraint", ConstraintSyntax.problem(constraint)));
-        checkAcme(state, wanted.getAcme());
         try {
+            checkAcme(state, wanted.getAcme());
             var dashboard = Optional.of(wanted.getDashboard())
                     .filter(name -> !name.isEmpty())
                     .map(RouteSpec::dashboard);
@@ -98,6 +99,11 @@ public final class RouteSettingsCheck {
             require(
                     state.secretNamed(acme.getDnsSecret()).isPresent(),
                     "--acme-dns-secret: secret not found: " + ShownText.line(acme.getDnsSecret()));
+        }
+        if (!acme.getEabSecret().isEmpty()) {
+            var secret = state.secretNamed(acme.getEabSecret());
+            require(secret.isPresent(), "--acme-eab-secret: secret not found: " + ShownText.line(acme.getEabSecret()));
+            var _ = ExternalAccount.of(secret.orElseThrow());
         }
         if (!acme.getRootPem().isEmpty()) {
             require(
