@@ -201,7 +201,7 @@ class SharedImagesIT {
                 .withMessageContaining("digest");
         assertThatIOException()
                 .isThrownBy(() -> upload(layer.setSize(11L << 30), 0, half))
-                .withMessageContaining("larger than 10 GiB");
+                .withMessageContaining("larger than 10.0 GB");
 
         assertThat(files(1)).isEqualTo(before);
     }

@@ -45,7 +45,7 @@ class StackTextsTest {
                 .allMatch(file -> file.getLeftOut().isEmpty());
         assertThat(StackTexts.kept(List.of(half, half, new StackLoader.Source("one.yml", "#"))))
                 .extracting(StackFile::getName, StackFile::getText, StackFile::getLeftOut)
-                .contains(org.assertj.core.groups.Tuple.tuple("one.yml", "", "the files have more than 256 KB"));
+                .contains(org.assertj.core.groups.Tuple.tuple("one.yml", "", "the files have more than 256 kB"));
     }
 
     @Test

@@ -90,7 +90,7 @@ class UploadsTest {
                 TestLayer.of(longName, id),
                 "zstd",
                 TestLayer.of(ByteString.fromHex("28b52ffd0000"), id),
-                "larger than 10 GiB",
+                "larger than 10.0 GB",
                 new TestLayer(top.blob().toBuilder().setSize(11L << 30).build(), top.bytes()),
                 "needs a SHA-256 digest",
                 new TestLayer(top.blob().toBuilder().setDigest("sha256:../x").build(), top.bytes()));
@@ -120,8 +120,7 @@ class UploadsTest {
         var layer = TestLayer.of(half.concat(half), Digests.of(new byte[2 << 20], "sha256"));
         layer.upload(first.shares);
         try (var check = new LayerCheck(layer.blob(), first.file(layer), 1 << 20)) {
-            assertThatThrownBy(() -> check.advance(layer.blob().getSize()))
-                    .hasMessageContainingAll("larger than 1 MiB");
+            assertThatThrownBy(() -> check.advance(layer.blob().getSize())).hasMessageContainingAll("larger than 1 MB");
         }
     }
 
@@ -130,7 +129,7 @@ class UploadsTest {
         first.spareBytes = 400_000;
         base.send(first.shares, 0);
         assertThatThrownBy(() -> top.send(first.shares, 0))
-                .hasMessageContainingAll("manager m1 has no space", "2048 MiB must stay free", "prune --shared");
+                .hasMessageContainingAll("manager m1 has no space", "2.0 GB must stay free", "prune --shared");
         assertThat(first.files()).hasSize(1);
         cluster.pass(Duration.ofMinutes(2));
         top.upload(first.shares);

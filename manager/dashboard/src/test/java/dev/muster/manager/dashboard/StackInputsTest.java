@@ -286,7 +286,7 @@ class StackInputsTest {
         assertThat(plan().notes().toString()).contains("shop_key", "512000");
         giveAll();
         fields.put("variable.TOKEN", "x".repeat(StackTexts.MAX_BYTES));
-        assertThat(plan().notes().toString()).contains("more than 256 KB");
+        assertThat(plan().notes().toString()).contains("more than 256 kB");
         assertThat(plan().previewed()).isEmpty();
     }
 }

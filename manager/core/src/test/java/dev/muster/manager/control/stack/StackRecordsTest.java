@@ -70,7 +70,7 @@ class StackRecordsTest {
     void filesThatAreTooLargeAreNotKept() {
         apply("ann", deploy().addFiles(FILE.toBuilder().setText("#".repeat(StackTexts.MAX_BYTES + 1))));
         assertThat(record().getFiles(0).getText()).isEmpty();
-        assertThat(record().getFiles(0).getLeftOut()).contains("256 KB");
+        assertThat(record().getFiles(0).getLeftOut()).contains("256 kB");
     }
 
     @Test
