@@ -39,6 +39,8 @@
         <jte.version>3.2.5</jte.version>
         <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
         <acme4j.version>4.0.0</acme4j.version>
+        <!-- Coverage-guided fuzzing. Only deploy/fuzz.sh fetches it. -->
+        <jazzer.version>0.30.0</jazzer.version>
         <archunit.version>1.5.0</archunit.version>
         <assertj.version>3.27.7</assertj.version>
         <awaitility.version>4.4.0</awaitility.version>

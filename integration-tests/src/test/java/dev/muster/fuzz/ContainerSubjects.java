@@ -77,7 +77,7 @@ final class ContainerSubjects {
         }
     }
 
-    private static void entry(ByteArrayOutputStream archive, String[] fields, String content) {
+    static void entry(ByteArrayOutputStream archive, String[] fields, String content) {
         boolean pax = fields.length > 1 && fields[1].equals("x");
         byte[] body = (pax
                         ? Stream.of(content.split(";", -1))

@@ -14,6 +14,8 @@ final class Subjects {
                         StackSubjects.all(),
                         HttpSubjects.all(),
                         ContainerSubjects.all(),
+                        ImageSubjects.all(),
+                        List.of(LabelSubject.create(), DnsSubject.create()),
                         ApiSubjects.all())
                 .flatMap(List::stream)
                 .toList();

@@ -15,7 +15,7 @@ import java.util.function.Function;
  * Reads and writes the parts of DNS messages that we need: RFC 1035 and EDNS (RFC 6891). Queries come from containers
  * and are not trusted.
  */
-final class DnsMessage {
+public final class DnsMessage {
     static final int TYPE_A = 1;
     static final int TYPE_PTR = 12;
     static final int TYPE_AAAA = 28;
@@ -66,7 +66,7 @@ final class DnsMessage {
      * @param ednsBytes the largest UDP answer that the client takes, if it speaks EDNS
      * @param problem the response code for a malformed or unsupported query; empty if there is no problem
      */
-    record Query(
+    public record Query(
             int id, int flags, String name, int type, ByteBuffer question, OptionalInt ednsBytes, OptionalInt problem) {
         int questionBytes() {
             return question.remaining();
@@ -74,7 +74,7 @@ final class DnsMessage {
     }
 
     /** Parses a query. Empty if the message should get no answer. */
-    static Optional<Query> parse(ByteBuffer message) {
+    public static Optional<Query> parse(ByteBuffer message) {
         if (message.remaining() < HEADER) {
             return Optional.empty();
         }
@@ -109,7 +109,7 @@ final class DnsMessage {
     }
 
     /** An answer without records. */
-    static ByteBuffer empty(Query query, int code) {
+    public static ByteBuffer empty(Query query, int code) {
         var buffer = start(query, code, 0, HEADER + query.questionBytes() + OPT_BYTES);
         return finish(buffer, query);
     }
@@ -157,7 +157,7 @@ final class DnsMessage {
     }
 
     /** Whether a message answers a query that was sent with {@code id}: same id, same question. */
-    static boolean answers(ByteBuffer message, Query query, int id) {
+    public static boolean answers(ByteBuffer message, Query query, int id) {
         int at = message.position();
         if (message.remaining() < HEADER
                 || (message.getShort(at) & 0xffff) != id

@@ -20,7 +20,7 @@ import java.util.Map;
  * Finds the images in an archive: in an OCI layout, which newer versions of {@code docker save} write too, or in the older form of {@code
  * docker save}, whose images get a manifest here. Stateless.
  */
-final class ArchiveLayout {
+public final class ArchiveLayout {
 
     private static final String INDEX = "index.json";
     private static final String LIST = "manifest.json";
@@ -29,7 +29,7 @@ final class ArchiveLayout {
 
     private ArchiveLayout() {}
 
-    static List<ArchivedImage> images(TarFile archive) throws IOException {
+    public static List<ArchivedImage> images(TarFile archive) throws IOException {
         try {
             if (archive.has(INDEX)) {
                 return ofLayout(archive);
