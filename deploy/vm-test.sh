@@ -1,12 +1,12 @@
 #!/bin/bash
 # Tests Muster's Debian package on a real system: a virtual machine with Debian's own kernel, systemd, cgroup v2, AppArmor and
-# containerd. Installs it there, makes a swarm, runs a service, upgrades, restarts, reboots, removes.
+# containerd. Installs it there, makes a swarm, runs a service, upgrades, restarts, reboots, tries each feature while the unit restarts, removes.
 #   vm-test.sh [RELEASE] [--arch amd64|arm64] [--package FILE] [--from FILE]
-#       RELEASE    bookworm or trixie; default: bookworm, for arm64 trixie
+#       RELEASE    bookworm or trixie; default: trixie
 #       --arch     default: this machine's. arm64 is always emulated, and has a shorter test, without upgrade, restart and reboot
 #       --package  the package to test; default: built from this tree
 #       --from     the package of an earlier version to upgrade from; default: the same package with a lower version
-# Takes 20 minutes without KVM, and more if the host is busy. The machine's disk stays in $MUSTER_VMS, default /var/cache/muster-vms, for the next time.
+# Takes 45 minutes without KVM, and more if the host is busy. The machine's disk stays in $MUSTER_VMS, default /var/cache/muster-vms, for the next time.
 # With MUSTER_KEEP_CLUSTER=1 the machine keeps running until Ctrl-C, for inspection, also when something has failed.
 
 # shellcheck disable=SC2034 # the sourced scripts use some of these variables
@@ -23,7 +23,7 @@ usage() {
     exit 2
 }
 
-release='' architecture=$(own_architecture) package='' earlier=''
+release=trixie architecture=$(own_architecture) package='' earlier=''
 while [ $# -gt 0 ]; do
     case $1 in
     bookworm | trixie) release=$1 ;;
@@ -43,9 +43,9 @@ while [ $# -gt 0 ]; do
 done
 if [ "$architecture" = arm64 ]; then
     [ -z "$earlier" ] || die "--from has no use with arm64: its test has no upgrade"
-    release=${release:-trixie} proved="installed and removed"
+    proved="installed and removed"
 else
-    release=${release:-bookworm} proved="installed, upgraded, restarted, rebooted and removed"
+    proved="installed, upgraded, restarted, rebooted, used and removed"
 fi
 need_root
 "$deploy/host-setup.sh" --vm

@@ -11,17 +11,13 @@ lib=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 . "$lib/say.sh"
 # shellcheck source=vm.sh
 . "$lib/vm.sh"
+# shellcheck source=vm-features.sh
+. "$lib/vm-features.sh"
 
 image=busybox:1.36
 service=site
 site=http://127.0.0.1:8080
 server='httpd -f -h /pages'
-# Prints the HTTP status of a ping on a socket. The machine has no curl.
-ping='import socket, sys
-daemon = socket.socket(socket.AF_UNIX)
-daemon.connect(sys.argv[1])
-daemon.sendall(b"GET /_ping HTTP/1.1\r\nHost: localhost\r\n\r\n")
-print(daemon.makefile().readline().split()[1])'
 
 # The daemon pulls from the registry on this machine.
 registry_start() {
@@ -82,7 +78,8 @@ goes_on() {
     [ "$now" = "$process" ] || fails "$1: another container runs: '$now', and '$process' before"
     [ "$(starts)" = "$begun" ] || fails "$1: the container began again"
     step "  $1: the same container goes on"
-    has "$1: the container's socket" 200 "python3 -c '$ping' /proc/\$(pgrep -xf '$server')/root/docker.sock"
+    has "$1: the container's socket" 200 \
+        "curl -s -o /dev/null -w '%{http_code}' --unix-socket /proc/\$(pgrep -xf '$server')/root/docker.sock http://localhost/_ping"
 }
 
 install_package() {
@@ -181,6 +178,8 @@ long_test() {
     check_service
     [ "$(starts)" = $((begun + 1)) ] || fails "after the reboot the volume has lost what was in it"
     step "  volume: kept"
+
+    try_features
 }
 
 trap 'exit 130' INT TERM # the first process of a namespace ignores signals that it does not handle
