@@ -32,7 +32,8 @@
 
 # shellcheck disable=SC2154 # the sourced files set some variables
 set -euo pipefail
-export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
+# MUSTER_PROGRAMS may name a folder with other versions of the programs that the daemons run, as runtimes.sh makes one.
+export PATH=${MUSTER_PROGRAMS:+$MUSTER_PROGRAMS:}/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
 deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 lib=$deploy/lib
 for part in say jdk cgroups hosts disks underlay outside acme swarm empty; do

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Fetches containerd, runc, crun and HAProxy of another Debian release, to test with them. Nothing is installed: they go into a
-# separate folder, with the libraries that they need, and the system's programs stay as they are.
+# Fetches the programs that Muster runs from another Debian release, to test with them: containerd, runc, crun, HAProxy, restic, rsync,
+# buildah and lego. Nothing is installed: they go into a separate folder, with their libraries, and the system's programs stay as they are.
 #   runtimes.sh RELEASE    trixie, sid, ...; whatever versions the release has now
 # Prints the folder with the programs, to put at the start of PATH. It stays in $MUSTER_RUNTIMES, default
 # /var/cache/muster-runtimes, and is fetched once: remove it for newer versions.
@@ -12,8 +12,8 @@ deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 # shellcheck source=lib/mirror.sh
 . "$deploy/lib/mirror.sh"
 
-programs=(containerd containerd-shim-runc-v2 ctr runc crun haproxy)
-packages=(containerd runc crun haproxy)
+packages=(containerd runc crun haproxy restic rsync buildah lego)
+programs=("${packages[@]}" containerd-shim-runc-v2 ctr)
 
 # Downloads the packages with all their dependencies, as if nothing were installed.
 download() {
@@ -42,18 +42,19 @@ unpack() {
 }
 
 works() {
-    local program
-    for program in containerd runc crun; do
-        "$target/bin/$program" --version >"$work/log" 2>&1 || die "$program of $release does not run here: $(tail -3 "$work/log")"
-        say "$release: $(head -1 "$work/log")"
-    done
+    local program flag
+    for program in "${packages[@]}"; do
+        case $program in haproxy) flag=-v ;; restic) flag=version ;; *) flag=--version ;; esac
+        "$target/bin/$program" "$flag" >"$work/log" 2>&1 || die "$program of $release does not run here: $(tail -3 "$work/log")"
+        basename "$work/debs/$program"_*.deb .deb
+    done >"$target/versions"
 }
 
 if [ $# -ne 1 ] || [[ ! $1 =~ ^[a-z]+$ ]]; then die "usage: runtimes.sh RELEASE, such as trixie or sid"; fi
 need_root
 release=$1
 target=$(realpath -m "${MUSTER_RUNTIMES:-/var/cache/muster-runtimes}")/$release
-if [ ! -e "$target/complete" ] || [ ! -e "$target/bin/haproxy" ]; then
+if [ "$(cat "$target/complete" 2>/dev/null)" != "${programs[*]}" ]; then
     for tool in apt-get dpkg-deb patchelf; do
         command -v "$tool" >/dev/null || die "needs $tool: run host-setup.sh --tests"
     done
@@ -65,6 +66,7 @@ if [ ! -e "$target/complete" ] || [ ! -e "$target/bin/haproxy" ]; then
     download
     unpack
     works
-    touch "$target/complete"
+    echo "${programs[*]}" >"$target/complete"
 fi
+say "$release: $(xargs <"$target/versions")"
 printf '%s\n' "$target/bin"

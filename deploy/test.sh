@@ -1,7 +1,7 @@
 #!/bin/bash
 # Sets everything up, then runs all tests: scripts, unit tests, real clusters, the quickstart.
 #   test.sh               prints at the end the time of each job, what was skipped and why, and "N passed, N failed, N skipped"
-#   test.sh --all         also all groups, other versions of containerd, more checks of the package, and the tests with the tag "long"
+#   test.sh --all         also all groups, the newest versions of the programs that Muster runs, more checks of the package, and the tests with the tag "long"
 #   test.sh --no-cluster  without the tests that start clusters (counted as skipped)
 # Each run draws a seed for the tests that use chance, and one of the groups of tests that take turns. It prints both.
 # MUSTER_SEED=N repeats a run. MUSTER_GROUP chooses the group: clients, containers, dashboard, faults, guide, install, managers,
@@ -70,19 +70,21 @@ test_sim_script() {
     if "$deploy/sim.sh" --seeds 2 --from 10001 --no-build; then pass; else fail "sim.sh --seeds 2 --from 10001"; fi
 }
 
-# with_runtimes RELEASE TEST: images and containers once more, with the containerd, runc, crun and HAProxy of another Debian release.
-with_runtimes() {
+# with_programs RELEASE COMMAND…: with the programs of another Debian release in place of this machine's.
+with_programs() {
     local programs
     if programs=$("$deploy/runtimes.sh" "$1"); then
-        PATH=$programs:$PATH junit "$1" worker kernel ".*[.](ContainerdImagesRealTest|$2)"
+        MUSTER_PROGRAMS=$programs PATH=$programs:$PATH "${@:2}"
     else
-        skip "containerd, runc and crun of $1" "could not be fetched, see above"
+        fail "the programs of $1 could not be fetched, see above"
     fi
 }
 
-test_other_runtimes() {
-    with_runtimes trixie 'CrunRealTest|Route(Requests|Changes|Process)Test'
-    with_runtimes sid RuncRealTest
+of_programs='.*[.]ContainerdImagesRealTest|worker[.](route|backup|storage|build)[.].*'
+test_trixie() { with_programs trixie junit trixie worker kernel "$of_programs|.*[.]CrunRealTest"; }
+test_sid() {
+    with_programs sid junit sid worker kernel "$of_programs|.*[.]RuncRealTest"
+    with_programs sid junit sid-lego manager/core kernel 'manager[.]certificates[.].*'
 }
 
 # clusters NAME PATTERN: there may be none in this run's group.
@@ -92,6 +94,7 @@ clusters() { with_cached_daemons junit_if_any "$1" integration-tests "$on_cluste
 of_clients='managers[.]UpgradeIT|(images|monitoring|workers)[.].*|clients[.](?!Containers|NodeSettings|BridgeCrash).*'
 of_managers='clients[.](Containers|NodeSettings|BridgeCrash)IT|managers[.](?!Upgrade|FullDisk).*|(keys|routes|releases|recovery)[.].*'
 of_packages='(guide|dashboard|trust|faults|life|tutorial)[.].*'
+of_newest='clients[.](Containers|DockerImages)IT|routes[.].*|storage[.](Copies|Storage)IT'
 cluster_clients() { clusters clients "$of_clients"; }
 cluster_managers() { clusters managers "$of_managers"; }
 cluster_guide() { clusters guide 'guide[.].*'; }
@@ -101,6 +104,7 @@ cluster_faults() { clusters faults 'faults[.].*'; }
 cluster_tutorial() { clusters tutorial 'tutorial[.](?!Upgrade).*'; }
 cluster_upgrade() { clusters upgrade 'tutorial[.]Upgrade.*'; }
 cluster_life() { with_cached_daemons junit life integration-tests "$on_cluster" 'life[.].*'; }
+cluster_newest() { with_programs sid clusters newest "$of_newest"; }
 cluster_others() {
     local module
     clusters others "(?!($of_clients|$of_managers|$of_packages)$).*"
@@ -111,10 +115,10 @@ cluster_others() {
 
 # In each list the longest job comes first, so that the lanes end together.
 linters="test_scripts test_other_languages test_monitoring test_jdk test_unsteady"
-units="test_other_modules test_manager test_worker ${all:+test_other_runtimes}"
+units="test_other_modules test_manager test_worker ${all:+test_sid test_trixie}"
 beside_life="test_overlay test_simulation test_sim_script"
 on_clusters="cluster_others cluster_managers cluster_guide cluster_dashboard cluster_tutorial cluster_clients cluster_faults"
-on_clusters+=" cluster_upgrade cluster_trust test_packages"
+on_clusters+=" cluster_upgrade cluster_trust ${all:+cluster_newest} test_packages"
 
 need_root
 say "seed $seed, group $group"
@@ -138,7 +142,7 @@ else
     skip "real clusters, package, quickstart.sh" "--no-cluster was given"
 fi
 if [ "$group" != all ]; then skip "the tests of the other groups" "this run took the group $group"; fi
-if [ -z "$all" ]; then skip "other versions of containerd, more checks of the package, and tests with the tag long" "--all was not given"; fi
+if [ -z "$all" ]; then skip "the newest versions of the programs that Muster runs, more checks of the package, and tests with the tag long" "--all was not given"; fi
 slowest_classes >"$results/slowest"
 say "to repeat this run: MUSTER_SEED=$seed MUSTER_GROUP=$group deploy/test.sh${*:+ $*}"
 print_tally
