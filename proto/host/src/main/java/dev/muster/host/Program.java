@@ -307,7 +307,11 @@ public final class Program {
             command.addAll(List.of("setpriv", "--no-new-privs", "--pdeathsig=KILL"));
         }
         user.ifPresent(id -> command.addAll(List.of("--reuid=" + id, "--regid=" + id, "--clear-groups")));
-        command.add(find(name));
+        // Programs begin their messages with the name by which they were called.
+        boolean inItsPath = new SearchPath(builder.environment().getOrDefault("PATH", ""))
+                .find(name)
+                .isPresent();
+        command.add(inItsPath ? name : find(name));
         command.addAll(arguments);
         return command;
     }

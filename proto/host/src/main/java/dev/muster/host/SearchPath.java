@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The directories in which programs are looked up, written as in PATH. Only absolute ones count. */
@@ -18,8 +19,12 @@ public record SearchPath(String directories) {
 
     /** The environment's path, and then the standard directories. */
     public static SearchPath of(Map<String, String> environment) {
-        String own = environment.getOrDefault("PATH", "");
-        return new SearchPath(own.isEmpty() ? STANDARD : own + ":" + STANDARD);
+        var own = new SearchPath(environment.getOrDefault("PATH", "")).absolute();
+        return new SearchPath(Stream.concat(own, Stream.of(STANDARD)).collect(Collectors.joining(":")));
+    }
+
+    private Stream<String> absolute() {
+        return Stream.of(directories.split(":", -1)).filter(directory -> directory.startsWith("/"));
     }
 
     /** Finds a program by its name, or by its absolute path. */
@@ -29,8 +34,7 @@ public record SearchPath(String directories) {
 
     /** All programs of this name, in the order of their directories. */
     public Stream<Path> all(String program) {
-        return Stream.of(directories.split(":", -1))
-                .filter(directory -> directory.startsWith("/"))
+        return absolute()
                 .map(directory -> Path.of(directory).resolve(program))
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file));
     }
