@@ -195,8 +195,8 @@ public final class BackupWorks {
         var disk = Files.getFileStore(directory);
         long needed = bytes + Disk.reserve(disk);
         if (needed > disk.getUsableSpace()) {
-            throw new WorkFailure("the disk of this node is too full: the restore needs " + SizeText.of(needed)
-                    + " with a reserve, and " + SizeText.of(disk.getUsableSpace()) + " are free");
+            throw new WorkFailure("the disk of this node is too full: the restore needs "
+                    + SizeText.of(needed - disk.getUsableSpace()) + " more, with a reserve");
         }
     }
 
