@@ -62,7 +62,8 @@ guided() {
     (cd "$place" && "$JAVA_HOME/bin/java" --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC \
         -XX:+EnableDynamicAgentLoading -XX:-OmitStackTraceInFastThrow -Xmx1g -Dparser="$1" \
         -cp "$jazzer/*:$tests/test-classes:$(cat "$tests/test.classpath")" com.code_intelligence.jazzer.Jazzer \
-        --target_class=dev.muster.fuzz.GuidedTarget --target_args=inputs '--instrumentation_includes=dev.muster.**' --keep_going=20 \
+        --target_class=dev.muster.fuzz.GuidedTarget --target_args=inputs --keep_going=20 \
+        '--instrumentation_includes=dev.muster.**' '--custom_hook_includes=dev.muster.**' \
         -max_total_time=$((minutes * 60)) -timeout=30 -max_len=8192 inputs >log 2>&1) || status=$?
     if [ "$status" = 0 ] && ! compgen -G "$place/crash-*" >/dev/null; then
         printf '%-14s sound: %s\n' "$1" "$(grep '^Done' "$place/log")"

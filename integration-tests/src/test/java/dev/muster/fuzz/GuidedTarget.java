@@ -9,7 +9,7 @@ import java.nio.file.Path;
 
 /** What Jazzer calls for {@code deploy/fuzz.sh --minutes}. It chooses inputs by the code that they reach. */
 public final class GuidedTarget {
-    private static final Subject SUBJECT = Subjects.all().stream()
+    private static final Subject SUBJECT = Subjects.stream()
             .filter(subject -> subject.name().equals(System.getProperty("parser")))
             .findFirst()
             .orElseThrow(() -> new IllegalArgumentException("there are these parsers: " + Subjects.all()));

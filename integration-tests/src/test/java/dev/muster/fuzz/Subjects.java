@@ -1,6 +1,7 @@
 package dev.muster.fuzz;
 
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Every parser that reads input from outside. */
@@ -8,16 +9,20 @@ final class Subjects {
     private Subjects() {}
 
     static List<Subject> all() {
-        return Stream.of(
-                        GrammarSubjects.all(),
-                        TemplateSubjects.all(),
-                        StackSubjects.all(),
-                        HttpSubjects.all(),
-                        ContainerSubjects.all(),
-                        ImageSubjects.all(),
-                        List.of(LabelSubject.create(), DnsSubject.create()),
-                        ApiSubjects.all())
-                .flatMap(List::stream)
-                .toList();
+        return stream().toList();
+    }
+
+    /** Makes them only as they are asked for: the last ones load much of the daemon. */
+    static Stream<Subject> stream() {
+        return Stream.<Supplier<List<Subject>>>of(
+                        () -> List.of(DnsSubject.create(), LabelSubject.create()),
+                        ImageSubjects::all,
+                        TemplateSubjects::all,
+                        StackSubjects::all,
+                        ContainerSubjects::all,
+                        HttpSubjects::all,
+                        GrammarSubjects::all,
+                        ApiSubjects::all)
+                .flatMap(group -> group.get().stream());
     }
 }
