@@ -47,6 +47,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final ArrayDeque<HttpObject> early = new ArrayDeque<>();
     private @Nullable NettyExchange current;
     private @Nullable InboundBytes body;
+    /** Whether the client has not yet sent the whole body of its latest request. */
+    private boolean sending;
+
+    /** What follows when the rest of an answered request has been read and dropped. */
+    private @Nullable Runnable afterBody;
+
     private boolean taken;
     private boolean inputShutDown;
     private volatile boolean clientGone;
@@ -107,6 +113,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         InboundBytes incoming = new InboundBytes(() -> onEventLoop(this::readMore));
         NettyExchange exchange = new NettyExchange(this, request, incoming);
         body = incoming;
+        sending = true;
         current = exchange;
         if (HttpUtil.is100ContinueExpected(request)) {
             ignoreResult(channel.writeAndFlush(new DefaultFullHttpResponse(
@@ -114,8 +121,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         boolean keep = staysOpenAfter(request);
         handlers.execute(() -> {
-            boolean reusable = protocol.serve(exchange) && keep;
-            onEventLoop(() -> finished(exchange, reusable));
+            boolean answered = protocol.serve(exchange);
+            onEventLoop(() -> finished(exchange, answered, keep));
         });
     }
 
@@ -132,39 +139,42 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void feed(HttpContent content) {
         InboundBytes receiving = body;
-        if (receiving == null) {
-            content.release();
-            return;
-        }
-        if (content.content().isReadable()) {
+        if (receiving != null && content.content().isReadable()) {
             receiving.offer(content.content());
         } else {
             content.release();
         }
         if (content instanceof LastHttpContent) {
-            receiving.end();
+            sending = false;
+            Optional.ofNullable(receiving).ifPresent(InboundBytes::end);
+            Optional.ofNullable(afterBody).ifPresent(Runnable::run);
+            afterBody = null;
         }
     }
 
-    /** A handler is done. Its body must have been read to the end for the connection to serve another request. */
-    private void finished(NettyExchange exchange, boolean reusable) {
+    /**
+     * A handler is done. What it has left of the body is read and dropped: many clients read the answer only after they have
+     * sent everything, and would see nothing but a broken connection.
+     */
+    private void finished(NettyExchange exchange, boolean answered, boolean keep) {
         if (taken) {
             return;
         }
-        InboundBytes received = body;
-        boolean bodyEnded = received == null || received.ended();
-        if (received != null) {
-            received.close();
-        }
+        Optional.ofNullable(body).ifPresent(InboundBytes::close);
         current = null;
         body = null;
-        if (!reusable || !bodyEnded || clientGone) {
+        if (!answered || clientGone || !(keep || sending)) {
             exchange.closeWhenSent();
             return;
         }
-        advance();
-        if (current == null) {
+        if (sending) {
+            timer.ifPresent(RequestTimer::awaitRest);
+            afterBody = keep ? () -> timer.ifPresent(RequestTimer::awaitNext) : exchange::closeWhenSent;
+        } else {
             timer.ifPresent(RequestTimer::awaitNext);
+            advance();
+        }
+        if (current == null) {
             readMore();
         }
     }

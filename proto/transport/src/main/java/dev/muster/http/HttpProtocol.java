@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpServerCodec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -57,14 +58,19 @@ public final class HttpProtocol {
             return true;
         } catch (HttpFailure failure) {
             return fail(exchange, failure.status(), failure.text());
-        } catch (IOException gone) {
-            LOG.log(System.Logger.Level.DEBUG, "{0} {1}: {2}", exchange.method(), exchange.path(), gone.getMessage());
-            return false;
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "{0} {1}: {2}", exchange.method(), exchange.path(), e.getMessage());
+            // Only an attempt to answer shows whether it is the connection that has failed.
+            return fail(exchange, 500, words(e));
         } catch (RuntimeException | Error broken) {
             LOG.log(System.Logger.Level.ERROR, exchange.method() + " " + exchange.path() + " failed", broken);
-            String message = broken.getMessage();
-            return fail(exchange, 500, message == null ? broken.getClass().getSimpleName() : message);
+            return fail(exchange, 500, words(broken));
         }
+    }
+
+    private static String words(Throwable failure) {
+        return Objects.requireNonNullElse(
+                failure.getMessage(), failure.getClass().getSimpleName());
     }
 
     private static boolean fail(Exchange exchange, int status, String message) {

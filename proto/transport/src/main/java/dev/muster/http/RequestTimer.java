@@ -49,6 +49,11 @@ final class RequestTimer extends ChannelInboundHandlerAdapter {
         idle = true;
     }
 
+    /** A request is answered, and the rest of its body may still come. */
+    void awaitRest() {
+        closeAfter(timeouts.idle());
+    }
+
     /** The head of a request is there. */
     void stop() {
         idle = false;

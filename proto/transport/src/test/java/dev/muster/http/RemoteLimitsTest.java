@@ -72,6 +72,16 @@ class RemoteLimitsTest {
     }
 
     @Test
+    void theRestOfAnAnsweredRequestHasAMinute() {
+        send("PUT / HTTP/1.1\r\nContent-Length: 100\r\n\r\n");
+        requests.remove().run();
+        channel.runPendingTasks();
+        assertThat(isOpenAfter(59)).isTrue();
+        send("a");
+        assertThat(isOpenAfter(1)).isFalse();
+    }
+
+    @Test
     void aLargeHeadIsRefused() {
         send("GET / HTTP/1.1\r\nCookie: " + "x".repeat(33_000) + "\r\n\r\n");
         ByteBuf answer = channel.readOutbound();
