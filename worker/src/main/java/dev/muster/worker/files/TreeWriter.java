@@ -65,8 +65,9 @@ public final class TreeWriter {
     }
 
     private void write(TarEntry entry, InputStream content) throws IOException {
-        var name = FileNames.path(entry.name()).normalize();
-        if (name.isAbsolute() || name.startsWith("..")) {
+        // An absolute name counts from the directory too. Compose sends such names.
+        var name = FileNames.path(entry.name().replaceFirst("^/+", "")).normalize();
+        if (name.startsWith("..")) {
             throw new IOException("the archive has a name that leads out of its directory: " + entry.name());
         }
         if (name.toString().isEmpty()) {

@@ -109,8 +109,15 @@ class TreesTest {
     }
 
     @Test
+    void anAbsoluteNameCountsFromTheDirectory() throws IOException {
+        write("/data", entry("/run/motd", FileType.FILE, "", 1));
+
+        assertThat(root.resolve("data/run/motd")).hasSize(1);
+    }
+
+    @Test
     void namesInAnArchiveNeverLeadOutOfTheContainer() throws IOException {
-        for (var name : new String[] {"../host/new", "/host/new", "data/../../host/new"}) {
+        for (var name : new String[] {"../host/new", "/../host/new", "data/../../host/new"}) {
             assertThatThrownBy(() -> write("/data", entry(name, FileType.FILE, "", 1)))
                     .as(name)
                     .hasMessageContaining("leads out");

@@ -135,11 +135,13 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
             request.exchange().respond(200);
         } catch (MountFailure e) {
             throw new ContainerFailure(Kind.INVALID, String.valueOf(e.getMessage()));
-        } catch (FileSystemException e) {
+        } catch (IOException e) {
             var reason = switch (e) {
                 case NoSuchFileException _ -> "no file can be created there";
                 case AccessDeniedException _ -> "permission denied";
-                default -> Objects.requireNonNullElse(e.getReason(), "another file is in the way");
+                case FileSystemException file ->
+                    Objects.requireNonNullElse(file.getReason(), "another file is in the way");
+                default -> Objects.requireNonNullElse(e.getMessage(), "the archive is incomplete");
             };
             throw new ContainerFailure(
                     reason.contains("Read-only") ? Kind.FORBIDDEN : Kind.INVALID,
