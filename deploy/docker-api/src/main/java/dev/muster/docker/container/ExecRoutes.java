@@ -8,6 +8,7 @@ import dev.muster.api.TerminalSize;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.DockerRouter;
+import dev.muster.docker.request.StreamFrames;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.rpc.Conversation;
@@ -17,6 +18,7 @@ import dev.muster.rpc.RpcFailure;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -140,7 +142,8 @@ final class ExecRoutes {
         var body = request.options();
         var session = session(request);
         if (!session.claim()) {
-            throw new HttpFailure(409, "exec command " + session.id() + " has been started already");
+            refuseSecondStart(request, body);
+            return;
         }
         var order = session.order();
         if (body.has("ConsoleSize")) {
@@ -158,6 +161,20 @@ final class ExecRoutes {
             request.exchange().respond(200);
         } else {
             session.follow(command, request, body.path("Tty").asBoolean());
+        }
+    }
+
+    /** As in Docker, a client that attaches finds the error in the stream. Compose starts commands twice, and relies on that. */
+    private static void refuseSecondStart(DockerRequest request, JsonNode body) throws IOException {
+        var problem = "exec command " + request.id() + " has been started already";
+        if (body.path("Detach").asBoolean()) {
+            throw new HttpFailure(409, problem);
+        }
+        boolean raw = body.path("Tty").asBoolean();
+        try (var client = request.exchange().hijack(StreamFrames.contentType(request, raw))) {
+            new StreamFrames(client.output(), raw)
+                    .write(StreamFrames.OUTPUT, (problem + "\r\n").getBytes(StandardCharsets.UTF_8));
+            client.output().flush();
         }
     }
 

@@ -131,7 +131,12 @@ class ExecRoutesTest {
                         .build());
         assertThat(client.get("/exec/" + id + "/json").body())
                 .contains("\"Running\":false,\"ExitCode\":3", "\"arguments\":[\"-l\"]", "\"ContainerID\":\"c1\"");
-        assertThat(client.post("/exec/" + id + "/start", "{}").status()).isEqualTo(409);
+        var again = client.post("/exec/" + id + "/start", "{}");
+        assertThat(again.status()).isEqualTo(200);
+        assertThat(again.body()).endsWith("has been started already\r\n");
+        assertThat(client.post("/exec/" + id + "/start", "{\"Detach\":true}").status())
+                .isEqualTo(409);
+        assertThat(commands).isEmpty();
     }
 
     @Test
