@@ -139,7 +139,11 @@ public final class OciSpec {
         }
         for (String entry : command.environment()) {
             int equals = entry.indexOf('=');
-            environment.put(equals < 0 ? entry : entry.substring(0, equals), equals < 0 ? entry + "=" : entry);
+            if (equals < 0) {
+                environment.remove(entry);
+            } else {
+                environment.put(entry.substring(0, equals), entry);
+            }
         }
         process.set("env", OciProcess.strings(environment.values()));
         return bytes(process);

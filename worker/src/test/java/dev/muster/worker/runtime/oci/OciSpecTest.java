@@ -364,7 +364,11 @@ class OciSpecTest {
         spec.setTty(true);
         byte[] written = new ObjectMapper().writeValueAsBytes(write());
         ExecPlan plan = new ExecPlan(
-                List.of("check", "it"), List.of("A=9", "NEW=1"), Optional.of("app"), Duration.ofSeconds(1), 10);
+                List.of("check", "it"),
+                List.of("A=9", "NEW=1", "PATH", "UNSET"),
+                Optional.of("app"),
+                Duration.ofSeconds(1),
+                10);
         JsonNode process = new ObjectMapper()
                 .readTree(OciSpec.writeExec(
                         written, plan.command(), Optional.of(new ContainerUser(5, 6, List.of(6L, 7L)))));
@@ -372,7 +376,7 @@ class OciSpecTest {
         assertThat(process.path("terminal").asBoolean()).isFalse();
         assertThat(strings(process.path("env")))
                 .contains("A=9", "NEW=1", "HOSTNAME=box")
-                .doesNotContain("A=1");
+                .noneMatch(entry -> entry.matches("A=1|PATH.*|UNSET.*"));
         assertThat(process.path("user").toString()).isEqualTo("{\"uid\":5,\"gid\":6,\"additionalGids\":[6,7]}");
         assertThat(process.at("/capabilities/bounding")).hasSize(14);
     }
