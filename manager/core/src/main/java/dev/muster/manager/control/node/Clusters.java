@@ -201,7 +201,10 @@ public final class Clusters {
     private void lock(Cluster.Builder updated, Cluster stored, boolean rotate) {
         if (!updated.getSpec().getAutolock()) {
             if (rotate) {
-                throw ControlFailure.precondition("cannot rotate because autolock is not turned on");
+                throw ControlFailure.precondition(
+                        stored.getUnlockKey().isEmpty()
+                                ? "cannot rotate because autolock is not turned on"
+                                : "cannot rotate because the spec that was sent would turn autolock off: set EncryptionConfig.AutoLockManagers in it");
             }
             updated.clearUnlockKey();
         } else if (rotate || stored.getUnlockKey().isEmpty()) {

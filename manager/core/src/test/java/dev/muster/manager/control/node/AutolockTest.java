@@ -35,6 +35,17 @@ class AutolockTest {
         rotateUnlockKey();
         assertThat(unlockKey()).isNotEqualTo(first).startsWith("SWMKEY-1-");
         assertThat(rotationsWanted()).isEqualTo(2);
+        assertThatThrownBy(() -> control.clusters()
+                        .update(UpdateClusterRequest.newBuilder()
+                                .setVersion(fixture.state()
+                                        .cluster()
+                                        .orElseThrow()
+                                        .getMeta()
+                                        .getVersion())
+                                .setSpec(ClusterSpec.getDefaultInstance())
+                                .setRotateUnlockKey(true)
+                                .build()))
+                .hasMessageContaining("would turn autolock off");
 
         update(ClusterSpec.newBuilder());
         assertThat(unlockKey()).isEmpty();
