@@ -181,7 +181,7 @@ public final class ContainerForms {
             .some("Dir")
             .some("User")
             .some("Groups")
-            .filled("Privileges", "privileges", PRIVILEGES)
+            .some("Privileges", "privileges", PRIVILEGES)
             .some("Init")
             .some("StopSignal")
             .some("TTY")

@@ -23,6 +23,9 @@ class ServiceJsonTest {
     void privilegesAreShownOnlyAsFarAsTheyWereSent() {
         var service = Service.newBuilder();
         assertThat(json(service)).doesNotContain("Privileges");
+
+        service.getSpecBuilder().getTaskBuilder().getContainerBuilder().getPrivilegesBuilder();
+        assertThat(json(service)).contains("\"Privileges\":{\"CredentialSpec\":null,\"SELinuxContext\":null");
         service.getSpecBuilder()
                 .getTaskBuilder()
                 .getContainerBuilder()
