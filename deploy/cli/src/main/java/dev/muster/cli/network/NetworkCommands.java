@@ -25,8 +25,6 @@ import dev.muster.cli.output.Words;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.Route;
 import dev.muster.cli.value.Pairs;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
 
@@ -162,11 +160,9 @@ public final class NetworkCommands {
     }
 
     private static int inspect(Invocation invocation) {
-        String query = invocation.is("verbose") ? "?verbose=true" : "";
+        String verbose = invocation.is("verbose") ? "true" : "";
         return Inspection.print(
-                invocation,
-                "network",
-                name -> Route.to("/networks/" + URLEncoder.encode(name, StandardCharsets.UTF_8) + query));
+                invocation, "network", name -> Route.to("/networks").typed(name).with("verbose", verbose));
     }
 
     private static Flags removeFlags() {

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /** Checks the spec of a network of one host: a bridge, a macvlan network, or the configuration of one. Pure. */
 public final class LocalNetworkCheck {
-    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_][a-zA-Z0-9_.-]{0,127}");
+    /** A slash would not survive in a URL, and a colon marks the network of a container. */
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_][^\\p{C}/:]{0,127}(?<!\\p{Z})");
 
     /** The names of links that the kernel and nftables take as they are. */
     private static final String LINK = "[a-zA-Z0-9_][a-zA-Z0-9_.-]{0,14}";
@@ -53,8 +54,9 @@ public final class LocalNetworkCheck {
     public static void check(NetworkSpec spec) {
         var name = spec.getAnnotations().getName();
         if (!NAME.matcher(name).matches() || name.equals("default")) {
-            throw SpecFailure.invalid(
-                    "invalid network name \"" + name + "\": it must match " + NAME + ", and not be \"default\"");
+            throw SpecFailure.invalid("invalid network name \"" + name
+                    + "\": it must begin with a letter, a digit or _, have at most 128 characters,"
+                    + " no / or : and no space at its end, and not be \"default\"");
         }
         NetworkSpecCheck.annotations(spec);
         if (spec.getIngress() || (NetworkDriver.OVERLAY.drives(spec) && !spec.getConfigOnly())) {

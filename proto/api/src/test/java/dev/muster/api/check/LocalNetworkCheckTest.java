@@ -21,7 +21,7 @@ final class LocalNetworkCheckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        annotations {name: 'a b'} | invalid network name
+        annotations {name: 'a/b'} | invalid network name
         annotations {name: 'host'} | already exists
         ingress: true | of swarm scope
         driver {name: 'ipvlan'} | there are overlay, bridge and macvlan
