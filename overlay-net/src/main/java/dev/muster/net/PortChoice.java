@@ -18,6 +18,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Checks and chooses the host-mode ports of a new container.
@@ -33,7 +35,7 @@ record PortChoice(
         Set<PublishedPort> hostPorts,
         Set<PublishedPort> mesh) {
     /**
-     * Returns the ports, with a published port chosen wherever none was given.
+     * Returns the ports, with a published port chosen wherever none or a range was given.
      *
      * @throws OverlayException if a port is taken
      */
@@ -55,11 +57,32 @@ record PortChoice(
                 throw OverlayException.fatal(
                         "cannot publish a port on " + port.getHostIp() + ": this host has no such address");
             }
-            int number = probe(port, taken);
+            int number = port.getLastPublishedPort() == 0 ? probe(port, taken) : firstFree(port, taken, wanted);
             taken.add(new PublishedPort(port.getProtocol(), number));
-            bound.add(port.toBuilder().setPublishedPort(number).build());
+            bound.add(port.toBuilder()
+                    .setPublishedPort(number)
+                    .clearLastPublishedPort()
+                    .build());
         }
         return bound;
+    }
+
+    /** The lowest port of a range that is free, and that the container does not ask for by its number. */
+    private int firstFree(PortConfig range, Set<PublishedPort> taken, List<PortConfig> wanted) {
+        var fixed = wanted.stream()
+                .filter(port -> port.getLastPublishedPort() == 0)
+                .map(port -> new PublishedPort(port.getProtocol(), port.getPublishedPort()))
+                .collect(Collectors.toSet());
+        var candidates = IntStream.rangeClosed(range.getPublishedPort(), range.getLastPublishedPort())
+                .filter(number -> {
+                    var port = new PublishedPort(range.getProtocol(), number);
+                    return !taken.contains(port) && !mesh.contains(port) && !fixed.contains(port);
+                });
+        return host.call(() -> candidates
+                        .filter(number -> free(range.getProtocol(), number).isPresent())
+                        .findFirst())
+                .orElseThrow(() -> OverlayException.temporary("all host ports " + range.getPublishedPort() + "-"
+                        + range.getLastPublishedPort() + "/" + name(range) + " are in use: publish a larger range"));
     }
 
     /** How often the kernel may offer a port that we have already assigned before the search gives up. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.NodeContents;
 import dev.muster.api.NodeContentsRequest;
 import dev.muster.api.NodeItem;
+import dev.muster.api.PortConfig;
 import dev.muster.api.PruneNodeRequest;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.StandaloneContainer.Phase;
@@ -94,6 +95,22 @@ class StandaloneRealTest {
 
         assertThat(container.now().getPhase()).isEqualTo(Phase.RESTING);
         assertThat(container.until("not-running").exitCode()).isEqualTo(128);
+    }
+
+    @Test
+    void aRangeOfHostPortsGivesEachContainerOneOfThem() throws Exception {
+        var spec = spec("sleep", "1000").clearNetworks();
+        spec.addPortsBuilder().setTargetPort(80).setPublishedPort(7100).setLastPublishedPort(7101);
+
+        for (int port : List.of(7100, 7101)) {
+            var container = create(spec.setName("on" + port));
+            container.start();
+            assertThat(container.now().getStatus().getHostPortsList())
+                    .extracting(PortConfig::getPublishedPort)
+                    .containsExactly(port);
+        }
+        assertThatThrownBy(create(spec.setName("third"))::start)
+                .hasMessageContaining("all host ports 7100-7101/tcp are in use");
     }
 
     @Test

@@ -64,6 +64,24 @@ public record PortSpec(String hostIp, List<PortConfig> ports) {
         return range(first, Math.max(targets.size(), publishes.size()), targets.size() == 1);
     }
 
+    /** The ports of one value for a stand-alone container, where a range for a single target means any one of its ports. */
+    public static List<PortConfig> standalone(List<PortConfig> ports) {
+        var first = ports.getFirst();
+        var last = ports.getLast();
+        if (ports.size() == 1 || first.getTargetPort() != last.getTargetPort()) {
+            return ports;
+        }
+        return List.of(
+                first.toBuilder().setLastPublishedPort(last.getPublishedPort()).build());
+    }
+
+    /** The published port as it was written: empty, a number or a range. */
+    public static String published(PortConfig port) {
+        return port.getPublishedPort() == 0
+                ? ""
+                : port.getPublishedPort() + (port.getLastPublishedPort() == 0 ? "" : "-" + port.getLastPublishedPort());
+    }
+
     /** Consecutive ports. Each is built when it is read, so a caller can check the size before it pays for them. */
     public static List<PortConfig> range(PortConfig first, int size, boolean sameTarget) {
         return new AbstractList<>() {

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The operations on the host for a stand-alone container, based on its record. {@link Standalone} decides when they
@@ -59,7 +60,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
                 .getResourcesBuilder()
                 .getReservationsBuilder()
                 .setMemoryBytes(spec.getLimits().getMemoryReservation());
-        spec.getPortsList()
+        Stream.concat(spec.getPortsList().stream(), now.getExposedPortsList().stream())
                 .forEach(port -> revision.getEndpointBuilder()
                         .addPorts(port.toBuilder().setPublishMode(PublishMode.PUBLISH_HOST)));
         return new AssignedTask(

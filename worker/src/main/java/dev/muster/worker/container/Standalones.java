@@ -122,6 +122,7 @@ public final class Standalones implements AutoCloseable {
                 .setKey(key)
                 .setSpec(spec)
                 .setContainer(container)
+                .addAllExposedPorts(exposedPorts(spec, image))
                 .setImage(image.name())
                 .setCreatedAt(Timestamps.of(parts.node().clock().instant()));
         var work = new StandaloneWork(parts, made.build());
@@ -192,23 +193,28 @@ public final class Standalones implements AutoCloseable {
         if (asked.getNetworksCount() == 0) {
             spec.addNetworksBuilder().setTarget(PredefinedNetwork.BRIDGE.word());
         }
-        if (asked.getPublishAllPorts() && StandaloneRules.hasOwnNetwork(asked)) {
-            Stream.concat(asked.getExposedPortsList().stream(), image.config().exposedPorts().stream())
-                    .sorted()
-                    .map(EXPOSED::matcher)
-                    .filter(Matcher::matches)
-                    .map(port -> PortConfig.newBuilder()
-                            .setTargetPort(Integer.parseInt(port.group(1)))
-                            .setProtocol(
-                                    "udp".equals(port.group(2)) ? PortProtocol.PROTOCOL_UDP : PortProtocol.PROTOCOL_TCP)
-                            .build())
-                    .distinct()
-                    .filter(port -> asked.getPortsList().stream()
-                            .noneMatch(own -> own.getTargetPort() == port.getTargetPort()
-                                    && own.getProtocol() == port.getProtocol()))
-                    .forEach(spec::addPorts);
-        }
         return spec.build();
+    }
+
+    /** The ports that {@code --publish-all} adds. */
+    private static List<PortConfig> exposedPorts(StandaloneSpec asked, ImageHandle image) {
+        if (!asked.getPublishAllPorts() || !StandaloneRules.hasOwnNetwork(asked)) {
+            return List.of();
+        }
+        return Stream.concat(asked.getExposedPortsList().stream(), image.config().exposedPorts().stream())
+                .sorted()
+                .map(EXPOSED::matcher)
+                .filter(Matcher::matches)
+                .map(port -> PortConfig.newBuilder()
+                        .setTargetPort(Integer.parseInt(port.group(1)))
+                        .setProtocol(
+                                "udp".equals(port.group(2)) ? PortProtocol.PROTOCOL_UDP : PortProtocol.PROTOCOL_TCP)
+                        .build())
+                .distinct()
+                .filter(port -> asked.getPortsList().stream()
+                        .noneMatch(own ->
+                                own.getTargetPort() == port.getTargetPort() && own.getProtocol() == port.getProtocol()))
+                .toList();
     }
 
     /** Docker's API has a slash before each name. */

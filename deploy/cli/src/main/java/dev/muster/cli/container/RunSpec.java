@@ -21,6 +21,7 @@ import dev.muster.cli.value.Pairs;
 import dev.muster.cli.value.PublishOption;
 import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.Capabilities;
+import dev.muster.stack.grammar.PortSpec;
 import dev.muster.stack.grammar.SyntaxFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +66,8 @@ record RunSpec(Arguments flags, Console console) {
                 .addAllVolumesFrom(flags.list("volumes-from"))
                 .addAllSecurityOpt(each("security-opt", this::withProfile))
                 .setShmSize(given("shm-size", flags::bytes));
-        spec.addAllPorts(PublishOption.parseAll(flags.list("publish")));
+        PublishOption.checkCount(flags.list("publish"));
+        flags.list("publish").forEach(text -> spec.addAllPorts(PortSpec.standalone(PublishOption.parse(text))));
         each("tmpfs", text -> text.split(":", 2))
                 .forEach(parts -> spec.putTmpfs(parts[0], parts.length > 1 ? parts[1] : ""));
         if (flags.hasAny("network-alias", "ip", "ip6", "mac-address", "link-local-ip", "link")) {

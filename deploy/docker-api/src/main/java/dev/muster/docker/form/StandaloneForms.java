@@ -205,7 +205,7 @@ public final class StandaloneForms {
             json.withArrayProperty(port.getTargetPort() + "/" + protocol(port))
                     .addObject()
                     .put("HostIp", port.getHostIp())
-                    .put("HostPort", port.getPublishedPort() == 0 ? "" : Integer.toString(port.getPublishedPort()));
+                    .put("HostPort", PortSpec.published(port));
         }
         return json;
     }
@@ -288,8 +288,9 @@ public final class StandaloneForms {
     private static List<PortConfig> ports(String target, JsonNode binding) {
         var address = at(binding, "HostIp").asText("");
         var published = at(binding, "HostPort").asText("");
-        return PortSpec.parse(address + ":" + (published.equals("0") ? "" : published) + ":" + target)
-                .ports();
+        return PortSpec.standalone(
+                PortSpec.parse(address + ":" + (published.equals("0") ? "" : published) + ":" + target)
+                        .ports());
     }
 
     private static void refuse(JsonNode json, Map<String, String> flags) {
