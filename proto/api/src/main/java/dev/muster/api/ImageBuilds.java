@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /** Tells the builds of one tag apart. Pure. */
 public final class ImageBuilds {
-    /** The container label with the id of an image that only nodes have, and that therefore has no digest. */
+    /** The container label in which older versions keep {@link #id}. Specs that they have stored still have it. */
     public static final String ID_LABEL = "muster.image-id";
 
     private ImageBuilds() {}
@@ -14,6 +14,46 @@ public final class ImageBuilds {
         var container = spec.getTask().getContainer();
         return ImageReference.find(container.getImage())
                 .flatMap(ImageReference::digest)
-                .or(() -> Optional.ofNullable(container.getLabelsMap().get(ID_LABEL)));
+                .or(() -> id(spec));
+    }
+
+    /**
+     * The id that an image had at the last deploy, if only nodes have it. Such an image is not pinned, because each node
+     * that imports the same files gives them another id.
+     */
+    public static Optional<String> id(ServiceSpec spec) {
+        return id(spec.getTask().getContainer());
+    }
+
+    private static Optional<String> id(ContainerSpec container) {
+        return container.getImageId().isEmpty()
+                ? Optional.ofNullable(container.getLabelsMap().get(ID_LABEL))
+                : Optional.of(container.getImageId());
+    }
+
+    public static ServiceSpec withId(ServiceSpec spec, Optional<String> id) {
+        if (id.isEmpty() && id(spec).isEmpty()) {
+            return spec;
+        }
+        var changed = spec.toBuilder();
+        changed.getTaskBuilder().getContainerBuilder().removeLabels(ID_LABEL).setImageId(id.orElse(""));
+        return changed.build();
+    }
+
+    /** The form for users, and for comparisons. */
+    public static ServiceSpec withIdInField(ServiceSpec spec) {
+        return withId(spec, id(spec));
+    }
+
+    public static TaskSpec withIdInField(TaskSpec task) {
+        return withIdInField(ServiceSpec.newBuilder().setTask(task).build()).getTask();
+    }
+
+    /** The form for older managers and agents. */
+    public static TaskSpec withIdInLabel(TaskSpec task) {
+        var changed = task.toBuilder();
+        id(task.getContainer())
+                .ifPresent(id -> changed.getContainerBuilder().clearImageId().putLabels(ID_LABEL, id));
+        return changed.build();
     }
 }

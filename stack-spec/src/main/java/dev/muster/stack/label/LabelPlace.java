@@ -32,9 +32,6 @@ public enum LabelPlace {
     SECRET("a secret", ""),
     CONFIG("a config", "");
 
-    /** What managers write into a spec whose image no registry has. */
-    public static final String IMAGE_ID = ImageBuilds.ID_LABEL;
-
     private final String words;
     private final String advice;
 
@@ -65,7 +62,8 @@ public enum LabelPlace {
     /** The owner is named as in "service web". */
     public List<String> warnings(String owner, Collection<String> labels) {
         return labels.stream()
-                .filter(key -> LetterCase.lower(key).startsWith("muster.") && !has(key) && !key.equals(IMAGE_ID))
+                .filter(key ->
+                        LetterCase.lower(key).startsWith("muster.") && !has(key) && !key.equals(ImageBuilds.ID_LABEL))
                 .sorted()
                 .map(key -> ShownText.line(owner + ": the label " + key + " has no effect on " + words + hint(key)))
                 .toList();

@@ -7,6 +7,7 @@ import dev.muster.api.Filter;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetTaskRequest;
 import dev.muster.api.Hooks;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListTasksRequest;
@@ -92,7 +93,7 @@ final class ServiceRoutes {
         var response = calls.call(
                 ControlCalls.createService(),
                 CreateServiceRequest.newBuilder()
-                        .setSpec(PortAddresses.keeping(ServiceSpec.getDefaultInstance(), spec(request)))
+                        .setSpec(PortAddresses.keeping(ServiceSpec.getDefaultInstance(), spec(request.body())))
                         .setRegistryAuth(request.registryAuth())
                         .setResolveImage(request.isOlderThan(CLIENTS_RESOLVE))
                         .build());
@@ -109,7 +110,7 @@ final class ServiceRoutes {
                 .setRegistryAuthFrom(authFrom(request.query("registryAuthFrom")));
         switch (request.query("rollback")) {
             case "", "none" ->
-                message.setSpec(withKept(calls, request.id(), spec(request)))
+                message.setSpec(withKept(calls, request.id(), request.body()))
                         .setResolveImage(request.isOlderThan(CLIENTS_RESOLVE));
             case "previous" -> message.setRollback(true);
             case String unknown -> throw new HttpFailure(500, "unrecognized rollback option " + unknown);
@@ -119,17 +120,24 @@ final class ServiceRoutes {
                 calls.call(ControlCalls.updateService(), message.build()).getWarningsList());
     }
 
-    private static ServiceSpec withKept(Calls calls, String service, ServiceSpec sent) {
+    /**
+     * The spec with what Docker's clients drop. A client that sends back what it has read, as for scaling, keeps the id of
+     * the image; a deploy takes the current one. Only a spec that was read names its runtime.
+     */
+    private static ServiceSpec withKept(Calls calls, String service, JsonNode body) {
+        var sent = spec(body);
         var stored = calls.call(
                 ControlCalls.getService(),
                 GetServiceRequest.newBuilder().setId(service).build());
         var before = stored.getService().getSpec();
-        return Hooks.keeping(before, PortAddresses.keeping(before, sent));
+        var kept = Hooks.keeping(before, PortAddresses.keeping(before, sent));
+        return body.at("/TaskTemplate/Runtime").asText("").isEmpty()
+                ? kept
+                : ImageBuilds.withId(kept, ImageBuilds.id(before));
     }
 
     /** Clients for API versions before 1.44 may put the networks next to the task template instead of inside it. */
-    private static ServiceSpec spec(DockerRequest request) {
-        JsonNode body = request.body();
+    private static ServiceSpec spec(JsonNode body) {
         if (MODES.stream().filter(body.path("Mode")::hasNonNull).count() > 1) {
             throw new HttpFailure(400, "must specify only one service mode");
         }

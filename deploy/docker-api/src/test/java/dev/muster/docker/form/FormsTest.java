@@ -38,6 +38,8 @@ class FormsTest {
             "muster.v1.NetworkAttachmentConfig.link_local_addresses",
             "muster.v1.NetworkAttachmentConfig.gateway_priority",
             "muster.v1.ContainerSpec.pull",
+            "muster.v1.ContainerSpec.image_id",
+            "muster.v1.PortConfig.last_published_port",
             "muster.v1.SecretSpec.data",
             "muster.v1.ClusterSpec.routes",
             "muster.v1.ClusterSpec.notify_secret",
@@ -172,5 +174,13 @@ class FormsTest {
 
         assertThat(service.getAnnotations().getName()).isEqualTo("a\ufffd");
         assertThat(service.getAnnotations().getLabelsMap()).containsExactly(Map.entry("a", "\ufffd\ud83d\ude00"));
+    }
+
+    @Test
+    void aRangeOfHostPortsStaysOneBinding() throws JsonProcessingException {
+        var bindings = "{'80/tcp':[{'HostIp':'','HostPort':'7100-7110'}]}";
+        var spec = StandaloneForms.created(json("{'HostConfig':{'PortBindings':" + bindings + "}}"));
+
+        assertThat(StandaloneForms.HOST_CONFIG.write(spec).get("PortBindings")).isEqualTo(json(bindings));
     }
 }

@@ -2,6 +2,7 @@ package dev.muster.manager.difference;
 
 import com.google.protobuf.Message;
 import dev.muster.api.FieldChange;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.difference.SpecFields.Value;
@@ -98,7 +99,7 @@ public record Differences(UnaryOperator<String> networkNames, boolean showsConfi
 
     /** The spec with defaults filled in, so that writing a default explicitly is not a difference. */
     private static ServiceSpec complete(ServiceSpec spec) {
-        var complete = spec.toBuilder();
+        var complete = ImageBuilds.withIdInField(spec).toBuilder();
         if (!spec.hasUpdate()) {
             complete.getUpdateBuilder().setParallelism(1);
         }

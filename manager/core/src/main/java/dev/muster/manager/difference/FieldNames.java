@@ -42,6 +42,7 @@ final class FieldNames {
             Map.entry("Resources.memory_bytes", "memory"),
             Map.entry("Resources.generic", "generic_resources"),
             Map.entry("Driver.name", "driver"),
+            Map.entry("ContainerSpec.image_id", "image id"),
             Map.entry("ContainerSpec.command", "entrypoint"),
             Map.entry("ContainerSpec.args", "command"),
             Map.entry("ContainerSpec.env", "environment"),

@@ -4,6 +4,7 @@ import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentKey;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.LoginAssignment;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
@@ -39,14 +40,14 @@ final class NodeItems {
     static SortedMap<ItemKey, Assignment> neededBy(ClusterState state, Task task) {
         var items = new TreeMap<ItemKey, Assignment>();
         var revision = state.revision(task);
-        addRevision(revision, items);
+        addRevision(forNode(state, task, revision), items);
         if (!TaskStates.ended(task)) {
             addFiles(state, revision, items);
             addLogin(state, revision, items);
             addMacvlans(state, task, items);
             sharedImages(state, task).forEach(image -> addSharedImage(image, items));
             nextRevision(state, task).ifPresent(next -> {
-                addRevision(next, items);
+                addRevision(forNode(state, task, next), items);
                 addLogin(state, next, items);
             });
         }
@@ -113,9 +114,13 @@ final class NodeItems {
     /** An older agent would ask a registry for a shared image. */
     private static boolean canPull(ClusterState state, String nodeId, ServiceRevision revision) {
         return SharedImages.usedBy(state, revision.getTask().getContainer()).isEmpty()
-                || state.node(nodeId)
-                        .filter(node -> node.getDescription().getFeatureLevel() >= FeatureLevels.IMAGES)
-                        .isPresent();
+                || knows(state, nodeId, FeatureLevels.IMAGES);
+    }
+
+    private static boolean knows(ClusterState state, String nodeId, int featureLevel) {
+        return state.node(nodeId)
+                .filter(node -> node.getDescription().getFeatureLevel() >= featureLevel)
+                .isPresent();
     }
 
     /** The revision whose image the node may pull while the update is busy with other slots. */
@@ -146,6 +151,16 @@ final class NodeItems {
         items.put(
                 ItemKey.sharedImage(image.getId()),
                 Assignment.newBuilder().setSharedImage(image.getBlobs(0)).build());
+    }
+
+    /** An older agent knows the id of an image only as a label. */
+    private static ServiceRevision forNode(ClusterState state, Task task, ServiceRevision revision) {
+        return revision.getTask().getContainer().getImageId().isEmpty()
+                        || knows(state, task.getNodeId(), FeatureLevels.SAFE_DATA)
+                ? revision
+                : revision.toBuilder()
+                        .setTask(ImageBuilds.withIdInLabel(revision.getTask()))
+                        .build();
     }
 
     private static void addRevision(ServiceRevision revision, SortedMap<ItemKey, Assignment> items) {

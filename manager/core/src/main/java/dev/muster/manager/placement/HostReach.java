@@ -31,7 +31,7 @@ public final class HostReach {
             "ContainerSpec",
             words("image labels command args hostname env dir user groups init stop_signal tty open_stdin read_only"
                     + " stop_grace_period healthcheck hosts dns secrets configs isolation capability_drop ulimits"
-                    + " oom_score_adj pull"),
+                    + " oom_score_adj pull image_id"),
             "Privileges",
             words("no_new_privileges"));
 

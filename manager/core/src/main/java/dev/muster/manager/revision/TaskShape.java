@@ -6,6 +6,7 @@ import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
 import dev.muster.api.Durations;
 import dev.muster.api.HealthConfig;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.Limits;
 import dev.muster.api.Mount;
 import dev.muster.api.Placement;
@@ -29,7 +30,9 @@ final class TaskShape {
     private TaskShape() {}
 
     static TaskSpec of(TaskSpec spec) {
-        var shape = spec.toBuilder().clearRestart().setContainer(container(spec.getContainer()));
+        var shape = spec.toBuilder()
+                .clearRestart()
+                .setContainer(container(ImageBuilds.withIdInField(spec).getContainer()));
         if (spec.hasResources()) {
             shape.setResources(resources(spec.getResources()));
             if (shape.getResources().equals(ResourceRequirements.getDefaultInstance())) {

@@ -77,7 +77,7 @@ public final class FeatureLevels {
     /** Shared images and signatures: an older manager cannot read them, and an older agent would ask a registry. */
     public static final int IMAGES = 11;
 
-    /** Tasks that await their node, more steps of operations, and deploys: an older leader or agent knows none. */
+    /** Tasks that await their node, more steps of operations, deploys, the field for image ids: older nodes know none. */
     public static final int SAFE_DATA = 12;
 
     private FeatureLevels() {}
@@ -91,7 +91,9 @@ public final class FeatureLevels {
     }
 
     private static int needed(Change change) {
-        if (change.getObject().hasDeploy()) {
+        var service = change.getObject().getService();
+        if (change.getObject().hasDeploy()
+                || !service.getSpec().getTask().getContainer().getImageId().isEmpty()) {
             return SAFE_DATA;
         }
         if (change.getObject().hasSharedImage()
@@ -99,7 +101,6 @@ public final class FeatureLevels {
                 || change.getObject().getCluster().getTrustRulesCount() > 0) {
             return IMAGES;
         }
-        var service = change.getObject().getService();
         if (service.hasCanary() || service.hasRebalance() || JobRuns.isScheduled(service)) {
             return RELEASES;
         }

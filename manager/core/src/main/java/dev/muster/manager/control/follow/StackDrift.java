@@ -2,12 +2,12 @@ package dev.muster.manager.control.follow;
 
 import dev.muster.api.DeployedCommit;
 import dev.muster.api.FollowedStack;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
 import dev.muster.manager.control.request.SpecHashes;
 import dev.muster.manager.control.request.StackCheck;
-import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.stack.label.FollowSpec;
@@ -92,6 +92,6 @@ public final class StackDrift {
     }
 
     private static String digest(ServiceSpec spec) {
-        return FollowSpec.digest(spec).or(() -> ImagePins.id(spec)).orElse("");
+        return FollowSpec.digest(spec).or(() -> ImageBuilds.id(spec)).orElse("");
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.manager.control.request;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.FollowedStack;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
@@ -10,7 +11,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.manager.settings.ClusterSettings;
 
-/** Objects as they may be shown: without secrets' data, registry credentials and keys. Pure. */
+/** Objects as they may be shown: without secrets' data, registry credentials, keys and the label for an image's id. Pure. */
 public final class Redaction {
     private Redaction() {}
 
@@ -32,14 +33,11 @@ public final class Redaction {
     }
 
     public static Service shown(Service service) {
-        var hidesCurrent = hidesCredentials(service.getSpec());
-        if (!hidesCurrent && !hidesCredentials(service.getPreviousSpec())) {
+        if (isShownAsStored(service.getSpec().getTask())
+                && isShownAsStored(service.getPreviousSpec().getTask())) {
             return service;
         }
-        var shown = service.toBuilder();
-        if (hidesCurrent) {
-            shown.setSpec(shown(service.getSpec()));
-        }
+        var shown = service.toBuilder().setSpec(shown(service.getSpec()));
         if (service.hasPreviousSpec()) {
             shown.setPreviousSpec(shown(service.getPreviousSpec()));
         }
@@ -47,9 +45,9 @@ public final class Redaction {
     }
 
     public static ServiceRevision shown(ServiceRevision revision) {
-        return revision.getTask().getContainer().hasPull()
-                ? revision.toBuilder().setTask(shown(revision.getTask())).build()
-                : revision;
+        return isShownAsStored(revision.getTask())
+                ? revision
+                : revision.toBuilder().setTask(shown(revision.getTask())).build();
     }
 
     public static Cluster shown(Cluster cluster) {
@@ -74,8 +72,8 @@ public final class Redaction {
         return shown.build();
     }
 
-    private static boolean hidesCredentials(ServiceSpec spec) {
-        return spec.getTask().getContainer().hasPull();
+    private static boolean isShownAsStored(TaskSpec task) {
+        return !task.getContainer().hasPull() && !task.getContainer().containsLabels(ImageBuilds.ID_LABEL);
     }
 
     private static ServiceSpec shown(ServiceSpec spec) {
@@ -83,11 +81,8 @@ public final class Redaction {
     }
 
     private static TaskSpec shown(TaskSpec task) {
-        if (!task.getContainer().hasPull()) {
-            return task;
-        }
-        return task.toBuilder()
-                .setContainer(task.getContainer().toBuilder().clearPull())
-                .build();
+        var shown = ImageBuilds.withIdInField(task).toBuilder();
+        shown.getContainerBuilder().clearPull();
+        return shown.build();
     }
 }

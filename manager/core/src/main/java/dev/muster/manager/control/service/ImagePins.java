@@ -1,6 +1,7 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Hooks;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Platform;
 import dev.muster.api.ServiceSpec;
@@ -9,8 +10,9 @@ import dev.muster.manager.control.service.ImageResolver.Missing;
 import dev.muster.manager.control.service.ImageResolver.Refused;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.control.service.ImageResolver.Unresolved;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.TrustedImages;
-import dev.muster.stack.label.LabelPlace;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +20,6 @@ import java.util.function.Consumer;
 
 /** Pins a service's image to the digest its tag stands for, so that all replicas run the same bytes. */
 public final class ImagePins {
-    /**
-     * The container label with the id that a local image had at the last deploy: a new id replaces the tasks. Such an
-     * image is not pinned, because each node that imports the same files gives them another id.
-     */
-    static final String ID_LABEL = LabelPlace.IMAGE_ID;
-
     /**
      * A spec with its image pinned, or the reason why it is not.
      *
@@ -96,7 +92,8 @@ public final class ImagePins {
         var sameImage = before.filter(old -> image(old).equals(image(spec)));
         if (!resolve
                 && sameImage
-                        .filter(old -> id(old).isEmpty() || id(spec).isPresent())
+                        .filter(old -> ImageBuilds.id(old).isEmpty()
+                                || ImageBuilds.id(spec).isPresent())
                         .isPresent()) {
             return Pinned.quietly(spec);
         }
@@ -104,13 +101,14 @@ public final class ImagePins {
                 .or(() -> forcedLookup(spec)
                         .filter(_ -> !resolve)
                         .map(note -> new Pinned(
-                                pin(withId(spec, Optional.empty()), registryAuth)
+                                pin(ImageBuilds.withId(spec, Optional.empty()), registryAuth)
                                         .spec(),
                                 Optional.of(note),
                                 false)))
                 .orElseGet(() -> resolve
-                        ? pin(withId(spec, Optional.empty()), registryAuth).present()
-                        : Pinned.quietly(withId(spec, sameImage.flatMap(ImagePins::id))));
+                        ? pin(ImageBuilds.withId(spec, Optional.empty()), registryAuth)
+                                .present()
+                        : Pinned.quietly(ImageBuilds.withId(spec, sameImage.flatMap(ImageBuilds::id))));
     }
 
     /** The spec for an image that is shared, or has its name on this host from tag, load or import; else empty. */
@@ -119,7 +117,9 @@ public final class ImagePins {
         var shared = resolver.shared(image);
         if (shared.isPresent()) {
             return shared.map(found -> new Pinned(
-                    withImage(withId(spec, Optional.empty()), found.resolved()), Optional.of(found.note()), false));
+                    withImage(ImageBuilds.withId(spec, Optional.empty()), found.resolved()),
+                    Optional.of(found.note()),
+                    false));
         }
         var note = "image " + image + " has its name from tag, load or import on this manager, so no registry was"
                 + " asked. Each node uses its own image of that name, if it has one. `muster image share " + image
@@ -127,25 +127,30 @@ public final class ImagePins {
                 + "` returns to the registry's image.";
         return resolver.localId(image)
                 .filter(_ -> signed.rule(image).isEmpty())
-                .map(id -> new Pinned(withId(spec, Optional.of(id)), Optional.of(note), false));
+                .map(id -> new Pinned(ImageBuilds.withId(spec, Optional.of(id)), Optional.of(note), false));
     }
 
     private static String image(ServiceSpec spec) {
         return spec.getTask().getContainer().getImage();
     }
 
-    public static Optional<String> id(ServiceSpec spec) {
-        return Optional.ofNullable(spec.getTask().getContainer().getLabelsMap().get(ID_LABEL));
-    }
-
-    public static ServiceSpec withId(ServiceSpec spec, Optional<String> id) {
-        if (id.equals(id(spec))) {
-            return spec;
-        }
-        var changed = spec.toBuilder();
-        var container = changed.getTaskBuilder().getContainerBuilder().removeLabels(ID_LABEL);
-        id.ifPresent(value -> container.putLabels(ID_LABEL, value));
-        return changed.build();
+    /**
+     * The spec as it is to be stored. The id of its image is a label while older managers read it, and stays one until it
+     * changes, so that a repeated deploy finds nothing to do.
+     */
+    public static ServiceSpec stored(ClusterState state, ServiceSpec spec) {
+        var id = ImageBuilds.id(spec);
+        var label = state.serviceNamed(spec.getAnnotations().getName())
+                .map(service -> service.getSpec()
+                        .getTask()
+                        .getContainer()
+                        .getLabelsMap()
+                        .get(ImageBuilds.ID_LABEL));
+        return id.isPresent() && (state.featureLevel() < FeatureLevels.SAFE_DATA || id.equals(label))
+                ? spec.toBuilder()
+                        .setTask(ImageBuilds.withIdInLabel(spec.getTask()))
+                        .build()
+                : ImageBuilds.withIdInField(spec);
     }
 
     /**

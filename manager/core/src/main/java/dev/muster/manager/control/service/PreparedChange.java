@@ -2,6 +2,7 @@ package dev.muster.manager.control.service;
 
 import dev.muster.api.FieldChange;
 import dev.muster.api.Hooks;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -131,7 +132,7 @@ public final class PreparedChange {
     private static List<String> resolved(ServiceSpec spec) {
         var container = spec.getTask().getContainer();
         var ids = new ArrayList<>(List.of(container.getImage()));
-        ImagePins.id(spec).ifPresent(ids::add);
+        ImageBuilds.id(spec).ifPresent(ids::add);
         container.getSecretsList().forEach(secret -> ids.add(secret.getSecretId()));
         container.getConfigsList().forEach(config -> ids.add(config.getConfigId()));
         spec.getTask().getNetworksList().forEach(network -> ids.add(network.getTarget()));

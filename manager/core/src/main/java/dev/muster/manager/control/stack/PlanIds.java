@@ -2,13 +2,13 @@ package dev.muster.manager.control.stack;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.AuditEntry;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.HookImages;
-import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.RpcCode;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +55,7 @@ final class PlanIds {
             ClusterState state, String stack, List<StackAction> actions, List<ServiceSpec> services) {
         var text = new StringBuilder(new KeptStack(state, stack).version());
         services.forEach(spec -> text.append(spec.getTask().getContainer().getImage())
-                .append(ImagePins.id(spec))
+                .append(ImageBuilds.id(spec))
                 .append(String.join("", HookImages.of(spec).toList())));
         for (var action : actions) {
             // The ids in the actions are new in each run for what is created.

@@ -2,6 +2,7 @@ package dev.muster.manager.control.stack;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -170,10 +171,10 @@ public final class StackImages {
 
     /** A manager that lacks a local image of another manager restarts nothing. */
     private static ServiceSpec withDeployedId(ServiceSpec spec, Optional<Service> deployed) {
-        return ImagePins.withId(
+        return ImageBuilds.withId(
                 spec,
                 deployed.filter(service -> sameImage(spec, service))
-                        .flatMap(service -> ImagePins.id(service.getSpec())));
+                        .flatMap(service -> ImageBuilds.id(service.getSpec())));
     }
 
     private static ServiceSpec withImage(ServiceSpec spec, ServiceSpec from) {

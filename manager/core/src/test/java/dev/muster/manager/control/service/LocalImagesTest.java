@@ -5,14 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
+import dev.muster.api.ContainerSpec;
+import dev.muster.api.ImageBuilds;
+import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
+import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.service.ImageResolver.Resolution;
+import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.control.stack.StackImages;
+import dev.muster.manager.state.FeatureLevels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -35,7 +44,7 @@ class LocalImagesTest {
     });
 
     private static ServiceSpec withId(String id) {
-        return ImagePins.withId(spec("web", IMAGE).build(), Optional.of(id));
+        return ImageBuilds.withId(spec("web", IMAGE).build(), Optional.of(id));
     }
 
     @ParameterizedTest
@@ -72,10 +81,53 @@ class LocalImagesTest {
                         .spec())
                 .as("at another manager")
                 .isEqualTo(stored);
-        assertThat(ImagePins.id(
+        assertThat(ImageBuilds.id(
                         pins.decide(stored, Optional.of(stored), true, "").spec()))
                 .as("after a pull")
                 .isEmpty();
+    }
+
+    private Service update(ControlFixture fixture, Service service) {
+        return new Services(
+                        new Transactions(fixture.log, fixture.log.states(), () -> fixture.now),
+                        pins,
+                        () -> fixture.now,
+                        new Random(1))
+                .update(UpdateServiceRequest.newBuilder()
+                        .setId(service.getId())
+                        .setVersion(service.getMeta().getVersion())
+                        .setSpec(spec("web", IMAGE))
+                        .build())
+                .getService();
+    }
+
+    private static ContainerSpec stored(ControlFixture fixture) {
+        return fixture.state()
+                .serviceNamed("web")
+                .orElseThrow()
+                .getSpec()
+                .getTask()
+                .getContainer();
+    }
+
+    @Test
+    void anIdIsALabelOnlyForOlderManagersAndIsNeverShownAsOne() {
+        var fixture = new ControlFixture(FeatureLevels.SAFE_DATA - 1);
+        var shown = update(fixture, fixture.service(spec("web", "other")));
+        assertThat(stored(fixture).getLabelsMap()).isEqualTo(Map.of("muster.image-id", "sha256:1"));
+        assertThat(shown.getSpec().getTask()).isEqualTo(withId("sha256:1").getTask());
+
+        fixture.change(changes -> changes.update(fixture.state().cluster().orElseThrow().toBuilder()
+                .setFeatureLevel(FeatureLevels.SAFE_DATA)
+                .build()));
+        var repeated = update(fixture, shown);
+        assertThat(repeated.getRevision())
+                .as("the same deploy after the upgrade")
+                .isEqualTo(shown.getRevision());
+
+        local.put(IMAGE, "sha256:2");
+        assertThat(update(fixture, repeated).getPreviousSpec()).isEqualTo(shown.getSpec());
+        assertThat(stored(fixture)).isEqualTo(withId("sha256:2").getTask().getContainer());
     }
 
     @Test

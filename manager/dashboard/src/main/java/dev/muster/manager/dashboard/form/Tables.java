@@ -108,7 +108,7 @@ final class Tables {
     }
 
     private static boolean isInternal(String label) {
-        return label.startsWith("com.docker.stack.") || label.equals("muster.image-id");
+        return label.startsWith("com.docker.stack.");
     }
 
     static Table<PortConfig> ports() {
