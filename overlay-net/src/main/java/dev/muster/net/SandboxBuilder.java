@@ -170,6 +170,8 @@ final class SandboxBuilder {
                                     SandboxLinks.Link.at(position),
                                     record.egressMac().orElseThrow()));
             links.address(position, host.egress().withPrefix(address));
+            links.linkLocal(
+                    SandboxLinks.Link.at(position), record.spec().local().getEgressLinkLocalAddressesList());
         });
         routes.defaults(links, record);
         links.execute();

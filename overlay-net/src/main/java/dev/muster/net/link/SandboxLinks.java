@@ -122,9 +122,14 @@ public final class SandboxLinks {
                     Ipv6Subnet.octets(address),
                     endpoint.network().subnet6().orElseThrow().prefixBits()));
         });
-        for (var address : endpoint.attachment().getConfig().getLinkLocalAddressesList()) {
+        linkLocal(link, endpoint.attachment().getConfig().getLinkLocalAddressesList());
+    }
+
+    /** Adds the link-local addresses that the user has named. */
+    public void linkLocal(Link link, List<String> addresses) {
+        for (var address : addresses) {
             if (address.contains(":")) {
-                Ipv6Requests.require(name);
+                Ipv6Requests.require(name(link.position));
                 withIpv6.add(link.index);
                 requests.add(Ipv6Requests.address(
                         link.index, InetAddress.ofLiteral(address).getAddress(), Ipv6Requests.ADDRESS_BITS / 2));

@@ -71,7 +71,7 @@ record StandaloneNetworks(StandaloneParts parts, StandaloneContainer now) {
                         ? AttachmentCheck.except(
                                 config,
                                 id(config.getTarget()).equals(PredefinedNetwork.BRIDGE.id())
-                                        ? Set.of("--mac-address", "--link")
+                                        ? Set.of("--mac-address", "--link", "--link-local-ip")
                                         : Set.of(),
                                 "needs a network that you have created")
                         : Optional.empty())

@@ -111,7 +111,8 @@ public final class LocalNetworks {
                     .map(ContainerLink::parse)
                     .forEach(link -> all.putLinks(link.alias(), link.container()));
             if (config.getTarget().equals(PredefinedNetwork.BRIDGE.id())) {
-                all.setEgressMac(config.getMacAddress());
+                all.setEgressMac(config.getMacAddress())
+                        .addAllEgressLinkLocalAddresses(config.getLinkLocalAddressesList());
             }
             assigned.network(config.getTarget())
                     .filter(network ->
