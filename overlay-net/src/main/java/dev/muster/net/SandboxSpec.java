@@ -92,7 +92,8 @@ public record SandboxSpec(
     boolean hasLinksAndNamesOf(SandboxSpec other) {
         return networkIds().equals(other.networkIds())
                 && egress == other.egress
-                && local.getNamesList().equals(other.local.getNamesList());
+                && local.getNamesList().equals(other.local.getNamesList())
+                && local.getLinksMap().equals(other.local.getLinksMap());
     }
 
     /** The best of its local networks that lead to the outside: by priority, then a bridge, then the first. */

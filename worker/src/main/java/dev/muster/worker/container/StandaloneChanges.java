@@ -4,6 +4,7 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.api.container.ContainerLink;
 import dev.muster.api.container.NameRules;
 import java.util.HashSet;
 import java.util.List;
@@ -51,9 +52,7 @@ public record StandaloneChanges(Standalone container) {
             if (present.isEmpty()) {
                 spec.addNetworks(network);
             } else if (runs()) {
-                throw new ContainerFailure(
-                        ContainerFailure.Kind.FORBIDDEN,
-                        "endpoint with name " + spec.getName() + " already exists in network " + network.getTarget());
+                throw alreadyConnected(present.getAsInt(), network.getTarget());
             } else {
                 int position = present.getAsInt();
                 spec.setNetworks(
@@ -81,6 +80,16 @@ public record StandaloneChanges(Standalone container) {
         }
     }
 
+    /** Clients match on Docker's words, which depend on the kind of network. */
+    private ContainerFailure alreadyConnected(int position, String network) {
+        var name = container.now().getSpec().getName();
+        return container.work().networks().isOverlay(container.now().getPlaces(position))
+                ? ContainerFailure.conflict(name + " is already attached to network " + network)
+                : new ContainerFailure(
+                        ContainerFailure.Kind.FORBIDDEN,
+                        "endpoint with name " + name + " already exists in network " + network);
+    }
+
     /** Removes a network. Its names are as for {@link #connect}. */
     public void disconnect(String network, Set<String> names) throws InterruptedException {
         try (var _ = container.lockExisting()) {
@@ -102,7 +111,24 @@ public record StandaloneChanges(Standalone container) {
         }
     }
 
-    private void apply(StandaloneContainer.Builder next) {
+    /** Removes the link that has this alias. */
+    public void unlink(String alias) throws InterruptedException {
+        try (var _ = container.lockExisting()) {
+            var next = container.now().toBuilder();
+            for (var network : next.getSpecBuilder().getNetworksBuilderList()) {
+                var others = network.getLinksList().stream()
+                        .filter(link -> !ContainerLink.parse(link).alias().equals(alias))
+                        .toList();
+                network.clearLinks().addAllLinks(others);
+            }
+            if (next.build().equals(container.now())) {
+                throw Containers.none(next.getSpec().getName() + "/" + alias);
+            }
+            apply(next);
+        }
+    }
+
+    private void apply(StandaloneContainer.Builder next) throws InterruptedException {
         if (runs()) {
             if (!StandaloneRules.hasOwnNetwork(next.getSpec())) {
                 throw ContainerFailure.conflict("a container cannot enter network host or none while it runs");

@@ -157,8 +157,9 @@ public final class UserNetworks {
     private void change(Runnable change) {
         try {
             parts.needNetwork().run();
-            parts.node().networks().awaitTables();
-            change.run();
+            try (var _ = parts.node().networks().keepOpen()) {
+                change.run();
+            }
         } catch (TaskFailure | OverlayException | JournalFailure e) {
             throw new RpcFailure(
                     TaskFailure.of(e).temporary() ? RpcCode.INTERNAL : RpcCode.INVALID_ARGUMENT,

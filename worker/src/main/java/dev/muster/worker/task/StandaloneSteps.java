@@ -65,7 +65,7 @@ public record StandaloneSteps(NodeServices node, AssignedTask assigned) {
     }
 
     /** Attaches the running container to its current set of networks, with its current names. Returns its ports as bound. */
-    public List<PortConfig> relink() {
+    public List<PortConfig> relink() throws InterruptedException {
         var container = assigned.container();
         return SandboxPlan.of(
                                 new Isolation(node, assigned, KernelSettings.getDefaultInstance()),

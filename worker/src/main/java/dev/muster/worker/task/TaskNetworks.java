@@ -47,6 +47,9 @@ public final class TaskNetworks {
     /** Sandboxes to remove that belong to an earlier process's network. The next network that is opened finds them. */
     private final Set<String> departed = new TreeSet<>();
 
+    /** How many threads need the current network to stay. */
+    private int users;
+
     private Set<String> inForce = Set.of();
     private Optional<OverlayTables> programmed = Optional.empty();
     private final RequiredAttachments attachments = new RequiredAttachments();
@@ -109,6 +112,7 @@ public final class TaskNetworks {
     private void swap(@Nullable SandboxNetwork next) {
         SandboxNetwork former;
         try (var _ = lock.hold()) {
+            awaitUsers();
             former = network;
             network = next;
             inForce = Set.of();
@@ -118,6 +122,28 @@ public final class TaskNetworks {
         if (former != null) {
             former.close();
         }
+    }
+
+    private void awaitUsers() {
+        try {
+            if (!lock.await(() -> users == 0, TIMEOUT)) {
+                LOG.log(Level.WARNING, "closing the node's networks while they are being changed");
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Waits until the first tables are in force, and keeps the network from being closed until the result is. The network is
+     * replaced when the node enters or leaves a cluster.
+     */
+    public StateLock.Held keepOpen() throws InterruptedException {
+        try (var _ = lock.holdInterruptibly()) {
+            awaitTables();
+            users++;
+        }
+        return () -> lock.update(() -> users--);
     }
 
     private Optional<SandboxNetwork> current() {
@@ -222,12 +248,16 @@ public final class TaskNetworks {
                             + TIMEOUT.toSeconds()
                             + " s");
         }
-        var target = required();
-        return gate.pass(() -> target.attach(spec));
+        try (var _ = keepOpen()) {
+            var target = required();
+            return gate.pass(() -> target.attach(spec));
+        }
     }
 
-    Optional<Sandbox> relink(SandboxSpec spec) {
-        return required().relink(spec);
+    Optional<Sandbox> relink(SandboxSpec spec) throws InterruptedException {
+        try (var _ = keepOpen()) {
+            return required().relink(spec);
+        }
     }
 
     private static Set<String> ids(SandboxSpec spec) {
