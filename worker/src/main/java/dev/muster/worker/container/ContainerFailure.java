@@ -35,7 +35,7 @@ public final class ContainerFailure extends RuntimeException {
         return new ContainerFailure(Kind.CONFLICT, message);
     }
 
-    static ContainerFailure notRunning(TaskContainer container) {
+    public static ContainerFailure notRunning(TaskContainer container) {
         return conflict("container " + container.id() + " is not running");
     }
 

@@ -26,6 +26,7 @@ import dev.muster.worker.usage.HostUsage;
 import dev.muster.worker.volume.VolumeFailure;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -73,6 +74,7 @@ public final class ContainerApi implements Handler {
         routes.add("POST", CONTAINER + "/start", action("StartContainer"), lifecycle::start);
         routes.add("POST", CONTAINER + "/rename", action("RenameContainer"), lifecycle::rename);
         routes.add("DELETE", CONTAINER, action("RemoveContainer"), lifecycle::remove);
+        routes.add("DELETE", CONTAINER + "/{alias}", action("RemoveLink"), lifecycle::removeLink);
         routes.add(
                 "HEAD",
                 CONTAINER + "/archive",
@@ -148,9 +150,12 @@ public final class ContainerApi implements Handler {
     private static void top(Containers containers, DockerRequest request) throws IOException {
         var container = containers.running(request.id());
         var arguments = request.query("ps_args");
-        var table = ProcessTable.of(
-                arguments.isBlank() ? "-ef" : arguments,
-                containers.node().runtime().processes(container.id()));
+        var pids = new ArrayList<Integer>();
+        if (!new LifecycleRoutes(containers)
+                .unlessEnded(container, runtime -> pids.addAll(runtime.processes(container.id())))) {
+            throw ContainerFailure.notRunning(container);
+        }
+        var table = ProcessTable.of(arguments.isBlank() ? "-ef" : arguments, pids);
         var json = DockerJson.object();
         var titles = json.putArray("Titles");
         table.titles().forEach(titles::add);

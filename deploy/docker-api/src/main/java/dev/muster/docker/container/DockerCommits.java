@@ -84,15 +84,14 @@ public record DockerCommits(Containers containers, UserImages images) {
     }
 
     private Runnable freeze(TaskContainer container) {
-        if (container.state() != TaskContainer.State.RUNNING) {
+        var lifecycle = new LifecycleRoutes(containers);
+        if (container.state() != TaskContainer.State.RUNNING || !lifecycle.freeze(container)) {
             return () -> {};
         }
-        var lifecycle = new LifecycleRoutes(containers);
-        lifecycle.freeze(container);
         return () -> {
             // A daemon that is stopping must not leave the container paused.
             boolean interrupted = Thread.interrupted();
-            lifecycle.resume(container);
+            var _ = lifecycle.resume(container);
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }

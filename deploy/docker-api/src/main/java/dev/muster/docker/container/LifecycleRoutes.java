@@ -7,8 +7,10 @@ import dev.muster.http.HttpFailure;
 import dev.muster.worker.container.ContainerFailure;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.Standalone;
+import dev.muster.worker.container.StandaloneChanges;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.container.TaskContainer.State;
+import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.task.StopOrder;
@@ -17,6 +19,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The routes that start, signal, stop, pause, remove and wait for containers. If a client disconnects, a wait ends, but
@@ -25,6 +28,9 @@ import java.util.Set;
 record LifecycleRoutes(Containers containers) {
     /** Stands for Docker's -1, which means no timeout. */
     private static final Duration NO_TIMEOUT = Duration.ofDays(36_500);
+
+    /** How long the runtime may take to learn that a process has ended. */
+    private static final Duration EXIT_DELAY = Duration.ofSeconds(1);
 
     private static final Set<String> CONDITIONS = Set.of("", "not-running", "next-exit", "removed");
 
@@ -62,14 +68,44 @@ record LifecycleRoutes(Containers containers) {
             throw new ContainerFailure(
                     ContainerFailure.Kind.CONFLICT, "Container " + container.id() + " is already paused");
         }
-        freeze(container);
+        if (!freeze(container)) {
+            throw ContainerFailure.notRunning(container);
+        }
         request.exchange().respond(204);
     }
 
-    void freeze(TaskContainer container) {
-        containers.node().runtime().pause(container.id());
-        containers.notePaused(container, true);
-        containers.events(container).publish("pause");
+    /** False if the container has ended. */
+    boolean freeze(TaskContainer container) {
+        return unlessEnded(container, runtime -> {
+            runtime.pause(container.id());
+            containers.notePaused(container, true);
+            containers.events(container).publish("pause");
+        });
+    }
+
+    /** Acts on a container that was seen running. False if that fails because it has ended since. */
+    boolean unlessEnded(TaskContainer container, Consumer<ContainerRuntime> action) {
+        var runtime = containers.node().runtime();
+        try {
+            action.accept(runtime);
+            return true;
+        } catch (RuntimeFailure e) {
+            if (hasEnded(runtime, container.id())) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private static boolean hasEnded(ContainerRuntime runtime, String id) {
+        try {
+            return runtime.await(id, EXIT_DELAY).isPresent();
+        } catch (RuntimeFailure e) {
+            return e.kind() == RuntimeFailure.Kind.NOT_FOUND;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     void unpause(DockerRequest request) throws IOException {
@@ -78,20 +114,26 @@ record LifecycleRoutes(Containers containers) {
             throw new ContainerFailure(
                     ContainerFailure.Kind.CONFLICT, "Container " + container.id() + " is not paused");
         }
-        resume(container);
+        if (!resume(container)) {
+            throw ContainerFailure.notRunning(container);
+        }
         request.exchange().respond(204);
     }
 
-    void resume(TaskContainer container) {
-        containers.node().runtime().resume(container.id());
-        containers.notePaused(container, false);
-        containers.events(container).publish("unpause");
+    /** False if the container has ended. */
+    boolean resume(TaskContainer container) {
+        return unlessEnded(container, runtime -> {
+            runtime.resume(container.id());
+            containers.notePaused(container, false);
+            containers.events(container).publish("unpause");
+        });
     }
 
     void resize(DockerRequest request) throws IOException {
         var container = containers.running(request.id());
-        if (container.spec().getTty()) {
-            containers.node().runtime().resize(container.id(), screen(request));
+        if (container.spec().getTty()
+                && !unlessEnded(container, runtime -> runtime.resize(container.id(), screen(request)))) {
+            throw ContainerFailure.notRunning(container);
         }
         request.exchange().respond(200);
     }
@@ -113,9 +155,19 @@ record LifecycleRoutes(Containers containers) {
 
     void remove(DockerRequest request) throws IOException, InterruptedException {
         if (request.isOn("link")) {
-            throw new HttpFailure(501, "not supported: containers have no links");
+            throw new HttpFailure(
+                    409, "cannot remove the default name of the container: name a link as CONTAINER/ALIAS");
         }
         containers.own(request.id(), "service rm' or 'service scale").remove(request.isOn("force"), request.isOn("v"));
+        request.exchange().respond(204);
+    }
+
+    void removeLink(DockerRequest request) throws IOException, InterruptedException {
+        var alias = request.exchange().pathParameter("alias");
+        if (!request.isOn("link")) {
+            throw Containers.none(request.id() + "/" + alias);
+        }
+        new StandaloneChanges(containers.own(request.id(), "service update")).unlink(alias);
         request.exchange().respond(204);
     }
 
