@@ -7,8 +7,8 @@ import java.util.Set;
 
 /**
  * Decides from rounds of probes which hosts are silent. It counts rounds, not time, so a pause of this process does not
- * make other hosts look silent. A host that has never answered is not judged: it may still be joining the
- * network. Not thread-safe.
+ * make other hosts look silent. A host that has never answered is judged too: it may have died before this process began.
+ * Not thread-safe.
  */
 public final class HostLiveness {
     private static final int MISSES = 3;
@@ -53,10 +53,11 @@ public final class HostLiveness {
         hosts.keySet().retainAll(asked);
         var now = new HashSet<Ipv4>();
         for (var address : asked) {
+            var host = hosts.computeIfAbsent(address, _ -> new Host());
             if (answered.contains(address)) {
-                hosts.computeIfAbsent(address, _ -> new Host()).replied();
-            } else if (hosts.containsKey(address)) {
-                hosts.get(address).missed();
+                host.replied();
+            } else {
+                host.missed();
             }
         }
         hosts.forEach((address, host) -> {

@@ -26,21 +26,22 @@ class HostLivenessTest {
 
     @Test
     void aHostIsSilentAfterThreeMissesAndComesBackLaterEachTime() {
-        after(1, 1, 2);
+        after(1, 1, 2, 3, 4, 5);
         for (int probation : List.of(5, 10, 20)) {
-            assertThat(after(2, 1)).isEmpty();
-            assertThat(after(1, 1)).isEqualTo(hosts(2));
-            assertThat(after(probation - 1, 1, 2)).isEqualTo(hosts(2));
-            assertThat(after(1, 1, 2)).isEmpty();
+            assertThat(after(2, 1, 3, 4, 5)).isEmpty();
+            assertThat(after(1, 1, 3, 4, 5)).isEqualTo(hosts(2));
+            assertThat(after(probation - 1, 1, 2, 3, 4, 5)).isEqualTo(hosts(2));
+            assertThat(after(1, 1, 2, 3, 4, 5)).isEmpty();
         }
-        after(600, 1, 2);
-        after(3, 1);
-        assertThat(after(5, 1, 2)).as("after a long good time").isEmpty();
+        after(600, 1, 2, 3, 4, 5);
+        after(3, 1, 3, 4, 5);
+        assertThat(after(5, 1, 2, 3, 4, 5)).as("after a long good time").isEmpty();
     }
 
     @Test
-    void aHostThatHasNeverAnsweredIsNotJudged() {
-        assertThat(after(10, 1)).isEmpty();
+    void aHostThatHasNeverAnsweredIsSilentUntilItDoes() {
+        assertThat(after(3, 1, 2, 3)).isEqualTo(hosts(4, 5));
+        assertThat(after(5, 1, 2, 3, 4)).isEqualTo(hosts(5));
     }
 
     @Test
