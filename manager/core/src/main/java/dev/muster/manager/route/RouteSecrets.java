@@ -89,6 +89,7 @@ public final class RouteSecrets {
                         throw new SyntaxFailure(
                                 "it has no private key: put the chain and the key into it, both in PEM");
                     }
+                    GivenCertificate.requireStrong(Pem.readCertificates(pem));
                     var _ = GivenCertificate.read(pem, pem, now);
                     var _ = certificate(secret, route.getHost());
                 }));
@@ -119,7 +120,8 @@ public final class RouteSecrets {
 
     private static HostCertificate certificate(Secret secret, String host) {
         var pem = pem(secret);
-        var chain = Pem.readCertificates(pem);
+        var key = Pem.readSigningKey(pem);
+        var chain = GivenCertificate.chain(Pem.readCertificates(pem), key);
         var names = GivenCertificate.hostNames(chain.getFirst());
         var wildcard = host.replaceFirst("^[^.]+", "*");
         if (names.stream().noneMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard))) {
@@ -127,7 +129,7 @@ public final class RouteSecrets {
         }
         return HostCertificate.newBuilder()
                 .setChainPemBytes(ByteString.copyFrom(Pem.certificates(chain)))
-                .setKeyPemBytes(ByteString.copyFrom(Pem.privateKey(Pem.readSigningKey(pem))))
+                .setKeyPemBytes(ByteString.copyFrom(Pem.privateKey(key)))
                 .setExpiresAt(Timestamps.of(chain.getFirst().getNotAfter().toInstant()))
                 .build();
     }
