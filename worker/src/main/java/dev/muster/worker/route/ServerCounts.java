@@ -13,14 +13,25 @@ import java.util.stream.IntStream;
  * @param failures its 5xx answers, and the last attempts that got no answer
  * @param retries the attempts that were repeated
  * @param redispatches the attempts that were repeated on another task
+ * @param unsuccessful the attempts that have no complete answer below 500, or none yet
+ * @param open the attempts that have not ended
  */
-record ServerCounts(long successes, long redirectsAndRefusals, long failures, long retries, long redispatches) {
-    static final ServerCounts NONE = new ServerCounts(0, 0, 0, 0, 0);
+record ServerCounts(
+        long successes,
+        long redirectsAndRefusals,
+        long failures,
+        long retries,
+        long redispatches,
+        long unsuccessful,
+        long open) {
+    static final ServerCounts NONE = new ServerCounts(0, 0, 0, 0, 0, 0, 0);
 
     /** Stands for the name of a backend. */
     static final String ALL_BACKENDS = "-1";
 
     // The columns never move (HAProxy's management guide, section 9.1).
+    private static final int SCUR = 4;
+    private static final int STOT = 7;
     private static final int ECON = 13;
     private static final int ERESP = 14;
     private static final int WRETR = 15;
@@ -30,6 +41,7 @@ record ServerCounts(long successes, long redirectsAndRefusals, long failures, lo
     private static final int HRSP_3XX = 41;
     private static final int HRSP_4XX = 42;
     private static final int HRSP_5XX = 43;
+    private static final int SRV_ABRT = 50;
 
     static String command(String backend) {
         return "show stat " + backend + " 4 -1";
@@ -39,8 +51,8 @@ record ServerCounts(long successes, long redirectsAndRefusals, long failures, lo
     static Map<String, ServerCounts> parse(String csv) {
         return csv.lines()
                 .skip(1)
-                .map(line -> line.split(",", HRSP_5XX + 2))
-                .filter(row -> row.length > HRSP_5XX && !row[HRSP_5XX].isEmpty())
+                .map(line -> line.split(",", SRV_ABRT + 2))
+                .filter(row -> row.length > SRV_ABRT && !row[HRSP_5XX].isEmpty())
                 .collect(Collectors.toMap(row -> row[0] + "/" + row[1], ServerCounts::of));
     }
 
@@ -50,7 +62,9 @@ record ServerCounts(long successes, long redirectsAndRefusals, long failures, lo
                 sum(row, HRSP_3XX, HRSP_4XX),
                 sum(row, HRSP_5XX, ECON, ERESP),
                 sum(row, WRETR),
-                sum(row, WREDIS));
+                sum(row, WREDIS),
+                sum(row, STOT, SRV_ABRT) - sum(row, HRSP_2XX, HRSP_3XX, HRSP_4XX),
+                sum(row, SCUR));
     }
 
     private static long sum(String[] row, int... columns) {
@@ -65,12 +79,15 @@ record ServerCounts(long successes, long redirectsAndRefusals, long failures, lo
                 Math.max(0, redirectsAndRefusals - before.redirectsAndRefusals),
                 Math.max(0, failures - before.failures),
                 Math.max(0, retries - before.retries),
-                Math.max(0, redispatches - before.redispatches));
+                Math.max(0, redispatches - before.redispatches),
+                Math.max(0, unsuccessful - before.unsuccessful + before.open),
+                open);
     }
 
     CanaryCounts asTrial(boolean canary) {
         // HAProxy counts a refused connection in one of the two, and a dropped request in both.
-        long errors = failures + Math.max(retries, redispatches);
+        // Version 3 counts the latter as one more failure, but no attempt can fail twice.
+        long errors = Math.min(unsuccessful, failures + Math.max(retries, redispatches));
         long attempts = successes + redirectsAndRefusals + errors;
         return canary
                 ? CanaryCounts.newBuilder()
