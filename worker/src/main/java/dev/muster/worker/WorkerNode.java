@@ -360,6 +360,7 @@ public final class WorkerNode implements AutoCloseable {
     public synchronized void stopContainers() {
         agent.close();
         try (var beside = Executors.newVirtualThreadPerTaskExecutor()) {
+            beside.execute(services.proxy()::drain);
             beside.execute(standalones::stopWithHost);
             agent.controllers().stopContainers();
         }

@@ -43,6 +43,12 @@ record Backend(String name, String serviceId, boolean preview, String serverOpti
         if (route.getStrip()) {
             long segments =
                     route.getPath().chars().filter(letter -> letter == '/').count();
+            if (!redirects) {
+                // Relative links in a page need the slash. Clients of an API or a WebSocket may not follow a redirect.
+                rules.add("http-request redirect code 307 location \"%[pathq,regsub('^[^?]*','\\\\0/')]\""
+                        + " if METH_GET { path_reg '^(/[^/]+){" + segments
+                        + "}$' } { req.fhdr(accept) -m sub text/html }");
+            }
             rules.add("http-request replace-path '^(?:/[^/]+){" + segments + "}/?(.*)' '/\\1'");
             rules.add("http-request set-header X-Forwarded-Prefix /%[var(txn.route),field(2,/," + segments + ")]");
         }
@@ -50,12 +56,18 @@ record Backend(String name, String serviceId, boolean preview, String serverOpti
         var users = new StringBuilder();
         new TreeMap<>(route.getUsersMap())
                 .forEach((user, hash) -> users.append("  user " + user + " password " + hash + "\n"));
-        var server = redirects ? "" : ":" + route.getPort() + POOL + (route.getH2C() ? " proto h2" : "");
+        var server = redirects ? "" : ":" + route.getPort() + POOL + protocol(route);
         var text = String.join("\n", rules).indent(2);
         var name =
                 ProxyPlan.digest(route.getServiceId() + server + text + users + (route.getPreview() ? "preview" : ""));
         return new Backend(
                 name, route.getServiceId(), route.getPreview(), server, text.replace(SELF, name), users.toString());
+    }
+
+    /** Tasks sign their own certificates, and are known by their addresses. */
+    private static String protocol(Route route) {
+        var tls = " ssl verify none sni var(txn.host) alpn " + (route.getH2C() ? "h2" : "http/1.1");
+        return (route.getTaskTls() ? tls : "") + (route.getH2C() ? " proto h2" : "");
     }
 
     static boolean hasUsers(Route route) {

@@ -26,10 +26,28 @@ final class Frontend {
     /** A request finds no route of a host that is not in this file. */
     static final String HOSTS = "hosts.map";
 
+    static final String ALPN_WITH_HTTP2 = "h2,http/1.1";
+
     /** Longer than the minute for which load balancers keep idle connections. */
     private static final long KEEP_ALIVE_MILLIS = 65_000;
 
     private static final int MAX_TRUSTED_HOPS = 5;
+
+    /** HAProxy keeps a part of each buffer for itself, which leaves a little more than 60 KB for the headers. */
+    private static final int BUFFER_BYTES = 72 * 1024;
+
+    /** Over HTTP/2, each cookie is a header. */
+    private static final int MAX_HEADERS = 500;
+
+    /** The time that {@link #GUARDED_PATHS} takes can grow with the square of a path's length. */
+    private static final String LENGTH = "http-request return status 414 if { path -m len gt 16384 }\n";
+
+    private static final String HEALTH = """
+        acl health path /.well-known/muster/health
+        http-request return status 503 content-type text/plain string draining \
+        if health { str(draining),map_str(node.map) -m str true }
+        http-request return status 200 content-type text/plain string ok if health
+        """;
 
     private static final String HOST = """
         http-request set-var(txn.host) "req.fhdr(host),lower,regsub('[.]?(:[0-9]*)?\\$','')"
@@ -47,26 +65,34 @@ final class Frontend {
         http-request deny deny_status 404 unless { var(txn.route) -m found }
         """;
 
+    /** Refuses a path that some application would read as leaving its prefix: one with . or .. in any spelling. */
+    private static final String DOT_SEGMENTS = """
+        http-request deny deny_status 400 if { var(txn.site) -m str -f with-paths.list } \
+        { path_reg -i '(/|%2f|%5c|\\x5c)([.]|%2e){1,2}($|[/;#\\x5c]|%(00|23|2f|3b|3f|5c))' }
+        """;
+
     /**
-     * Applications differ in how they read a path, so none is rewritten. Instead it is also read in the most lenient way.
-     * It is refused if it could then leave its prefix, or, on a host with allow or users, belongs to another route.
+     * Applications differ in how they read a path, so none is rewritten. On a host with allow or users it is also read in
+     * the most lenient way, and refused if it has no clear reading, or then belongs to another route.
      */
-    private static final String AMBIGUOUS_PATHS = """
-        acl has_paths var(txn.site) -m str -f with-paths.list
+    private static final String GUARDED_PATHS = """
         acl guarded var(txn.site) -m str -f guarded.list
         http-request set-var(txn.lenient) \
-        "path,url_dec,lower,regsub('[;?#][^/]*','',g),regsub('[/\\\\x5c]+','/',g)" if has_paths
-        acl ambiguous var(txn.lenient) -m reg '/[.][.]?(/|$)'
+        "path,url_dec,lower,regsub('[;?#][^/]*','',g),regsub('[/\\\\x5c]+','/',g)" if guarded
         acl ambiguous path_reg -i '%00|(;|%3b|%3f|%23)[^/]*(%2f|%5c|\\x5c)'
-        http-request deny deny_status 400 if has_paths ambiguous || has_paths !{ var(txn.lenient) -m found }
+        http-request deny deny_status 400 if guarded ambiguous || guarded !{ var(txn.lenient) -m found }
         http-request set-var(txn.other) var(txn.site),concat(,txn.lenient,/),map_beg(lower-case.map) if guarded
         http-request deny deny_status 400 if guarded !{ var(txn.route),lower,strcmp(txn.other) eq 0 }
         """;
 
     private Frontend() {}
 
-    /** The configuration, from within its global section, and the files that it names. */
-    static Map<String, String> files(Routes routes, Map<String, List<Share>> shares, ProxyHost machine) {
+    /**
+     * The configuration, from within its global section, and the files that it names.
+     *
+     * @param http2 whether it is offered for all hosts
+     */
+    static Map<String, String> files(Routes routes, Map<String, List<Share>> shares, ProxyHost machine, boolean http2) {
         var settings = routes.settings();
         var withPaths = hosts(routes, route -> !route.getPath().isEmpty());
         var guarded = hosts(routes, route -> route.getAllowCount() > 0 || Backend.hasUsers(route));
@@ -77,13 +103,16 @@ final class Frontend {
                 .flatMap(host -> host.getRoutesList().stream())
                 .mapToLong(Backend::timeoutMillis)
                 .reduce(KEEP_ALIVE_MILLIS, Math::max);
-        var rules = listeners(settings, machine)
+        var rules = listeners(settings, machine, http2)
                 + Handover.rules(machine.user())
+                + LENGTH
+                + HEALTH
                 + HOST
                 + (routes.hosts().keySet().stream().anyMatch(name -> name.startsWith("*")) ? WILDCARD : "")
                 + (settings.getAcmeThumbprint().isEmpty() ? "" : challenge(settings.getAcmeThumbprint()))
                 + ROUTE
-                + (withPaths.isEmpty() ? "" : AMBIGUOUS_PATHS)
+                + (withPaths.isEmpty() ? "" : DOT_SEGMENTS)
+                + (guarded.isEmpty() ? "" : GUARDED_PATHS)
                 + client(settings)
                 + headers(settings)
                 + choice(shares.values().stream().mapToInt(List::size).max().orElse(0));
@@ -99,6 +128,7 @@ final class Frontend {
         files.put("guarded.list", ProxyPlan.lines(guarded.stream()));
         files.put("without-acme.list", ProxyPlan.lines(withoutAcme.stream()));
         files.put("trusted.list", ProxyPlan.lines(settings.getTrustedProxiesList().stream()));
+        files.put("proxy-protocol.list", ProxyPlan.lines(settings.getProxyProtocolList().stream()));
         return files;
     }
 
@@ -121,6 +151,8 @@ final class Frontend {
               noreuseport
               fd-hard-limit 131072
               hard-stop-after 1h
+              tune.bufsize %s
+              tune.http.maxhdr %s
               stats socket unix@admin.sock mode 600 level admin expose-fd listeners
               stats timeout 1h
               ssl-load-extra-files none
@@ -141,7 +173,7 @@ final class Frontend {
               option redispatch 1
               option idle-close-on-response
             backend unavailable
-            """.formatted(user, clientMillis, KEEP_ALIVE_MILLIS);
+            """.formatted(user, BUFFER_BYTES, MAX_HEADERS, clientMillis, KEEP_ALIVE_MILLIS);
     }
 
     private static String challenge(String thumbprint) {
@@ -152,14 +184,21 @@ final class Frontend {
             """.formatted(thumbprint);
     }
 
-    private static String listeners(ProxySettings settings, ProxyHost machine) {
+    private static String listeners(ProxySettings settings, ProxyHost machine, boolean http2) {
         var text = new StringBuilder();
         for (var address : machine.addresses()) {
             text.append("""
                 bind %1$s:%2$s%4$s name http
-                bind %1$s:%3$s%4$s name https ssl strict-sni crt-list certificates.list alpn h2,http/1.1
+                bind %1$s:%3$s%4$s name https ssl strict-sni crt-list certificates.list alpn %5$s
                 """.formatted(
-                    address, settings.getHttpPort(), settings.getHttpsPort(), address.contains(":") ? " v6only" : ""));
+                            address,
+                            settings.getHttpPort(),
+                            settings.getHttpsPort(),
+                            address.contains(":") ? " v6only" : "",
+                            http2 ? ALPN_WITH_HTTP2 : "http/1.1"));
+        }
+        if (settings.getProxyProtocolCount() > 0) {
+            text.append("tcp-request connection expect-proxy layer4 if { src -f proxy-protocol.list }\n");
         }
         return text.toString();
     }
@@ -167,6 +206,12 @@ final class Frontend {
     /** The client is the last address in X-Forwarded-For that is not a trusted proxy's. */
     private static String client(ProxySettings settings) {
         var text = new StringBuilder("http-request set-var(txn.client) src\n");
+        if (settings.getProxyProtocolCount() > 0) {
+            // The port is the one in the PROXY header: the load balancer's.
+            text.append(
+                    "http-request set-var(txn.default_ports) bool(1) unless { dst_port %s %s } || { req.fhdr(host) -m sub : }\n"
+                            .formatted(settings.getHttpPort(), settings.getHttpsPort()));
+        }
         if (settings.getTrustedProxiesCount() == 0) {
             return text.toString();
         }
@@ -204,7 +249,7 @@ final class Frontend {
     /** Reads {@link Share#text}. The first rule that matches ends the search. */
     private static String choice(int maxShares) {
         if (maxShares < 2) {
-            return "use_backend %[var(txn.route),map_str(backends.map)]\n";
+            return Handover.CHOICE + "use_backend %[var(txn.route),map_str(backends.map)]\n";
         }
         var sticky = new StringBuilder();
         var drawn = new StringBuilder();
@@ -222,7 +267,6 @@ final class Frontend {
             acl shared var(txn.target) -m sub :
             http-request set-var(txn.total) var(txn.target),field(1,:) if shared
             http-request set-var(txn.drawn) rand,mod(txn.total) if shared
-            use_backend %[var(txn.target)] unless shared
-            """ + sticky + drawn;
+            """ + Handover.CHOICE + "use_backend %[var(txn.target)] unless shared\n" + sticky + drawn;
     }
 }

@@ -8,6 +8,9 @@ import java.util.List;
  * about who is allowed. Pure.
  */
 final class Handover {
+    /** The first choice of a backend. Only a request that has skipped the rules has no route. */
+    static final String CHOICE = "use_backend current_%[so_name]_%[fc_http_major] unless { var(txn.route) -m found }\n";
+
     private static final List<String> SCHEMES = List.of("http", "https");
 
     private Handover() {}
@@ -34,9 +37,6 @@ final class Handover {
         return ProxyPlan.lines(SCHEMES.stream()
                         .map(scheme -> "bind unix@jail/%1$s.sock name %1$s accept-proxy mode 600 user %2$s"
                                 .formatted(scheme, user)))
-                + """
-            http-request allow if { stopping }
-            use_backend current_%[so_name]_%[fc_http_major] unless { var(txn.route) -m found }
-            """;
+                + "http-request allow if { stopping }\n";
     }
 }

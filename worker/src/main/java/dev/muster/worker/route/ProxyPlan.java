@@ -36,8 +36,11 @@ final class ProxyPlan {
 
     private final String version;
 
+    private final ProxyProgram program;
+
     /** @param refused the hosts whose certificates HAProxy does not take, with its reasons */
-    ProxyPlan(Routes assigned, Map<VirtualHost, String> refused, ProxyHost machine) {
+    ProxyPlan(Routes assigned, Map<VirtualHost, String> refused, ProxyHost machine, ProxyProgram program) {
+        this.program = program;
         var hosts = new TreeMap<String, VirtualHost>();
         for (var host : assigned.hosts().values()) {
             var name = host.getName();
@@ -53,8 +56,8 @@ final class ProxyPlan {
         }
         routes = new Routes(assigned.settings(), hosts);
         hosts.values().forEach(this::add);
-        fixed = Frontend.files(routes, shares, machine);
-        var all = new StringBuilder(fixed.toString());
+        fixed = Frontend.files(routes, shares, machine, program.resetsCutAnswers());
+        var all = new StringBuilder(program.stamp() + fixed);
         shares.forEach((prefix, parts) ->
                 all.append(prefix).append(parts.stream().map(Share::backend).toList()));
         version = digest(all.toString());
@@ -104,7 +107,7 @@ final class ProxyPlan {
         return certificates;
     }
 
-    /** The same for plans that differ only in weights and certificates. */
+    /** The same for plans that differ only in weights, certificates and whether the node drains. */
     String version() {
         return version;
     }
@@ -139,7 +142,8 @@ final class ProxyPlan {
     }
 
     private boolean onlyAddsHostsTo(ProxyPlan earlier) {
-        return routes.settings().equals(earlier.routes.settings())
+        return program.equals(earlier.program)
+                && routes.settings().equals(earlier.routes.settings())
                 && backends.keySet().equals(earlier.backends.keySet())
                 && earlier.routes.hosts().values().stream()
                         .allMatch(host -> routes.hosts().containsKey(host.getName())
@@ -167,14 +171,20 @@ final class ProxyPlan {
         var config = new StringBuilder("global\n  description " + version + "\n" + fixed.get(CONFIG));
         backends.values().forEach(backend -> config.append(backend.text(tasks)));
         files.put(CONFIG, config.toString());
+        files.put("node.map", "draining " + routes.settings().getDraining() + "\n");
         files.put(
                 "backends.map",
                 lines(targets(tasks).entrySet().stream().map(one -> one.getKey() + " " + one.getValue())));
-        files.put(
-                "certificates.list",
-                lines(certificates.keySet().stream().map(host -> certificateFile(host) + " " + host)));
+        files.put("certificates.list", lines(certificates.keySet().stream().map(this::certificateLine)));
         certificates.forEach((host, pem) -> files.put(certificateFile(host), pem));
         return files;
+    }
+
+    /** A host's line in certificates.list. gRPC needs HTTP/2, and notices a cut answer by itself. */
+    String certificateLine(String host) {
+        boolean http2 = routes.hosts().getOrDefault(host, VirtualHost.getDefaultInstance()).getRoutesList().stream()
+                .anyMatch(Route::getH2C);
+        return certificateFile(host) + (http2 ? " [alpn " + Frontend.ALPN_WITH_HTTP2 + "] " : " ") + host;
     }
 
     /** A host's name may be too long for a file. */

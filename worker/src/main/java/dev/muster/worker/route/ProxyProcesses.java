@@ -1,10 +1,9 @@
 package dev.muster.worker.route;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.host.Program;
-import dev.muster.host.ProgramFailure;
-import dev.muster.host.Tool;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -20,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 
 /** The HAProxy processes of one directory. They outlive the daemon, and are known by their command lines. One thread. */
 record ProxyProcesses(Path directory) {
@@ -33,6 +33,8 @@ record ProxyProcesses(Path directory) {
 
     /** One long connection keeps an old process, with all its memory, for an hour. */
     private static final int MAX_PROCESSES = 32;
+
+    private static final Pattern DELETED_LIBRARY = Pattern.compile("[.]so[.0-9]* \\(deleted\\)\n");
 
     /** The process that accepts connections. */
     Optional<Long> current() {
@@ -63,11 +65,16 @@ record ProxyProcesses(Path directory) {
                 .toList();
     }
 
-    static Tool.Installed program(ProxyHost host) throws IOException {
+    /** Whether the current process has loaded a library that has since been replaced, as by a security update. */
+    boolean hasOldLibraries() {
         try {
-            return Tool.HAPROXY.require(host.path());
-        } catch (ProgramFailure e) {
-            throw new IOException(e.getMessage(), e);
+            var pid = current();
+            return pid.isPresent()
+                    && DELETED_LIBRARY
+                            .matcher(Files.readString(Path.of("/proc/" + pid.get() + "/maps"), ISO_8859_1))
+                            .find();
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -21,6 +21,7 @@ final class ProxySession implements AutoCloseable {
 
     private final AdminSocket socket;
     private final RequestCounter counter;
+    private final String version;
 
     /** Weights by backend and address. */
     private final Map<String, Map<String, Integer>> enabled = new HashMap<>();
@@ -40,6 +41,7 @@ final class ProxySession implements AutoCloseable {
         this.plan = plan;
         this.counter = new RequestCounter(socket, metrics);
         try {
+            version = socket.info("Version");
             needsReload = !socket.info("description").equals(plan.version());
             // Backend's id and name, server's id, name, address, operational and administrative state, weight.
             for (var row : rows("show servers state", 9)) {
@@ -55,6 +57,7 @@ final class ProxySession implements AutoCloseable {
             needsReload |= !targets.keySet().equals(plan.prefixes());
             if (adopted) {
                 counter.skip();
+                tellDraining(plan);
             }
         } catch (IOException e) {
             socket.close();
@@ -71,6 +74,15 @@ final class ProxySession implements AutoCloseable {
                 .toList();
     }
 
+    /** HAProxy's. */
+    String version() {
+        return version;
+    }
+
+    private void tellDraining(ProxyPlan next) throws IOException {
+        run(List.of(SocketCommand.draining(next.routes().settings().getDraining())));
+    }
+
     /** Whether the process differs from its plan. */
     boolean needsReload() {
         return needsReload;
@@ -83,6 +95,7 @@ final class ProxySession implements AutoCloseable {
 
     /** Takes another plan, with these tasks. False: it needs a reload. */
     boolean change(ProxyPlan next, ReadyTasks ready) throws IOException {
+        tellDraining(next);
         var additions = next.additionsTo(plan, ready);
         if (needsReload
                 || additions.isEmpty()
@@ -95,7 +108,7 @@ final class ProxySession implements AutoCloseable {
             var pem = entry.getValue();
             if (!pem.equals(before)) {
                 needsReload = pem.length() > MAX_PEM_LENGTH
-                        || !run(SocketCommand.certificate(entry.getKey(), pem, before == null));
+                        || !run(SocketCommand.certificate(next, entry.getKey(), pem, before == null));
                 if (needsReload) {
                     return false;
                 }
@@ -137,7 +150,7 @@ final class ProxySession implements AutoCloseable {
                 if (!before.containsKey(address)) {
                     run(SocketCommand.enable(backend, address, server.getValue(), disabled));
                     disabled.remove(backend.name() + "/" + address);
-                    wastesConnections |= backend.h2c() && socket.info("Version").startsWith("2.");
+                    wastesConnections |= backend.h2c() && version.startsWith("2.");
                 }
             }
             leaving.addAll(before.keySet().stream()

@@ -32,6 +32,9 @@ final class ProxySupervisor implements AutoCloseable {
     /** One reload serves many tasks of an update. See {@link ProxySession#wastesConnections}. */
     private static final Duration OPTIONAL_RELOAD_PAUSE = Duration.ofSeconds(30);
 
+    /** How often it looks whether HAProxy or its libraries were replaced. */
+    private static final Duration UPDATE_PAUSE = Duration.ofSeconds(10);
+
     private static final int MAX_HOST_PROBLEMS = 20;
     private static final int MAX_PROBLEM_LENGTH = 400;
 
@@ -48,9 +51,12 @@ final class ProxySupervisor implements AutoCloseable {
     private @Nullable ProxyPlan served;
     private @Nullable ProxySession session;
     private @Nullable Long silentSince;
+    private ProxyProgram program = ProxyProgram.NONE;
+    private boolean hasOldLibraries;
     private String problem = "";
     private long nextStart;
     private long nextCount;
+    private long nextUpdate;
     private long lastCount;
 
     ProxySupervisor(Path directory, Supplier<ProxyHost> host, RouteMetrics metrics, LongSupplier nanos) {
@@ -61,11 +67,17 @@ final class ProxySupervisor implements AutoCloseable {
         this.nanos = nanos;
         nextStart = nanos.getAsLong();
         nextCount = nextStart;
+        nextUpdate = nextStart;
         lastCount = nextStart;
     }
 
     /** Gives the tasks to the current process, and counts the requests of all. Adopts a process that has no session. */
     void follow(ReadyTasks tasks) {
+        if (isDue(nextUpdate)) {
+            nextUpdate = after(UPDATE_PAUSE);
+            findProgram(host.get());
+            hasOldLibraries = processes.hasOldLibraries();
+        }
         boolean counts = isDue(nextCount);
         if (counts) {
             nextCount = after(COUNT_PAUSE);
@@ -100,6 +112,15 @@ final class ProxySupervisor implements AutoCloseable {
         }
         if (counts) {
             draining.removeIf(old -> !drain(old));
+        }
+    }
+
+    /** Another program makes another plan, and so a reload. */
+    private void findProgram(ProxyHost machine) {
+        var found = program.current(machine.path());
+        if (!found.equals(program)) {
+            program = found;
+            desired = null;
         }
     }
 
@@ -150,6 +171,7 @@ final class ProxySupervisor implements AutoCloseable {
         if (session != null
                 && plan.equals(served)
                 && !session.needsReload()
+                && !hasOldLibraries
                 && !(session.wastesConnections() && isDue(nextStart + OPTIONAL_RELOAD_PAUSE.toNanos()))) {
             problem = "";
         } else if (isDue(nextStart)
@@ -186,7 +208,8 @@ final class ProxySupervisor implements AutoCloseable {
 
     private void start(Routes routes, ReadyTasks tasks) throws IOException {
         var machine = host.get();
-        var program = ProxyProcesses.program(machine).file();
+        findProgram(machine);
+        var file = program.file();
         if (served == null && files.exist()) {
             // A daemon has ended between the first start and its record.
             processes.killAll();
@@ -197,10 +220,11 @@ final class ProxySupervisor implements AutoCloseable {
             }
         }
         // HAProxy's user may have been added since the last plan.
-        var plan = new ProxyPlan(routes, refused, machine);
+        var plan = new ProxyPlan(routes, refused, machine, program);
         desired = plan;
         files.write(plan.files(tasks));
-        processes.start(program);
+        processes.start(file);
+        hasOldLibraries = false;
         if (session != null) {
             draining.add(session);
             session = null;
@@ -217,7 +241,7 @@ final class ProxySupervisor implements AutoCloseable {
     }
 
     private ProxyPlan plan(Routes routes) {
-        return new ProxyPlan(routes, refused, host.get());
+        return new ProxyPlan(routes, refused, host.get(), program);
     }
 
     /** The ports of the routes that are in force. */
@@ -230,7 +254,8 @@ final class ProxySupervisor implements AutoCloseable {
                 .setRunning(session != null)
                 .setProblem(session == null && problem.isEmpty() ? "HAProxy is starting" : shortened(problem));
         if (session != null && served != null) {
-            status.setAcmeThumbprint(served.routes().settings().getAcmeThumbprint());
+            status.setAcmeThumbprint(served.routes().settings().getAcmeThumbprint())
+                    .setVersion(shortened(session.version()));
         }
         for (var port : containerPorts) {
             if (problem.isEmpty()

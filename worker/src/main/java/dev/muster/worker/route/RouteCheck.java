@@ -27,6 +27,7 @@ final class RouteCheck {
                 && isPort(settings.getHttpsPort())
                 && settings.getHttpPort() != settings.getHttpsPort()
                 && settings.getTrustedProxiesList().stream().allMatch(RouteSyntax::isSubnet)
+                && settings.getProxyProtocolList().stream().allMatch(RouteSyntax::isSubnet)
                 && THUMBPRINT.matcher(settings.getAcmeThumbprint()).matches();
     }
 

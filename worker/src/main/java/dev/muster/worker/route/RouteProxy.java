@@ -233,6 +233,18 @@ public final class RouteProxy {
         }
     }
 
+    /** After {@link #stop}, when the host shuts down: load balancers are to use other nodes. */
+    public void drain() {
+        var processes = new ProxyProcesses(files.directory());
+        if (processes.current().isPresent()) {
+            try (var socket = processes.connect()) {
+                socket.ask(SocketCommand.draining(true).text());
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.WARNING, "HAProxy does not know of the shutdown: {0}", e.getMessage());
+            }
+        }
+    }
+
     /** Also ends HAProxy, and removes its files. */
     public void remove() {
         assign(Optional.empty(), () -> OverlayTables.EMPTY, () -> {});

@@ -51,12 +51,16 @@ record SocketCommand(String text, String success) {
         return new SocketCommand("set map backends.map " + prefix + " " + target, "");
     }
 
+    static SocketCommand draining(boolean draining) {
+        return new SocketCommand("set map node.map draining " + draining, "");
+    }
+
     /** Adds a line to a map or a list. */
     static SocketCommand line(String file, String line) {
         return new SocketCommand((file.endsWith(".map") ? "add map " : "add acl ") + file + " " + line, "");
     }
 
-    static List<SocketCommand> certificate(String host, String pem, boolean first) {
+    static List<SocketCommand> certificate(ProxyPlan plan, String host, String pem, boolean first) {
         var file = ProxyPlan.certificateFile(host);
         var set = new SocketCommand("set ssl cert " + file + " <<\n" + pem, "Transaction created");
         var commit = new SocketCommand("commit ssl cert " + file, "Success!");
@@ -66,7 +70,8 @@ record SocketCommand(String text, String success) {
                         set,
                         commit,
                         new SocketCommand(
-                                "add ssl crt-list certificates.list <<\n" + file + " " + host + "\n", "Success!"))
+                                "add ssl crt-list certificates.list <<\n" + plan.certificateLine(host) + "\n",
+                                "Success!"))
                 : List.of(set, commit);
     }
 

@@ -41,6 +41,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
@@ -53,6 +54,10 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /** A real HAProxy on the loopback addresses. Tasks are servers on 127.0.0.N, which answer with the request's head. */
 public final class ProxyLab implements AutoCloseable {
     static final boolean IPV6 = hasIpv6();
+
+    /** The most that the manual promises. */
+    static final String LARGE_HEADERS = ("x-large: " + "a".repeat(109) + "\r\n").repeat(490);
+
     private static final AtomicInteger NEXT_PORT =
             new AtomicInteger(20_000 + (int) (ProcessHandle.current().pid() % 90) * 100);
 
@@ -188,8 +193,12 @@ public final class ProxyLab implements AutoCloseable {
     }
 
     void task(int number, String service) throws IOException {
+        task(number, service, ServerSocketFactory.getDefault());
+    }
+
+    void task(int number, String service, ServerSocketFactory sockets) throws IOException {
         endpoint(number, service);
-        var server = new ServerSocket(taskPort, 100, InetAddress.ofLiteral("127.0.0." + number));
+        var server = sockets.createServerSocket(taskPort, 100, InetAddress.ofLiteral("127.0.0." + number));
         servers.add(server);
         untilClosed(() -> {
             while (true) {
@@ -218,13 +227,23 @@ public final class ProxyLab implements AutoCloseable {
                         """.getBytes(UTF_8));
                     return socket.getInputStream().transferTo(out);
                 }
+                if (head.contains(" /cut ")) {
+                    out.write("HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n4\r\nhalf\r\n".getBytes(UTF_8));
+                    return 0;
+                }
                 int status = statuses.getOrDefault(number, 200);
                 if (status == 0 || head.contains(" /drop ")) {
                     return dropped.incrementAndGet();
                 }
                 if (!head.contains(" /hang ")) {
-                    out.write("HTTP/1.1 %s OK\r\ntask: %s\r\npeer: %s\r\ncontent-length: %s\r\n\r\n%s"
-                            .formatted(status, number, socket.getPort(), head.length(), head)
+                    out.write("HTTP/1.1 %s OK\r\ntask: %s\r\npeer: %s\r\n%scontent-length: %s\r\n\r\n%s"
+                            .formatted(
+                                    status,
+                                    number,
+                                    socket.getPort(),
+                                    head.contains(" /large ") ? LARGE_HEADERS : "",
+                                    head.length(),
+                                    head)
                             .getBytes(UTF_8));
                 }
             }

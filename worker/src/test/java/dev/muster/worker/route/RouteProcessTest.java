@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.PortConfig;
 import dev.muster.api.Route;
+import dev.muster.host.SearchPath;
+import dev.muster.host.Tool;
 import dev.muster.worker.mount.Mounts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,6 +14,8 @@ import java.net.ServerSocket;
 import java.net.StandardSocketOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +97,66 @@ class RouteProcessTest {
         lab.path = ProxyHost.read().path().directories();
         lab.skip(Duration.ofSeconds(3));
         lab.await(() -> lab.status().getRunning() && lab.status().getProblem().isEmpty());
+    }
+
+    @Test
+    void followsUpdatesOfTheProgramAndOfItsLibraries(@TempDir Path bin) throws Exception {
+        var real = new SearchPath(lab.path).find("haproxy").orElseThrow();
+        lab.reload();
+        var loaded = Files.readAllLines(Path.of("/proc/" + lab.pid() + "/maps")).stream()
+                .filter(line -> line.contains("/libssl.so"))
+                .map(line -> Path.of(line.substring(line.indexOf('/'))))
+                .findFirst()
+                .orElseThrow();
+        var library = Files.copy(loaded, bin.resolve(loaded.getFileName()));
+        var script =
+                "#!/bin/sh\necho $1 >>%1$s/calls\nLD_PRELOAD=%2$s exec %3$s \"$@\"\n".formatted(bin, library, real);
+        Files.setPosixFilePermissions(
+                Files.writeString(bin.resolve("haproxy"), script), PosixFilePermissions.fromString("rwx------"));
+
+        long first = lab.pid();
+        lab.path = bin.toString();
+        awaitAnotherProcess(first);
+
+        long pid = lab.pid();
+        Files.move(Files.copy(loaded, bin.resolve("new")), library, StandardCopyOption.ATOMIC_MOVE);
+        awaitAnotherProcess(pid);
+
+        lab.skip(Duration.ofMinutes(1));
+        lab.assign();
+        lab.assign();
+        assertThat(Files.readAllLines(bin.resolve("calls"))).containsExactly("-v", "-D", "-D");
+        assertThat(lab.status().getVersion()).startsWith(Tool.version(real, "-v"));
+        assertThat(lab.get("a.test/").outcome()).isEqualTo("task 2");
+    }
+
+    private void awaitAnotherProcess(long pid) {
+        lab.skip(Duration.ofSeconds(10));
+        lab.await(() -> lab.processes().current().orElse(pid) != pid);
+        // The acknowledgement comes after the pass that has started it.
+        lab.assign();
+    }
+
+    @Test
+    void theConfigurationDrawsNoWarning() throws Exception {
+        lab.settings.addTrustedProxies("10.0.0.0/8").addProxyProtocol("10.0.0.0/8");
+        lab.add(lab.route("a.test/b", "web").setStrip(true).addAllow("10.0.0.0/8"));
+        lab.add(lab.route("*.a.test", "web").setWeight(1).setSticky(true));
+        lab.add(lab.route("*.a.test", "next")
+                .setWeight(1)
+                .setSticky(true)
+                .setTaskTls(true)
+                .setH2C(true));
+        lab.endpoint(3, "next");
+        lab.certify("*.a.test");
+        lab.reload();
+
+        var check = new ProcessBuilder("haproxy", "-c", "-C", lab.directory.toString(), "-f", ProxyPlan.CONFIG)
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(check.inputReader().lines()).noneMatch(line -> line.contains("WARNING"));
+        assertThat(check.waitFor()).isZero();
     }
 
     @Test

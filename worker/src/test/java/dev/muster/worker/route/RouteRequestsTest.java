@@ -96,6 +96,15 @@ class RouteRequestsTest {
         x.test/, 404
         only.x.test/other, 404
         only.x.test/api/../other, 400
+        only.x.test/api/%2E.%2fother, 400
+        only.x.test/api/..;x/other, 400
+        only.x.test/api\\..\\other, 404
+        only.x.test/api/x\\..\\other, 400
+        only.x.test/api/.., 400
+        a.x.test/files/C%23%2FMain.cs, task 2
+        a.x.test/img/https%3A%2F%2Fx.test%2Fa.jpg%3Fp%3D1%2F2, task 2
+        a.x.test/files/100%, task 2
+        a.x.test/.git/.../a..b, task 2
         bad.x.test/, 503
         idle.test/, 503
         zero.test/, 503
@@ -152,6 +161,45 @@ class RouteRequestsTest {
         assertThat(lab.get("a.x.test/api/v2/a%2Fb/?q").body())
                 .startsWith("GET /a%2Fb/?q ")
                 .contains("x-forwarded-prefix: /api/v2\r");
+    }
+
+    @Test
+    void sendsOnlyBrowsersToTheSlashBehindAStrippedPrefix() throws IOException {
+        var page = "Accept: text/html,*/*";
+        assertThat(lab.get("a.x.test/api/v2", page).outcome()).isEqualTo("307 /api/v2/");
+        assertThat(lab.get("a.x.test/api/v2?q=/?", page).outcome()).isEqualTo("307 /api/v2/?q=/?");
+        assertThat(lab.get("a.x.test/api/v2/", page).outcome()).isEqualTo("task 2");
+        assertThat(lab.get("a.x.test/api/v2", "Accept: */*").outcome()).isEqualTo("task 2");
+        assertThat(lab.get("a.x.test/api", page).outcome()).isEqualTo("task 3");
+    }
+
+    @Test
+    void passesLargeHeadersInBothDirections() throws IOException {
+        var answer = lab.get("a.x.test/large", ProxyLab.LARGE_HEADERS.strip());
+        assertThat(answer.header("x-large")).hasSize(490);
+        assertThat(answer.body()).contains(ProxyLab.LARGE_HEADERS);
+        assertThat(lab.get("a.x.test/", "Cookie: a=" + "a".repeat(60_000)).status())
+                .isEqualTo(200);
+        assertThat(lab.get("a.x.test/" + "a".repeat(16_000)).status()).isEqualTo(200);
+        assertThat(lab.get("g.x.test/" + ";".repeat(17_000)).status()).isEqualTo(414);
+    }
+
+    @Test
+    void anAnswerThatBreaksOffIsAnErrorForAClientThatPrefersHttp2() throws Exception {
+        var curl = new ProcessBuilder(
+                        "curl",
+                        "-qsk",
+                        "--http2",
+                        "--noproxy",
+                        "*",
+                        "-m",
+                        "30",
+                        "--connect-to",
+                        "::127.0.0.1:" + lab.settings.getHttpsPort(),
+                        "https://tls.test/cut")
+                .start();
+        // A partial file, or a stream that was reset.
+        assertThat(curl.waitFor()).isIn(18, 92);
     }
 
     @Test
