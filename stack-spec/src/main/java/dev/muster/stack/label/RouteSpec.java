@@ -100,7 +100,7 @@ public final class RouteSpec {
     private static void set(Route.Builder route, String name, String value) {
         switch (name) {
             case "port" -> route.setPort(number(name, value, 1, 65_535));
-            case "protocol" -> route.setH2C(isFirst(name, value, "h2c", "http"));
+            case "protocol" -> setProtocol(route, value);
             case "strip" -> route.setStrip(isFirst(name, value, "true", "false"));
             case "redirect" -> route.setRedirect(redirect(value));
             case "tls" -> setTls(route, value);
@@ -113,6 +113,16 @@ public final class RouteSpec {
                 var near = Suggestions.near(name, OPTIONS);
                 throw invalid("option", name, near.isEmpty() ? "known are " + String.join(", ", OPTIONS) : near);
             }
+        }
+    }
+
+    private static void setProtocol(Route.Builder route, String value) {
+        switch (LetterCase.lower(value)) {
+            case "http" -> {}
+            case "https" -> route.setTaskTls(true);
+            case "h2c" -> route.setH2C(true);
+            case "h2" -> route.setH2C(true).setTaskTls(true);
+            default -> throw invalid("protocol", value, "write http, https, h2c or h2");
         }
     }
 

@@ -108,4 +108,12 @@ class RouteSpecTest {
         }
         assertThat(accepted).isBetween(500, 10_000);
     }
+
+    @ParameterizedTest
+    @CsvSource({"http, false, false", "HTTPS, false, true", "h2c, true, false", "h2, true, true"})
+    void theProtocolIsAVersionWithOrWithoutTls(String protocol, boolean http2, boolean tls) {
+        assertThat(RouteSpec.parse("a.test,protocol=" + protocol))
+                .extracting(Route::getH2C, Route::getTaskTls)
+                .containsExactly(http2, tls);
+    }
 }

@@ -53,6 +53,7 @@ final class NodePretty {
                 "Opened Firewalls", String.join(", ", description.getNetwork().getOpenedFirewallsList()));
         out.lineIf("Encryption", description.getNetwork().getEncryption());
         out.lineIf("Silent Hosts", String.join(", ", description.getNetwork().getSilentHostsList()));
+        out.lineIf("HAProxy Version", description.getProxy().getVersion());
         out.line("Engine Version", description.getEngineVersion());
         out.labels("Engine Labels", description.getEngineLabelsMap());
         if (!description.getTrustRootPem().isEmpty()) {

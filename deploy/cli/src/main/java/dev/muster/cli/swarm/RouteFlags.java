@@ -28,6 +28,9 @@ final class RouteFlags {
                 .list("route-constraint", "Only nodes that match serve routes; replaces the list, '' clears it")
                 .checked("route-ports", "ports", "80,443", "Ports of all routes: HTTP,HTTPS", RouteFlags::ports)
                 .list(
+                        "route-proxy-protocol",
+                        "Expect the PROXY protocol from this subnet; replaces the list, '' clears it")
+                .list(
                         "route-trusted-proxy",
                         "Keep X-Forwarded-* headers from this subnet; replaces the list, '' clears it");
     }
@@ -52,6 +55,9 @@ final class RouteFlags {
                 .ifPresent(ports -> routes.setHttpPort(ports.getFirst()).setHttpsPort(ports.getLast()));
         if (flags.has("route-constraint")) {
             routes.clearConstraints().addAllConstraints(values(flags, "route-constraint"));
+        }
+        if (flags.has("route-proxy-protocol")) {
+            routes.clearProxyProtocol().addAllProxyProtocol(values(flags, "route-proxy-protocol"));
         }
         if (flags.has("route-trusted-proxy")) {
             routes.clearTrustedProxies().addAllTrustedProxies(values(flags, "route-trusted-proxy"));

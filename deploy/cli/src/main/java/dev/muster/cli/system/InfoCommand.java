@@ -189,6 +189,7 @@ public final class InfoCommand {
         out.plain("   HTTPS Port: " + (routes.getHttpsPort() == 0 ? 443 : routes.getHttpsPort()));
         setting(out, "Constraints", String.join(", ", routes.getConstraintsList()));
         setting(out, "Trusted Proxies", String.join(", ", routes.getTrustedProxiesList()));
+        setting(out, "PROXY Protocol From", String.join(", ", routes.getProxyProtocolList()));
         setting(out, "Dashboard Name", routes.getDashboard());
         setting(out, "ACME Email", acme.getEmail());
         setting(out, "ACME URL", acme.getUrl());

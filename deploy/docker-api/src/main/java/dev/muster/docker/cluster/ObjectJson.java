@@ -192,6 +192,7 @@ public final class ObjectJson {
                 .some("OpenedFirewalls", description.getNetwork().getOpenedFirewallsList())
                 .some("Encryption", description.getNetwork().getEncryption())
                 .some("SilentHosts", description.getNetwork().getSilentHostsList())
+                .some("HAProxyVersion", description.getProxy().getVersion())
                 .some(
                         "Problems",
                         description.getProblemsList().stream()

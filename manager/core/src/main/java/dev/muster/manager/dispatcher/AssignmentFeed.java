@@ -204,7 +204,7 @@ final class AssignmentFeed implements StopOrder.Listener {
     }
 
     private boolean due() {
-        return complete || items.marked() || tables.marked() || !routes().equals(sentRoutes);
+        return complete || items.marked() || tables.marked() || routes().differsFrom(sentRoutes);
     }
 
     private RouteTable routes() {

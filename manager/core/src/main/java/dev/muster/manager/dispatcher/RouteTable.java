@@ -2,6 +2,7 @@ package dev.muster.manager.dispatcher;
 
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
+import dev.muster.api.Availability;
 import dev.muster.api.Kind;
 import dev.muster.api.ProxySettings;
 import dev.muster.manager.placement.Constraints;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,19 +67,32 @@ final class RouteTable {
         return with(update.after(), hosts);
     }
 
-    /** The table that a node is to have. */
+    /** The table that a node is to have. Only a node that drains has one of its own. */
     RouteTable forNode(ClusterState state, String nodeId) {
-        return !items.isEmpty()
-                        && state.node(nodeId)
-                                .filter(node -> RouteNodes.serves(node, constraints))
-                                .isPresent()
-                ? this
-                : EMPTY;
+        return state.node(nodeId)
+                .filter(node -> !items.isEmpty() && RouteNodes.serves(node, constraints))
+                .map(node -> node.getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN ? draining() : this)
+                .orElse(EMPTY);
+    }
+
+    private RouteTable draining() {
+        var settings = items.getOrDefault(ItemKey.PROXY.id(), Assignment.getDefaultInstance()).toBuilder();
+        settings.getProxyBuilder().setDraining(true);
+        return with(ItemKey.PROXY.id(), settings.build());
+    }
+
+    boolean differsFrom(RouteTable sent) {
+        return !equals(sent) && differingIds(sent).findAny().isPresent();
+    }
+
+    private Stream<String> differingIds(RouteTable sent) {
+        return items.differingKeys(sent.items).stream()
+                .filter(id -> !Objects.equals(items.get(id), sent.items.get(id)));
     }
 
     /** Its cost grows with the number of differences, not with the table. */
     List<AssignmentChange> changesSince(RouteTable sent) {
-        return items.differingKeys(sent.items).stream()
+        return differingIds(sent)
                 .map(id -> Optional.ofNullable(items.get(id))
                         .map(AssignmentMessages::set)
                         .orElseGet(() ->
@@ -117,6 +132,7 @@ final class RouteTable {
                         .setHttpPort(settings.getHttpPort())
                         .setHttpsPort(settings.getHttpsPort())
                         .addAllTrustedProxies(settings.getTrustedProxiesList())
+                        .addAllProxyProtocol(settings.getProxyProtocolList())
                         .setAcmeThumbprint(HostCertificates.issuer(state, HostCertificates.ACME)
                                 .getThumbprint()))
                 .build();

@@ -21,6 +21,7 @@ final class ProxyProblems {
     private static final int MAX_SHOWN = 3;
     private static final String ALL_HOSTS = "";
     private static final String PREVIEWS = "(previews)";
+    private static final String TASK_TLS = "(TLS to tasks)";
 
     /** The names of the nodes, by virtual host and problem. */
     private final Map<String, SortedMap<String, List<String>>> nodes = new HashMap<>();
@@ -45,6 +46,13 @@ final class ProxyProblems {
             }
             if (RouteNodes.knowsRoutes(node) && node.getDescription().getFeatureLevel() < FeatureLevels.RELEASES) {
                 add(PREVIEWS, "its version of Muster serves no previews: upgrade it", node);
+            }
+            if (RouteNodes.knowsRoutes(node)
+                    && node.getDescription().getFeatureLevel() < FeatureLevels.ROUTE_PROTOCOLS) {
+                add(TASK_TLS, "its version of Muster has no TLS to tasks: upgrade it", node);
+                if (RouteNodes.settings(state).getProxyProtocolCount() > 0) {
+                    add(ALL_HOSTS, "its version of Muster does not know the PROXY protocol: upgrade it", node);
+                }
             }
             proxy.getHostProblemsMap().forEach((host, problem) -> add(host, problem, node));
         }
@@ -75,6 +83,10 @@ final class ProxyProblems {
 
     List<String> ofPreviews() {
         return joined(PREVIEWS);
+    }
+
+    List<String> ofTaskTls() {
+        return joined(TASK_TLS);
     }
 
     private List<String> joined(String... keys) {

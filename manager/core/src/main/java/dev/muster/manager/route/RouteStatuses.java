@@ -135,6 +135,9 @@ public final class RouteStatuses {
                         .noneMatch(node -> RouteNodes.serves(node, RouteNodes.constraints(state)))) {
             fail(status, "the name must point to a manager, and none serves routes: check --route-constraint");
         }
+        if (route.getTaskTls()) {
+            proxies.ofTaskTls().forEach(problem -> fail(status, problem));
+        }
         RouteSecrets.usersProblem(route, state::secretNamed).ifPresent(problem -> fail(status, problem));
         state.service(route.getServiceId())
                 .filter(_ -> route.getRedirect().isEmpty())

@@ -80,6 +80,9 @@ public final class FeatureLevels {
     /** Tasks that await their node, more steps of operations, deploys, the field for image ids: older nodes know none. */
     public static final int SAFE_DATA = 12;
 
+    /** TLS to the tasks of a route, and the PROXY protocol: an older leader or agent would do without them. */
+    public static final int ROUTE_PROTOCOLS = 12;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */
@@ -95,6 +98,9 @@ public final class FeatureLevels {
         if (change.getObject().hasDeploy()
                 || !service.getSpec().getTask().getContainer().getImageId().isEmpty()) {
             return SAFE_DATA;
+        }
+        if (change.getObject().getCluster().getSpec().getRoutes().getProxyProtocolCount() > 0) {
+            return ROUTE_PROTOCOLS;
         }
         if (change.getObject().hasSharedImage()
                 || change.getObject().hasSharedName()

@@ -2,6 +2,7 @@ package dev.muster.manager.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.Availability;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSettings;
@@ -62,6 +63,20 @@ class RouteTableTest {
         assertThat(sent(() -> routes.settings(edge))).containsExactly("-", "-a.test");
         assertThat(sent(() -> routes.describe(ControlFixture.WORKER, node -> node.putEngineLabels("edge", "yes"))))
                 .containsExactly("+", "+a.test");
+    }
+
+    @Test
+    void aNodeIsToldOnceThatItDrains() {
+        var _ = sent(() -> routes.put("web", "a.test"));
+        var node = cluster.state().node(ControlFixture.WORKER).orElseThrow().toBuilder();
+        node.getSpecBuilder().setAvailability(Availability.AVAILABILITY_DRAIN);
+
+        assertThat(sent(() -> cluster.change(changes -> changes.update(node.build()))))
+                .containsExactly("+");
+        assertThat(table.forNode(cluster.state(), ControlFixture.WORKER).changesSince(table))
+                .singleElement()
+                .matches(change -> change.getSet().getProxy().getDraining());
+        assertThat(sent(() -> routes.put("other"))).isEmpty();
     }
 
     @Test

@@ -104,9 +104,10 @@ public final class RouteAdmission {
     }
 
     private void requireBesideStored(Route route, boolean isNew) {
-        if (state.featureLevel() < FeatureLevels.ROUTES) {
-            throw ControlFailure.precondition(
-                    "routes need feature level " + FeatureLevels.ROUTES + ": upgrade all managers first");
+        int level = route.getTaskTls() ? FeatureLevels.ROUTE_PROTOCOLS : FeatureLevels.ROUTES;
+        if (state.featureLevel() < level) {
+            throw ControlFailure.precondition((route.getTaskTls() ? "routes with TLS to their tasks" : "routes")
+                    + " need feature level " + level + ": upgrade all managers first");
         }
         var others = state.routes().ofHost(route.getHost()).stream()
                 .filter(this::stays)

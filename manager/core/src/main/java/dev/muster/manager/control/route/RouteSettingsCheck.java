@@ -51,13 +51,17 @@ public final class RouteSettingsCheck {
                     dashboard.or(() -> ofServices(state.routes().all())));
             return wanted.toBuilder()
                     .clearTrustedProxies()
-                    .addAllTrustedProxies(wanted.getTrustedProxiesList().stream()
-                            .map(RouteSpec::subnet)
-                            .toList())
+                    .addAllTrustedProxies(subnets(wanted.getTrustedProxiesList()))
+                    .clearProxyProtocol()
+                    .addAllProxyProtocol(subnets(wanted.getProxyProtocolList()))
                     .build();
         } catch (SyntaxFailure e) {
             throw ControlFailure.invalid(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static List<String> subnets(List<String> given) {
+        return given.stream().map(RouteSpec::subnet).toList();
     }
 
     private static void checkDashboard(ClusterState state, Route route, Instant now) {

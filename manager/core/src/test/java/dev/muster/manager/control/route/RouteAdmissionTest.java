@@ -237,7 +237,9 @@ class RouteAdmissionTest {
         assertThat(routes.status("web").getCertificate()).isEqualTo("valid, expires in 29 days");
         refused("does not have shop.example", () -> routes.put("web", "shop.example,tls=secret:pem"));
         refused("no private key", () -> routes.secret("pem", host.getChainPem()));
-        refused("the key does not belong", () -> routes.secret("pem", host.getChainPem() + other));
+        refused(
+                "the key does not belong",
+                () -> routes.secret("pem", host.getChainPem() + other.replaceFirst("(?s)-----BEGIN CERT.*", "")));
     }
 
     @Test
@@ -289,6 +291,10 @@ class RouteAdmissionTest {
         refused(
                 "upgrade all managers",
                 () -> new ControlFixture(FeatureLevels.ROUTES - 1).service(spec("web", "a.example")));
+        refused(
+                "need feature level 12",
+                () -> new ControlFixture(FeatureLevels.ROUTE_PROTOCOLS - 1)
+                        .service(spec("web", "a.example,protocol=https")));
     }
 
     @ParameterizedTest

@@ -68,6 +68,19 @@ class RoutesTest {
     }
 
     @Test
+    void namesNodesThatAreTooOldForAProtocol() {
+        routes.describe(ControlFixture.MANAGER, node -> node.setFeatureLevel(FeatureLevels.ROUTE_PROTOCOLS));
+        routes.put("web", "a.example,tls=off,protocol=https");
+        runTask(1, Listening.LISTENING_OPEN, "");
+        expect(false, "w1: its version of Muster has no TLS to tasks: upgrade it");
+
+        routes.put("web", "a.example,tls=off");
+        expect(true);
+        routes.settings(RouteSettings.newBuilder().addProxyProtocol("10.0.0.9"));
+        expect(false, "w1: its version of Muster does not know the PROXY protocol: upgrade it");
+    }
+
+    @Test
     void aRouteWhoseRequestsOftenFailHasAProblem() {
         routes.put("web", "a.example,tls=off");
         runTask(1, Listening.LISTENING_OPEN, "");

@@ -7,6 +7,7 @@ import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The list of routes: whether each address answers and, if not, why. Pure.
@@ -86,6 +87,15 @@ public record RoutesView(
                 troubled == 0 ? "routes" : Words.count(troubled, "route needs attention", "routes need attention"));
     }
 
+    private static String versions(ClusterState state) {
+        return RouteNodes.serving(state).stream()
+                .map(node -> node.getDescription().getProxy().getVersion())
+                .filter(version -> !version.isEmpty())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
     private static List<Facts.Fact> settings(ClusterState state) {
         var settings = RouteNodes.settings(state);
         var acme = settings.getAcme();
@@ -96,6 +106,8 @@ public record RoutesView(
                         "nodes",
                         settings.getConstraintsCount() == 0 ? "all" : String.join(", ", settings.getConstraintsList()))
                 .add("trusted proxies", String.join(", ", settings.getTrustedProxiesList()))
+                .add("PROXY protocol from", String.join(", ", settings.getProxyProtocolList()))
+                .add("HAProxy", versions(state))
                 .add("authority", acme.getEmail().isEmpty() ? "none" : authority + ", as " + acme.getEmail())
                 .add("DNS provider", acme.getDnsProvider())
                 .add("dashboard", settings.getDashboard())
