@@ -147,13 +147,15 @@ routes_start_proxy() {
 
 # routes_rate PORT: requests per second.
 routes_rate() {
-    on outside timeout 60 h2load -n 10000 -c 16 -m 4 --connect-to "${routes_nodes[1]}:$1" "https://$routes_name/" |
+    on outside timeout 60 h2load -n 10000 "${load[@]}" --connect-to "${routes_nodes[1]}:$1" "https://$routes_name/" |
         awk '/^finished in/ { rate = $4 } /^status codes: 10000 2xx/ { all = 1 } END { printf "%d\n", rate; exit !all }' ||
         die "requests to port $1 have failed"
 }
 
 routes_throughput() {
-    local proxies=(muster:443) proxy rates=$dir/outside/rates turns=$((rounds * 3))
+    local proxies=(muster:443) proxy rates=$dir/outside/rates turns=$((rounds * 3)) protocol=HTTP/2 load=(-c 16 -m 4)
+    # With HAProxy before 3.0, Muster offers no HTTP/2. All proxies then get the same load without it.
+    if [[ $(on 2 haproxy -v) == *'version 2.'* ]]; then protocol=HTTP/1.1 load=(--h1 -c 64); fi
     routes_other_proxies
     for _ in $(seq "$turns"); do
         for proxy in "${proxies[@]}"; do routes_rate "${proxy#*:}" >>"$rates.${proxy%:*}"; done
@@ -161,7 +163,7 @@ routes_throughput() {
     done
     on 2 xargs kill <"$dir/outside/proxies.pid"
     for proxy in "${proxies[@]%:*}"; do
-        figure "routes.rate.$proxy" "$(middle "$rates.$proxy")" requests/s "HTTP/2 with TLS, median of $turns rounds"
+        figure "routes.rate.$proxy" "$(middle "$rates.$proxy")" requests/s "$protocol with TLS, median of $turns rounds"
         figure "routes.ratio.$proxy" "$(paste "$rates.$proxy" "$rates.by-hand" | awk '{ printf "%.2f\n", $1 / $2 }' | middle -)" ratio \
             "to HAProxy configured by hand, median of the rounds' ratios"
     done
