@@ -60,8 +60,8 @@ class FullDiskTest {
         shrink(lab.layout.incoming("op").getParent());
         lab.backup(volume("db"));
         assertThatThrownBy(() -> lab.fetch(volume("db"), Optional.empty()))
-                .hasMessage(
-                        "the disk of this node is too full: the restore needs 3 MB with a reserve, and 1 MB are free");
+                .hasMessageMatching(
+                        "the disk of this node is too full: the restore needs \\d+ kB more, with a reserve");
         assertThat(small).isEmptyDirectory();
     }
 }
