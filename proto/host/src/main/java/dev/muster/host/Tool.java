@@ -112,7 +112,7 @@ public enum Tool {
                                 + (this == SSH ? "openssh-client" : program)));
     }
 
-    /** @throws ProgramFailure if the program is missing or too old */
+    /** Finds the program. Throws {@link ProgramFailure} if it has a fault. */
     public Installed require(SearchPath path) {
         var found = find(path);
         problem(found).ifPresent(problem -> {

@@ -39,7 +39,7 @@ class ProgramTest {
 
     private static void awaitNoProcessWith(String argument) throws InterruptedException {
         while (!processesWith(argument).isEmpty()) {
-            Thread.yield();
+            Thread.onSpinWait();
         }
     }
 

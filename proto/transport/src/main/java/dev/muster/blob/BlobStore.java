@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 public final class BlobStore {
     private static final String SHA256 = "sha256:";
     private static final Pattern DIGEST = Pattern.compile(SHA256 + "[0-9a-f]{64}");
-    private static final long MIB = 1 << 20;
 
     private final Path complete;
     private final Path partial;

@@ -24,7 +24,6 @@ import java.util.Set;
  * the file matches the certificate. While managers are locked, the keys in it are sealed ({@link #seal}). Thread-safe.
  */
 public final class IdentityDirectory {
-    private static final Set<PosixFilePermission> OWNER_FILE = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> OWNER_DIRECTORY = PosixFilePermissions.fromString("rwx------");
 
     private final Path directory;

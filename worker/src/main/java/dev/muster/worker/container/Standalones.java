@@ -99,7 +99,7 @@ public final class Standalones implements AutoCloseable {
     CreateContainerResponse create(StandaloneSpec asked, Function<String, TaskContainer> others)
             throws InterruptedException {
         var image = images.apply(asked.getContainer().getImage());
-        var named = withDefaults(asked, image);
+        var named = withDefaults(asked);
         StandaloneRules.check(named);
         var spec = withIds(named, name -> others.apply(name).id());
         // In other networks a link is only a name, for a container that may come later.
@@ -181,7 +181,7 @@ public final class Standalones implements AutoCloseable {
                         .orElse(ContainerIds.shortId(ContainerIds.of(key)));
     }
 
-    private StandaloneSpec withDefaults(StandaloneSpec asked, ImageHandle image) {
+    private StandaloneSpec withDefaults(StandaloneSpec asked) {
         var defaults = parts.node().defaults();
         var spec = asked.toBuilder()
                 .setLogDriver(defaults.log(asked.getLogDriver()))
