@@ -104,4 +104,57 @@ class BuildsTest {
                         "cannot read the secret \"s\"",
                         "s_a and s_b build x:latest in different ways");
     }
+
+    @Test
+    void passesOnFurtherContextsAndTheSettingsOfSteps() {
+        var stack =
+                Stacks.of("""
+            services:
+              base: {build: base}
+              web:
+                extends: {file: ex/c.yml, service: web}
+                build:
+                  additional_contexts: {nginx: ./nginx, base: "service:base", tools: "docker-image://busybox"}
+                  extra_hosts: ["db=[::1]", "cache:192.0.2.1"]
+                  shm_size: 1gb
+                  ulimits: {nproc: 50, nofile: {soft: 1, hard: 2}}
+            """).file("/stack/ex/c.yml", "services: {web: {build: {additional_contexts: [lib=lib]}}}");
+
+        var read = stack.parsed().builds().read();
+
+        assertThat(read.problems()).isEmpty();
+        assertThat(read.warnings()).isEmpty();
+        assertThat(read.entries().getLast().build().options())
+                .map(ImageBuild.Option::word)
+                .containsExactly(
+                        "--build-context=base=docker-image://s_base",
+                        "--build-context=lib=/stack/ex/lib",
+                        "--build-context=nginx=/stack/nginx",
+                        "--build-context=tools=docker-image://busybox",
+                        "--add-host=db:::1",
+                        "--add-host=cache:192.0.2.1",
+                        "--shm-size=1073741824",
+                        "--ulimit=nofile=1:2",
+                        "--ulimit=nproc=50:50");
+    }
+
+    @Test
+    void refusesWhatWouldGiveAnotherImage() {
+        var stack = Stacks.of("""
+            services:
+              a: {build: {targt: t, no_cache_filter: [x], additional_contexts: [none, "b=service:c"], ulimits: {x: y}}}
+              b: {build: {additional_contexts: [[x]], ulimits: 1, shm_size: much}}
+            """);
+
+        assertThat(stack.parsed().builds().read().problems().toString())
+                .contains(
+                        "did you mean target?",
+                        "build.no_cache_filter is not supported",
+                        "the context none needs",
+                        "needs a service c that has build",
+                        "ulimits.x must be a number",
+                        "additional_contexts must be a mapping",
+                        "ulimits must be a mapping",
+                        "build.shm_size");
+    }
 }

@@ -8,6 +8,7 @@ import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.load.BuildContexts;
 import dev.muster.stack.load.LoadContext;
+import dev.muster.stack.schema.Suggestions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -36,7 +37,15 @@ public final class Builds {
             "platforms",
             "no_cache",
             "pull",
-            "network");
+            "network",
+            "additional_contexts",
+            "extra_hosts",
+            "shm_size",
+            "ulimits");
+
+    /** The image is the same without these, or else its build fails. Any other key is refused. */
+    private static final Set<String> HARMLESS_KEYS =
+            Set.of("cache_from", "cache_to", "entitlements", "isolation", "privileged", "provenance", "sbom", "tags");
 
     /**
      * The build of one service.
@@ -109,9 +118,18 @@ public final class Builds {
         Map<String, Entry> byImage = new HashMap<>();
         built().forEach((name, service) -> {
             Value.Mapping build = service.mapping("build").orElseThrow();
-            build.fields().keySet().stream()
-                    .filter(key -> !KEYS.contains(key) && !key.startsWith("x-"))
-                    .forEach(key -> warnings.add(build.keyAt(key) + ": build." + key + " has no effect"));
+            for (String key : build.fields().keySet()) {
+                if (HARMLESS_KEYS.contains(key)) {
+                    warnings.add(build.keyAt(key) + ": build." + key + " has no effect");
+                } else if (!KEYS.contains(key) && !key.startsWith("x-")) {
+                    problems.add(
+                            build.keyAt(key),
+                            "build." + key + " is not supported, and the image could be wrong without it",
+                            Suggestions.nearest(key, List.copyOf(new TreeSet<>(KEYS)))
+                                    .map(near -> "did you mean " + near + "?")
+                                    .orElse("remove it"));
+                }
+            }
             String image = ImageReference.familiar(image(namespace.scope(name), service));
             var entry = new Entry(
                     namespace.scope(name), image, texts(build, "platforms", problems), convert(build, problems));
@@ -133,7 +151,7 @@ public final class Builds {
     }
 
     private ImageBuild convert(Value.Mapping build, Problems problems) {
-        String directory = BuildContexts.absolute(build, context);
+        String directory = BuildContexts.absolute(build.text("context"), context);
         String file = build.text("dockerfile");
         String inline = build.text("dockerfile_inline");
         if (build.find("dockerfile_inline").isPresent() && (inline.isEmpty() || !file.isEmpty())) {
@@ -145,6 +163,8 @@ public final class Builds {
             file = context.in(directory, context.variables()).absolute(file);
         }
         List<Option> options = options(build, problems);
+        options.addAll(contexts(build, problems));
+        options.addAll(BuildSteps.options(build, problems));
         Map<String, String> secrets = new HashMap<>();
         if (build.find("secrets")
                 .filter(value -> !(value instanceof Value.Sequence))
@@ -211,6 +231,32 @@ public final class Builds {
             String[] parts = key.split("=", 2);
             boolean agent = parts.length == 1 || parts[1].isEmpty();
             options.add(new Option("ssh", agent ? parts[0] : parts[0] + "=" + context.absolute(parts[1])));
+        }
+        return options;
+    }
+
+    private List<Option> contexts(Value.Mapping build, Problems problems) {
+        String key = "additional_contexts";
+        Value.Mapping all = build.mapping(key).orElse(Value.Mapping.empty(build.at()));
+        if (build.find(key).isPresent() && build.mapping(key).isEmpty()) {
+            problems.add(build.keyAt(key), "build." + key + " must be a mapping, or a list of NAME=VALUE");
+        }
+        List<Option> options = new ArrayList<>();
+        for (String name : new TreeSet<>(all.fields().keySet())) {
+            String source = all.text(name);
+            if (source.isEmpty()) {
+                problems.add(all.keyAt(name), "the context " + name + " needs a directory, a URL or service:NAME");
+            } else if (source.startsWith(BuildContexts.SERVICE)) {
+                String other = source.substring(BuildContexts.SERVICE.length());
+                Value.Mapping service = built().get(other);
+                if (service == null) {
+                    problems.add(
+                            all.keyAt(name), "the context " + name + " needs a service " + other + " that has build");
+                } else {
+                    source = ImageBuild.IMAGE_CONTEXT + image(namespace.scope(other), service);
+                }
+            }
+            options.add(new Option("build-context", name + "=" + BuildContexts.absolute(source, context)));
         }
         return options;
     }

@@ -1,7 +1,9 @@
 package dev.muster.stack.convert;
 
+import dev.muster.api.ImageReference;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * How to build an image, for any builder and platform. Equal values give the same image.
@@ -14,6 +16,9 @@ import java.util.Map;
  */
 public record ImageBuild(
         String context, String dockerfile, String inline, List<Option> options, Map<String, String> secrets) {
+
+    /** Begins an additional context that is an image. */
+    public static final String IMAGE_CONTEXT = "docker-image://";
 
     /** The name has no dashes before it. */
     public record Option(String name, String value) {
@@ -32,6 +37,18 @@ public record ImageBuild(
                 .filter(each -> each.name().equals(option))
                 .map(Option::value)
                 .toList();
+    }
+
+    /** The additional contexts that are images, by their names. */
+    public Map<String, ImageReference> imageContexts() {
+        Map<String, ImageReference> images = new TreeMap<>();
+        for (String named : values("build-context")) {
+            String[] parts = named.split("=" + IMAGE_CONTEXT, 2);
+            if (parts.length == 2) {
+                ImageReference.find(parts[1]).ifPresent(image -> images.put(parts[0], image));
+            }
+        }
+        return images;
     }
 
     /** Omits the secrets. */

@@ -243,6 +243,12 @@ final class ServiceLoader {
         }
         return ((Value.Mapping) value)
                 .change("args", Forms::variables)
+                .change(
+                        "additional_contexts",
+                        all -> all instanceof Value.Sequence list
+                                        && list.texts().count() == list.items().size()
+                                ? Forms.labels(all)
+                                : all)
                 .change("labels", Forms::labels)
                 .change(
                         "secrets",

@@ -46,7 +46,8 @@ record BuildJob(ImageBuild build, SortedSet<String> platforms, List<ImageReferen
         List<ImageReference> bases = Dockerfiles.read(build, platforms.first()).stream()
                 .flatMap(file -> file.images().stream())
                 .flatMap(image -> ImageReference.find(image).stream())
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        bases.addAll(build.imageContexts().values());
         for (BuildJob other : List.copyOf(left)) {
             if (other.names.stream().anyMatch(bases::contains) && left.remove(other)) {
                 other.addAfterBases(left, ordered);
