@@ -23,6 +23,9 @@ public final class Dockerfile {
     public static final String NO_CACHE =
             "no cache is used, because buildah would miss changes in the files of RUN --mount=type=bind. COPY them instead";
 
+    /** With this option of buildah, RUN has the capabilities of {@code docker run}. */
+    public static final String CAPABILITIES_OPTION = "--cap-add=AUDIT_WRITE,MKNOD,NET_RAW";
+
     private static final Pattern BACKTICK =
             Pattern.compile("(?i)(?:#\\s*+\\w++\\s*+=.*+\\R){0,2}#\\s*+escape\\s*+=\\s*+`");
     private static final Pattern FROM =

@@ -1,4 +1,7 @@
-/** Finds the images that a Dockerfile needs. Depends on {@code api} only. Start reading at {@code Dockerfile}. */
+/**
+ * Finds the images that a Dockerfile needs, and the files that a build leaves out. Depends on {@code api} only. Start
+ * reading at {@code Dockerfile}.
+ */
 @NullMarked
 package dev.muster.dockerfile;
 

@@ -5,10 +5,14 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.share.ImageTool;
 import dev.muster.dockerfile.Dockerfile;
+import dev.muster.dockerfile.IgnoreFile;
 import dev.muster.stack.convert.ImageBuild;
+import dev.muster.stack.load.BuildContexts;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,11 +68,15 @@ final class Buildah implements Builder {
                 && !node.self().getOciRuntime().isEmpty()) {
             line.add("--runtime=" + node.self().getOciRuntime());
         }
+        // Where buildah itself runs in a container, it may lack these capabilities.
+        if (!console.variable("BUILDAH_ISOLATION").equals("chroot")) {
+            line.add(Dockerfile.CAPABILITIES_OPTION);
+        }
         names.forEach(each -> line.add("--tag=" + each));
         build.options().forEach(option -> add(option, line));
         addDockerfile(build, platform, line);
         Map<String, String> variables = Builder.passSecrets(build, line);
-        line.add(build.context());
+        addContext(build, line);
         workspace.show(line, variables);
         String id = Files.readString(idFile).strip();
         names.forEach(each -> built.put(platform + " " + each, id.replace("sha256:", "")));
@@ -103,6 +111,7 @@ final class Buildah implements Builder {
     private void addDockerfile(ImageBuild build, String platform, List<String> line) throws IOException {
         boolean pull = !build.values("pull").isEmpty();
         Map<String, String> bases = new HashMap<>();
+        addContexts(build, platform, bases, line);
         Optional<Dockerfile> file = Dockerfiles.read(build, platform);
         if (file.isPresent()) {
             for (String image : file.get().images()) {
@@ -120,10 +129,6 @@ final class Buildah implements Builder {
             if (file.get().mountsFiles() && build.values("no-cache").isEmpty()) {
                 console.warn("WARNING: " + Dockerfile.NO_CACHE);
                 line.add("--no-cache");
-            }
-            Optional<String> ignored = Dockerfiles.ignored(build);
-            if (ignored.isPresent()) {
-                line.add("--ignorefile=" + workspace.write("ignore", ignored.get()));
             }
         } else if (!build.dockerfile().isEmpty()) {
             line.add("--file=" + build.dockerfile());
@@ -143,6 +148,71 @@ final class Buildah implements Builder {
                         "--platform=" + platform,
                         base);
             }
+        }
+    }
+
+    /**
+     * Replaces the additional contexts that buildah would read otherwise than Docker: images, which join the bases, and
+     * directories with an ignore file. Of two contexts with one name, the later counts.
+     */
+    private void addContexts(ImageBuild build, String platform, Map<String, String> bases, List<String> line)
+            throws IOException {
+        for (var context : build.imageContexts().entrySet()) {
+            String base =
+                    base(context.getValue(), platform, !build.values("pull").isEmpty());
+            bases.put(ImageBuild.IMAGE_CONTEXT + context.getKey(), base);
+            line.add("--build-context=" + context.getKey() + "=" + ImageBuild.IMAGE_CONTEXT + base);
+        }
+        for (String context : build.values("build-context")) {
+            int source = context.indexOf('=') + 1;
+            Path directory = console.directory().resolve(context.substring(source));
+            if (Files.isRegularFile(directory.resolve(".dockerignore"))) {
+                Path copy = copyIncluded(directory, Dockerfiles.patterns(directory.resolve(".dockerignore")));
+                line.add("--build-context=" + context.substring(0, source) + copy);
+            }
+        }
+    }
+
+    private void addContext(ImageBuild build, List<String> line) throws IOException {
+        String context = build.context();
+        Optional<IgnoreFile> ignored = BuildContexts.isUrl(context) ? Optional.empty() : Dockerfiles.ignored(build);
+        if (ignored.isPresent()) {
+            Optional<String> patterns = ignored.get().forBuildah();
+            line.add("--ignorefile=" + workspace.write("ignore", patterns.orElse("")));
+            if (patterns.isEmpty()) {
+                context = copyIncluded(Path.of(context), ignored.get()).toString();
+            }
+        }
+        line.add(context);
+    }
+
+    private Path copyIncluded(Path context, IgnoreFile ignored) throws IOException {
+        Path copy = workspace.file("context");
+        copyIncluded(context, copy, "", ignored);
+        return copy;
+    }
+
+    /** @param prefix the directory's path in its context, with a slash at its end */
+    private void copyIncluded(Path from, Path to, String prefix, IgnoreFile ignored) throws IOException {
+        boolean included = prefix.isEmpty() || !ignored.excludes(prefix);
+        // TMPDIR may be in the context.
+        if (from.endsWith(workspace.name()) || (!included && !Files.isReadable(from))) {
+            return;
+        }
+        Files.createDirectory(to);
+        try (var entries = Files.newDirectoryStream(from)) {
+            for (Path entry : entries) {
+                Path name = from.relativize(entry);
+                if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                    copyIncluded(entry, to.resolve(name), prefix + name + "/", ignored);
+                } else if (!ignored.excludes(prefix + name)) {
+                    Files.copy(entry, to.resolve(name), LinkOption.NOFOLLOW_LINKS, StandardCopyOption.COPY_ATTRIBUTES);
+                }
+            }
+        }
+        // An excluded directory stays only for the exceptions in it.
+        if (included || !to.toFile().delete()) {
+            Files.setPosixFilePermissions(to, Files.getPosixFilePermissions(from));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.muster.cli.build;
 import dev.muster.api.Architectures;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.dockerfile.Dockerfile;
+import dev.muster.dockerfile.IgnoreFile;
 import dev.muster.stack.convert.ImageBuild;
 import dev.muster.stack.load.BuildContexts;
 import dev.muster.stack.load.LoadContext;
@@ -57,7 +58,7 @@ final class Dockerfiles {
     }
 
     /** The patterns of the files that stay out of the context; empty if there are none. */
-    static Optional<String> ignored(ImageBuild build) {
+    static Optional<IgnoreFile> ignored(ImageBuild build) {
         return Stream.of(
                         Path.of(path(build) + ".dockerignore"),
                         Path.of(build.context(), ".containerignore"),
@@ -65,7 +66,15 @@ final class Dockerfiles {
                 .skip(build.inline().isEmpty() ? 0 : 1)
                 .filter(Files::exists)
                 .findFirst()
-                .map(file -> file.toFile().length() == 0 ? "" : text(file));
+                .map(Dockerfiles::patterns);
+    }
+
+    static IgnoreFile patterns(Path file) {
+        try {
+            return new IgnoreFile(file.toFile().length() == 0 ? "" : text(file));
+        } catch (IllegalArgumentException failure) {
+            throw new CommandFailure(file + ": " + failure.getMessage());
+        }
     }
 
     private static String text(Path file) {

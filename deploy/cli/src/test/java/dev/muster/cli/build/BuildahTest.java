@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +77,53 @@ class BuildahTest {
         assertThat(lab.daemon.requests().getLast().body().toStringUtf8())
                 .contains("public words")
                 .doesNotContain("private words");
+    }
+
+    @Test
+    void keepsTheExceptionsOfAnIgnoreFile() throws IOException {
+        lab.write("base/Dockerfile", "FROM scratch\nCOPY . /");
+        lab.write("base/.dockerignore", "*\n!*/*.txt\n!**/*.md\n! logs/keep\n");
+        var kept = List.of("recipes/cake.txt", "a/c++/c.md", "logs/keep");
+        var dropped = List.of("recipes/-", "recipes/deep/pie.txt", "logs/drop", "top.txt");
+        for (var file : Stream.concat(kept.stream(), dropped.stream()).toList()) {
+            lab.write("base/" + file, "text");
+        }
+
+        lab.ok("build --builder buildah base", "");
+
+        assertThat(lab.daemon.requests().getLast().body().toStringUtf8())
+                .contains(kept)
+                .doesNotContain(dropped);
+    }
+
+    @Test
+    void appliesTheIgnoreFileOfAFurtherContext() throws IOException {
+        lab.write("app/Dockerfile", "FROM scratch\nCOPY --from=conf . /");
+        lab.write("conf/.dockerignore", "*\n!*/page");
+        lab.write("conf/site/page", "public words");
+        lab.write("conf/keys/key", "private words");
+
+        lab.ok("build --builder buildah --build-context conf=conf app", "");
+
+        assertThat(lab.daemon.requests().getLast().body().toStringUtf8())
+                .contains("public words")
+                .doesNotContain("private words", "keys/");
+    }
+
+    @Test
+    void buildsWithFurtherContexts() throws IOException {
+        lab.write("app/Dockerfile", "FROM parent\nCOPY --from=nginx . /conf/");
+        lab.write("conf/marker", "mine");
+
+        lab.ok("stack deploy --build --builder buildah -c - s", """
+            services:
+              a: {build: {context: app, additional_contexts: {nginx: conf, parent: "service:base"}}}
+              base: {build: base}
+            """);
+
+        assertThat(lab.shares)
+                .map(share -> share.getVariants(0).getLayersCount())
+                .containsExactly(1, 2);
     }
 
     @Test
