@@ -55,7 +55,8 @@ public final class Digests {
 
     /** The name of the file system that the first {@code count} layers make (OCI image specification, "ChainID"). */
     public static String chainId(List<String> diffIds, int count) {
-        String chain = diffIds.getFirst();
+        // No layers make the same file system as an empty one, which is two blocks of zeros.
+        String chain = count == 0 ? of(new byte[1024], "sha256") : diffIds.getFirst();
         for (int layer = 1; layer < count; layer++) {
             chain = of((chain + " " + diffIds.get(layer)).getBytes(StandardCharsets.UTF_8), "sha256");
         }

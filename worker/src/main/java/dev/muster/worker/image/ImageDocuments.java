@@ -104,9 +104,9 @@ final class ImageDocuments {
             }
             layers.add(layer);
         }
-        if (layers.isEmpty() || layers.size() > LAYER_LIMIT) {
+        if (layers.size() > LAYER_LIMIT) {
             throw new ImageFailure(
-                    Kind.CORRUPT, "it has " + layers.size() + " layers; from 1 to " + LAYER_LIMIT + " can be unpacked");
+                    Kind.CORRUPT, "it has " + layers.size() + " layers; up to " + LAYER_LIMIT + " can be unpacked");
         }
         return new Manifest(descriptor(json.path("config")), layers);
     }

@@ -69,6 +69,9 @@ final class ImageIntake {
                             + " layers, but its configuration names "
                             + taken.diffIds().size());
         }
+        if (taken.diffIds().isEmpty()) {
+            layers.unpackNothing(lease);
+        }
         takeLayers(taken, source, whole, lease, progress);
         keepDocuments(taken, whole, lease);
         return taken;
@@ -180,7 +183,8 @@ final class ImageIntake {
             store.write(each.digest(), each.bytes(), below, lease);
             below = Map.of("containerd.io/gc.ref.content.m.0", each.digest());
         }
-        if (whole) {
+        // To containerd, an update that names no label means all of them.
+        if (whole && !image.diffIds().isEmpty()) {
             Map<String, String> blobsOfLayers = new HashMap<>();
             for (int index = 0; index < image.manifest().layers().size(); index++) {
                 blobsOfLayers.put(

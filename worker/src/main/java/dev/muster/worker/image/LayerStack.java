@@ -78,17 +78,37 @@ final class LayerStack {
         }
     }
 
+    /** Provides the file system of an image without layers. */
+    void unpackNothing(String lease) throws InterruptedException {
+        String chainId = Digests.chainId(List.of(), 0);
+        try (var _ = chains.lock(chainId)) {
+            if (!claim(chainId, lease)) {
+                String key = newKey(chainId);
+                client.call("make an empty file system", () -> prepare(key, "", lease));
+                commit(key, chainId, lease);
+            }
+        }
+    }
+
+    private String newKey(String chainId) {
+        return "unpack-" + HexFormat.of().toHexDigits(random.nextLong()) + "-" + chainId;
+    }
+
+    private List<Mount> prepare(String key, String parent, String lease) {
+        return ContainerdClient.leased(client.snapshots(), lease)
+                .prepare(PrepareSnapshotRequest.newBuilder()
+                        .setSnapshotter(ContainerdClient.SNAPSHOTTER)
+                        .setKey(key)
+                        .setParent(parent)
+                        .build())
+                .getMountsList();
+    }
+
     private void apply(Descriptor layer, List<String> diffIds, int index, String lease) {
         String chainId = Digests.chainId(diffIds, index + 1);
-        String key = "unpack-" + HexFormat.of().toHexDigits(random.nextLong()) + "-" + chainId;
+        String key = newKey(chainId);
         try {
-            List<Mount> mounts = ContainerdClient.leased(client.snapshots(), lease)
-                    .prepare(PrepareSnapshotRequest.newBuilder()
-                            .setSnapshotter(ContainerdClient.SNAPSHOTTER)
-                            .setKey(key)
-                            .setParent(index == 0 ? "" : Digests.chainId(diffIds, index))
-                            .build())
-                    .getMountsList();
+            List<Mount> mounts = prepare(key, index == 0 ? "" : Digests.chainId(diffIds, index), lease);
             String applied = ContainerdClient.leased(client.diff(UNPACK_LIMIT), lease)
                     .apply(ApplyRequest.newBuilder()
                             .setDiff(dev.muster.containerd.types.Descriptor.newBuilder()

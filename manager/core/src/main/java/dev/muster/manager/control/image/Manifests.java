@@ -123,9 +123,9 @@ record Manifests(SharedImage image, Map<Blob, ByteString> documents) {
     }
 
     private static List<Blob> layers(ShareImageRequest.Variant variant, JsonNode config) throws IOException {
-        if (variant.getLayersCount() == 0 || variant.getLayersCount() > MAX_LAYERS) {
-            throw ControlFailure.invalid("the image has " + variant.getLayersCount() + " layers; from 1 to "
-                    + MAX_LAYERS + " can be unpacked");
+        if (variant.getLayersCount() > MAX_LAYERS) {
+            throw ControlFailure.invalid(
+                    "the image has " + variant.getLayersCount() + " layers; up to " + MAX_LAYERS + " can be unpacked");
         }
         var layers = new ArrayList<Blob>();
         var diffIds = JSON.createArrayNode();
@@ -133,7 +133,9 @@ record Manifests(SharedImage image, Map<Blob, ByteString> documents) {
             layers.add(Uploads.layer(layer));
             diffIds.add(layer.getDiffId());
         }
-        if (!diffIds.equals(config.path("rootfs").path("diff_ids"))) {
+        var listed = config.path("rootfs").path("diff_ids");
+        // Builders write no list for an image without layers.
+        if (layers.isEmpty() ? !listed.isEmpty() : !diffIds.equals(listed)) {
             throw ControlFailure.invalid("the image's layers are not those that its configuration lists");
         }
         return layers;
