@@ -1,6 +1,7 @@
 package dev.muster.worker.build;
 
 import dev.muster.dockerfile.Dockerfile;
+import dev.muster.dockerfile.IgnoreFile;
 import dev.muster.host.SizeText;
 import dev.muster.tar.Compression;
 import dev.muster.tar.TarEntry;
@@ -14,7 +15,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The files that a client sends for a build. No name and no link leads out of their directory. One thread. */
 final class BuildContext {
@@ -60,9 +63,28 @@ final class BuildContext {
     }
 
     String dockerfile(String name) throws IOException {
-        var text = text(name.isEmpty() ? "Dockerfile" : name);
-        return (text.isEmpty() && (name.isEmpty() || name.equals("Dockerfile")) ? text("dockerfile") : text)
+        return text(dockerfileName(name))
                 .orElseThrow(() -> invalid("has no file " + (name.isEmpty() ? "Dockerfile" : name)));
+    }
+
+    private String dockerfileName(String given) throws IOException {
+        var name = given.isEmpty() ? "Dockerfile" : given;
+        return name.equals("Dockerfile") && text(name).isEmpty() ? "dockerfile" : name;
+    }
+
+    /**
+     * The lines of an ignore file for the builder. The client has applied .dockerignore already, but had to send that
+     * file and the Dockerfile even if it names them.
+     */
+    List<String> ignored(String dockerfile) throws IOException {
+        try {
+            return Stream.of(".dockerignore", dockerfileName(dockerfile))
+                    .filter(new IgnoreFile(text(".dockerignore").orElse(""))::excludes)
+                    .map(name -> "/" + name.replaceAll("[*?\\[\\\\]", "\\\\$0"))
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            throw invalid("cannot be read: " + e.getMessage());
+        }
     }
 
     /** Empty if there is no regular file of that name. */

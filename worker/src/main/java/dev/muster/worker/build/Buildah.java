@@ -18,7 +18,8 @@ import java.util.function.Consumer;
  * @param watch runs each second, and ends buildah by throwing
  */
 record Buildah(BuildCache cache, Path job, Runnable watch) {
-    private static final int KEPT_CHARACTERS = 2000;
+    /** The error has the whole command of its step. */
+    private static final int KEPT_CHARACTERS = 64 << 10;
 
     private static final List<String> PREFIX = List.of(("--pid --kill-child --mount-proc --propagation=slave nice -n 10"
                     + " buildah --storage-driver=overlay --cgroup-manager=cgroupfs")
@@ -31,25 +32,27 @@ record Buildah(BuildCache cache, Path job, Runnable watch) {
     }
 
     void run(String... arguments) throws IOException, InterruptedException {
-        run(List.of(arguments), _ -> {});
+        run(List.of(arguments), _ -> {}, _ -> {});
     }
 
     /** Fails with buildah's last error. */
-    void run(List<String> arguments, Consumer<String> output) throws IOException, InterruptedException {
+    void run(List<String> arguments, Consumer<String> output, Consumer<String> errors)
+            throws IOException, InterruptedException {
         var last = new StringBuilder();
-        int code = program(arguments).mergeErrors().stream(
-                        output.andThen(text -> {
+        int code = program(arguments).stream(
+                        output,
+                        errors.andThen(text -> {
                             last.append(text);
                             last.delete(0, Math.max(0, last.length() - KEPT_CHARACTERS));
                         }),
-                        _ -> {},
                         watch)
                 .code();
         if (code != 0) {
             var text = "\n" + last.toString().strip();
-            int error = text.lastIndexOf("\nError: ");
-            throw new WorkFailure("buildah ended with code " + code + ": "
-                    + text.substring(error < 0 ? text.lastIndexOf('\n') + 1 : error + "\nError: ".length()));
+            int start = text.lastIndexOf("\nError: ");
+            var error = text.substring(start < 0 ? text.lastIndexOf('\n') + 1 : start + "\nError: ".length());
+
+            throw new WorkFailure("buildah ended with code " + code + ": " + error);
         }
     }
 

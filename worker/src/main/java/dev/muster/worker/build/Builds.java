@@ -41,6 +41,10 @@ public final class Builds {
     private static final Duration TIME_LIMIT = Duration.ofHours(4);
     private static final Duration CLEAN_UP_LIMIT = Duration.ofMinutes(10);
 
+    // Docker marks the standard error of a step so.
+    private static final String RED = "\033[91m";
+    private static final String PLAIN = "\033[0m";
+
     private final Path jobs;
     private final BuildCache cache;
     private final DiskReserve reserve;
@@ -129,8 +133,7 @@ public final class Builds {
         try {
             var context = new BuildContext(job.resolve("context"), reserve);
             context.unpack(archive);
-            Files.writeString(
-                    job.resolve("ignore"), context.text(".dockerignore").orElse(""));
+            Files.write(job.resolve("ignore"), context.ignored(order.dockerfile()));
             var arguments = new HashMap<>(order.arguments());
             var architecture = Architectures.ofThisMachine();
             for (var side : List.of("BUILD", "TARGET")) {
@@ -177,6 +180,7 @@ public final class Builds {
                 "--format=docker",
                 "--pull=never",
                 "--identity-label=false",
+                Dockerfile.CAPABILITIES_OPTION,
                 "--iidfile=" + job.resolve("id"),
                 "--ignorefile=" + job.resolve("ignore"),
                 "--target=" + order.target(),
@@ -191,7 +195,15 @@ public final class Builds {
         }
         command.addAll(sandbox.open(order, job));
         command.add(job.resolve("context").toString());
-        buildah.run(command, text -> client.print(withNames(text, bases)));
+        try {
+            buildah.run(
+                    command,
+                    text -> client.print(withNames(text, bases)),
+                    text -> client.print(RED + withNames(text, bases) + PLAIN));
+        } catch (WorkFailure e) {
+            var step = StepFailure.of(String.valueOf(e.getMessage()), dockerfile.withImages(bases));
+            throw step.isPresent() ? step.get() : e;
+        }
         var built = Files.readString(job.resolve("id")).strip().replace("sha256:", "");
         buildah.run("push", "--quiet", "--disable-compression", built, "dir:image");
         return images.assembly().ofDirectory(job.resolve("image"), order.labels());

@@ -64,4 +64,12 @@ class BuildContextTest {
                 .hasMessageContaining("has the device null");
         assertThatThrownBy(() -> unpack(Long.MAX_VALUE, file("a"))).hasMessageContaining("would have less than");
     }
+
+    @Test
+    void ignoresOnlyWhatTheClientHadToSend() throws IOException {
+        var context = unpack(0, file("text"), file(".dockerignore"), file("Dockerfile"));
+
+        assertThat(context.ignored("")).isEmpty();
+        assertThat(context.ignored("text")).containsExactly("/text");
+    }
 }

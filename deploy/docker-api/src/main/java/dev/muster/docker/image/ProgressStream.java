@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpFailure;
+import dev.muster.worker.build.StepFailure;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.runtime.RuntimeFailure;
 import java.io.IOException;
@@ -108,7 +109,10 @@ final class ProgressStream {
             }
             if (failure != null) {
                 ObjectNode last = DockerJson.object();
-                last.putObject("errorDetail").put("message", words(failure));
+                ObjectNode detail = last.putObject("errorDetail").put("message", words(failure));
+                if (failure instanceof StepFailure step) {
+                    detail.put("code", step.code());
+                }
                 write(out, last.put("error", words(failure)));
             }
             out.flush();
