@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A program on this machine that stores and builds images: {@code docker}, {@code podman} or {@code buildah}. */
+/** A program on this machine that works on images: {@code docker}, {@code podman}, {@code buildah} or {@code zstd}. */
 public record ImageTool(String name, Path path, Console console) {
 
     /** In the order in which they are tried. */

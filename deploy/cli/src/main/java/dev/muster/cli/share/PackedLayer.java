@@ -25,7 +25,7 @@ record PackedLayer(
 
     private static final String PLAIN = "application/vnd.oci.image.layer.v1.tar";
 
-    /** Compresses the layer, unless it is compressed or would hardly shrink. */
+    /** Compresses the layer with gzip, unless it has that or would hardly shrink. */
     static PackedLayer of(Console console, ArchivedImage.Layer layer, LongConsumer progress) throws IOException {
         var blob = Blob.newBuilder().setDiffId(layer.diffId()).setSize(layer.size());
         var compression = Compression.of(layer.open().readNBytes(Compression.MAX_MAGIC));
@@ -34,17 +34,24 @@ record PackedLayer(
             blob.setMediaType(PLAIN + "+gzip").setDigest(named.isPresent() ? named.get() : Digests.of(layer.open()));
             return new PackedLayer(layer, blob.build(), null);
         }
-        if (compression != Compression.NONE) {
+        boolean zstd = compression == Compression.ZSTD;
+        if (compression != Compression.NONE && !zstd) {
             throw new TarFailure("layer " + layer.shortId() + " is compressed with " + compression.program()
-                    + ", and shared layers must be plain or gzip: build or save the image with gzip");
+                    + ", and shared layers must be plain, gzip or zstd: build or save the image with gzip");
         }
-        if (!ParallelGzip.shrinks(layer.open(), layer.size())) {
+        if (!zstd && !ParallelGzip.shrinks(layer.open(), layer.size())) {
             return new PackedLayer(
                     layer, blob.setMediaType(PLAIN).setDigest(layer.diffId()).build(), null);
         }
         var digest = Digests.sha256();
-        FileChannel file = TemporaryFile.write(
-                console, out -> ParallelGzip.compress(layer.open(), new DigestOutputStream(out, digest), progress));
+        FileChannel file = TemporaryFile.write(console, out -> {
+            var hashed = new DigestOutputStream(out, digest);
+            if (zstd) {
+                ZstdLayer.toGzip(console, layer, hashed, progress);
+            } else {
+                ParallelGzip.compress(layer.open(), hashed, progress);
+            }
+        });
         blob.setMediaType(PLAIN + "+gzip").setDigest(Digests.of(digest)).setSize(file.size());
         return new PackedLayer(layer, blob.build(), file);
     }

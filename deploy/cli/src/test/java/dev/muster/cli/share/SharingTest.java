@@ -9,6 +9,7 @@ import static dev.muster.cli.share.TestArchive.json;
 import static dev.muster.cli.share.TestArchive.layer;
 import static dev.muster.cli.share.TestArchive.saved;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.muster.api.Blob;
 import dev.muster.api.ImageCalls;
@@ -17,11 +18,13 @@ import dev.muster.api.ShareImageResponse;
 import dev.muster.api.UploadLayerResponse;
 import dev.muster.cli.FakeDaemon;
 import dev.muster.cli.Run;
+import dev.muster.host.SearchPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
@@ -88,6 +91,23 @@ class SharingTest {
         assertThat(manager.layers.get(digest(text)).getSize()).isLessThan(text.length / 2);
         assertThat(manager.layers.get(digest(ONE)).getDigest()).isEqualTo(digest(ONE));
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void sendsAZstdLayerWithGzip() throws IOException {
+        var program = SearchPath.ofProcess().find("zstd");
+        assumeTrue(program.isPresent(), "zstd is not installed");
+        // A frame with one block, which is not compressed.
+        byte[] tar = json("tar");
+        byte[] zstd = HexFormat.of().parseHex("28b52ffd2003190000746172");
+        byte[] archive = replaced(saved("app:1", zstd), digest(zstd), digest(tar));
+        assertThat(refusal(archive)).contains("apt install zstd");
+        Files.createSymbolicLink(directory.resolve("zstd"), program.get());
+
+        assertThat(share(saved("app:1", Arrays.copyOf(zstd, 10))).err()).contains("zstd cannot unpack layer");
+        assertThat(share(archive).status()).isZero();
+
+        assertThat(manager.layers.get(digest(tar)).getMediaType()).endsWith("+gzip");
     }
 
     @Test
@@ -238,7 +258,7 @@ class SharingTest {
                         new TestArchive().file("index.json", new byte[5 << 20]).end()))
                 .contains("is larger than");
         assertThat(refusal(zstd)).contains("`zstd -dc FILE | muster image share -i -`");
-        assertThat(refusal(saved("app:1", zstd))).contains("must be plain or gzip");
+        assertThat(refusal(saved("app:1", new byte[] {'B', 'Z', 'h'}))).contains("must be plain, gzip or zstd");
         assertThat(refusal(saved("app:1", ONE), "app@" + digest(ONE))).contains("needs a name without a digest");
     }
 

@@ -20,8 +20,7 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
  * enough. Inflates on a thread of its own; one other thread calls it.
  */
 final class LayerCheck implements AutoCloseable {
-    static final String NO_ZSTD =
-            "layers that are compressed with zstd cannot be shared: build or save the image with gzip";
+    static final String NO_ZSTD = "a layer with zstd must be sent with gzip, as a current `muster image share` does";
 
     /** How far the file may be ahead, so that the last part is answered as soon as the others. */
     private static final long MAX_AHEAD_BYTES = 16 << 20;
