@@ -88,7 +88,8 @@ final class RegistrySession {
      */
     HttpResponse<InputStream> send(String method, String path, Map<String, String> headers)
             throws IOException, InterruptedException {
-        URI uri = URI.create(endpoint.base() + "/" + repository + "/" + path + namespace);
+        URI uri = URI.create(endpoint.base() + "/" + repository + "/" + path
+                + (path.contains("?") ? namespace.replace('?', '&') : namespace));
         // Content fetched by digest is verified, whatever its source. The answer for a tag is trusted.
         boolean checked = path.indexOf(':') >= 0;
         var response =

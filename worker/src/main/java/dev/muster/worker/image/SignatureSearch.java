@@ -1,14 +1,18 @@
 package dev.muster.worker.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.muster.api.SigningKeys;
 import dev.muster.api.TrustedKey;
 import dev.muster.worker.image.ImageFailure.Kind;
 import java.io.IOException;
+import java.net.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Looks for a signature of one digest wherever cosign puts them. One good signature is enough, so a place that cannot be
@@ -23,6 +27,11 @@ final class SignatureSearch {
 
     private static final int MAX_INDEX_BYTES = 1 << 20;
 
+    /** Of the list of referrers. Registries put 50 to 1,000 on a page. */
+    private static final int MAX_PAGES = 20;
+
+    private static final Pattern NEXT_PAGE = Pattern.compile("(\\?[\\w.~%=&+/:,;@!$*-]++)>\\s*+;\\s*+rel=\"?next");
+
     private final RegistryRepository registry;
     private final String digest;
     private final List<TrustedKey> keys;
@@ -30,6 +39,7 @@ final class SignatureSearch {
     private Optional<ImageFailure> failure = Optional.empty();
     private String reason = "its registry has no signature for it";
     private int reads;
+    private boolean morePages;
 
     private interface Step {
         void run() throws InterruptedException;
@@ -47,7 +57,7 @@ final class SignatureSearch {
         attempt(() -> bundles(referrers()));
         attempt(() -> bundles(document(tag)));
         attempt(() -> layers(document(tag + ".sig")));
-        if (reads > MAX_READS) {
+        if (reads > MAX_READS || morePages) {
             reason = "it has too many signatures to read them all, and none of those read has a key of the rule";
         }
         return signer.orElseThrow(() -> failure.orElseGet(
@@ -78,30 +88,56 @@ final class SignatureSearch {
     /** Registries without this API refuse it in many ways. An empty list fails too, so that a mirror's is not final. */
     private JsonNode referrers() throws InterruptedException {
         return registry.ask(RegistryEndpoint.Capability.PULL, "signatures", session -> {
-            var response = session.send("GET", "referrers/" + digest, Map.of("Accept", MediaTypes.OCI_INDEX));
-            try (var body = response.body()) {
-                if (response.statusCode() / 100 != 4) {
-                    registry.require(session, response, 200);
-                    var index = ImageDocuments.parse(
-                            ShortResponse.read(body, MAX_INDEX_BYTES, RegistrySession.ANSWER_LIMIT));
-                    if (!index.path("manifests").isEmpty()) {
-                        return index;
+            var index = JsonNodeFactory.instance.objectNode();
+            var entries = index.putArray("manifests");
+            var query = Optional.of("");
+            for (int page = 0; query.isPresent() && page < MAX_PAGES; page++) {
+                var response = session.send(
+                        "GET", "referrers/" + digest + query.get(), Map.of("Accept", MediaTypes.OCI_INDEX));
+                try (var body = response.body()) {
+                    if (page == 0 && response.statusCode() / 100 == 4) {
+                        break;
                     }
+                    registry.require(session, response, 200);
+                    ImageDocuments.parse(ShortResponse.read(body, MAX_INDEX_BYTES, RegistrySession.ANSWER_LIMIT))
+                            .path("manifests")
+                            .valueStream()
+                            .filter(SignatureSearch::mayBeBundle)
+                            .forEach(entries::add);
                 }
+                query = nextQuery(response.headers());
+                morePages = query.isPresent();
+            }
+            if (entries.isEmpty()) {
                 throw new ImageFailure(Kind.NOT_FOUND, "no referrers");
             }
+            return index;
         });
+    }
+
+    /** Only the query of the link is used, so a registry cannot lead the search elsewhere. */
+    private static Optional<String> nextQuery(HttpHeaders headers) {
+        return headers.allValues("Link").stream()
+                .map(NEXT_PAGE::matcher)
+                .filter(Matcher::find)
+                .map(link -> link.group(1).replaceAll("%(?!\\p{XDigit}{2})", "%25"))
+                .findFirst();
+    }
+
+    /** Registries could filter by type, but attestations have that of signatures, and some signatures have none. */
+    private static boolean mayBeBundle(JsonNode entry) {
+        var type = entry.path("artifactType").asText(CosignFormats.BUNDLE);
+        var predicate = entry.path("annotations")
+                .path("dev.sigstore.bundle.predicateType")
+                .asText(CosignFormats.PREDICATE);
+        // Under the fallback tag, cosign gives its bundles the empty type.
+        return (type.startsWith(CosignFormats.BUNDLE) || type.equals("application/vnd.oci.empty.v1+json"))
+                && predicate.equals(CosignFormats.PREDICATE);
     }
 
     private void bundles(JsonNode index) throws InterruptedException {
         for (var entry : newestFirst(index.path("manifests"))) {
-            var type = entry.path("artifactType").asText(CosignFormats.BUNDLE);
-            var predicate = entry.path("annotations")
-                    .path("dev.sigstore.bundle.predicateType")
-                    .asText(CosignFormats.PREDICATE);
-            // Under the fallback tag, cosign gives its bundles the empty type.
-            if ((type.startsWith(CosignFormats.BUNDLE) || type.equals("application/vnd.oci.empty.v1+json"))
-                    && predicate.equals(CosignFormats.PREDICATE)) {
+            if (mayBeBundle(entry)) {
                 attempt(() -> layers(document(ImageDocuments.descriptor(entry).digest())));
             }
         }

@@ -218,6 +218,28 @@ class CosignRealTest {
     }
 
     @Test
+    void findsASignatureOnALaterPageOfReferrers() throws Exception {
+        var path = "/v2/app/referrers/" + bundled.reference();
+        var attestations = ScriptedRegistry.text(
+                200,
+                "{\"manifests\": [{\"artifactType\": \"text/spdx\"}]}",
+                "Link",
+                "<" + path + "?last=a%3Ab>; rel=\"next\"");
+        try (var other = new ScriptedRegistry()) {
+            copy(tag(bundled), other, "referrers/" + bundled.reference());
+            var signatures = other.answer(path);
+            other.on(
+                    path,
+                    exchange -> ("last=a:b".equals(exchange.getRequestURI().getQuery()) ? signatures : attestations)
+                            .to(exchange));
+            assertThat(signerAt(other, bundled)).isEqualTo(key.getId());
+
+            other.on(path, attestations);
+            assertThatThrownBy(() -> signerAt(other, bundled)).hasMessageContaining("too many signatures");
+        }
+    }
+
+    @Test
     void readsALimitedNumberOfReferrers() throws Exception {
         var entries = Collections.nCopies(500, "{\"size\": 1, \"digest\": \"" + simple.reference() + "\"}");
         try (var other = new ScriptedRegistry()) {

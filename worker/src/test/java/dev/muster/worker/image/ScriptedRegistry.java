@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -41,6 +42,10 @@ final class ScriptedRegistry implements AutoCloseable {
     ScriptedRegistry on(String path, Answer answer) {
         answers.put(path, answer);
         return this;
+    }
+
+    Answer answer(String path) {
+        return Objects.requireNonNull(answers.get(path));
     }
 
     /** Serves all of an OCI layout by digest, as the repository "app". */
