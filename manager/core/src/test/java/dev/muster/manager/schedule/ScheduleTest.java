@@ -16,7 +16,13 @@ class ScheduleTest {
         "@Weekly, 2026-01-04T00:00:00Z",
         "*/15 * * * *, 2026-01-01T00:15:00Z",
         "30 2 * * MON, 2026-01-05T02:30:00Z",
-        "0 0 29 2 *, 2028-02-29T00:00:00Z"
+        "0 0 29 2 *, 2028-02-29T00:00:00Z",
+        "0 0 * * SUN-THU, 2026-01-04T00:00:00Z",
+        "0 0 * * sun-sat, 2026-01-02T00:00:00Z",
+        "0 0 * * SUN-SUN, 2026-01-04T00:00:00Z",
+        "5 */24 * * *, 2026-01-01T00:05:00Z",
+        "*/60 * * * *, 2026-01-01T01:00:00Z",
+        "30\u00a02 * * *, 2026-01-01T02:30:00Z"
     })
     void theNextTimeIsStrictlyLater(String text, Instant next) {
         var schedule = Schedule.parse(text);
@@ -43,5 +49,25 @@ class ScheduleTest {
     })
     void readsTheFieldsInAZone(String text, ZoneId zone, Instant after, Instant next) {
         assertThat(Schedule.parse(text).next(after, zone)).isEqualTo(next);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "*/90 * * * *, the minute (0-59)",
+        "0 24 * * *, the hour",
+        "0 0 0 * *, the day",
+        "0 0 * 13 *, the month",
+        "0 0 * * FRI-MON, the weekday",
+        "0 0 * *, five fields",
+        "CRON_TZ=Asia/Tokyo 0 0 * * *, zone=NAME"
+    })
+    void saysWhatIsWrong(String text, String words) {
+        assertThatThrownBy(() -> Schedule.parse(text)).hasMessageContaining(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0 0 * * SUN-THU, true", "0 0 * * 0-4, false", "@daily, false", "never, false"})
+    void tellsWhatEarlierVersionsCannotRead(String text, boolean isNew) {
+        assertThat(Schedule.isNewForm(text)).isEqualTo(isNew);
     }
 }

@@ -5,9 +5,11 @@ import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.VolumeLabels;
 import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.schedule.Schedule;
 import dev.muster.manager.schedule.ScheduledJobs;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;
@@ -16,9 +18,11 @@ import dev.muster.manager.storage.VolumePolicies;
 import dev.muster.stack.label.Label;
 import dev.muster.stack.label.ReleaseLabels;
 import dev.muster.stack.label.RouteLabels;
+import dev.muster.stack.label.ScheduleOptions;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Checks a service's spec against the other services. Settings that the service already has are not refused: a service
@@ -79,6 +83,11 @@ public record ServiceAdmission(
         });
         ReleaseLabels.ALL.forEach(label -> require(label, spec, before));
         require(ScheduledJobs.LABEL, spec, before);
+        if (state.featureLevel() < FeatureLevels.SAFE_DATA && hasNewSchedule(spec) && !hasNewSchedule(before)) {
+            throw ControlFailure.precondition(
+                    "this way to write a schedule needs feature level " + FeatureLevels.SAFE_DATA
+                            + ": upgrade all managers first, or write it with plain numbers and spaces");
+        }
         ControlFailure.check(() -> ServiceSpecCheck.predefinedNetworks(spec));
         PublishedPorts.requireFree(
                 spec.getEndpoint(), stored.map(Service::getId).orElse(""), services);
@@ -103,6 +112,12 @@ public record ServiceAdmission(
             throw ControlFailure.precondition("label " + label.key() + " needs feature level " + FeatureLevels.RELEASES
                     + ": upgrade all managers first");
         }
+    }
+
+    private static boolean hasNewSchedule(ServiceSpec spec) {
+        var backups = spec.getTask().getContainer().getMountsList().stream()
+                .map(mount -> mount.getVolume().getLabelsOrDefault(VolumeLabels.BACKUP, ""));
+        return Stream.concat(ScheduleOptions.TIMES.of(spec).stream(), backups).anyMatch(Schedule::isNewForm);
     }
 
     private static boolean hasUnreachableRoute(ServiceSpec spec) {
