@@ -164,6 +164,12 @@ public final class PreparedChange {
         warnings.addAll(ConstraintCheck.unsupported(state, spec));
         warnings.addAll(VolumePolicies.warnings(state, spec));
         warnings.addAll(LabelPlace.warnings(spec));
+        var given = read.service(after.getId())
+                .map(before -> ServiceAdvice.of(state, before.getSpec(), List.of()))
+                .orElse(List.of());
+        ServiceAdvice.of(state, spec, List.of()).stream()
+                .filter(advice -> !given.contains(advice))
+                .forEach(warnings::add);
         AutoscaledCount.unreachableAim(state, spec).ifPresent(warnings::add);
         return warnings;
     }

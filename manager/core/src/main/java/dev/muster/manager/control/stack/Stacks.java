@@ -22,6 +22,7 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.UndoneChanges;
 import dev.muster.manager.control.service.ConstraintCheck;
 import dev.muster.manager.control.service.ImagePins;
+import dev.muster.manager.control.service.ServiceAdvice;
 import dev.muster.manager.control.service.StoppedServices;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -108,6 +109,7 @@ public final class Stacks {
                 .addAllWarnings(plan.notes());
         decided.services().forEach(spec -> response.addAllWarnings(ConstraintCheck.unsupported(before, spec)));
         response.addAllWarnings(labelWarnings(labelled.getStack()));
+        decided.services().forEach(spec -> response.addAllWarnings(ServiceAdvice.of(before, spec, decided.services())));
         decided.services().stream()
                 .flatMap(spec -> VolumePolicies.warnings(before, spec).stream())
                 .distinct()

@@ -1,0 +1,109 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.CsiLabel;
+import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.ShownText;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.stack.label.RouteLabels;
+import dev.muster.stack.label.ScheduleOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Advice on settings that are valid, but will not do what their author expects of another program. Pure. */
+public final class ServiceAdvice {
+    private static final Pattern TRAEFIK_HOST = Pattern.compile("Host(?:\\([`\"]|:)([\\w.*-]++)");
+    private static final String ANY_HOST = "HOST";
+
+    private ServiceAdvice() {}
+
+    /** @param beside the services that are deployed with it */
+    public static List<String> of(ClusterState state, ServiceSpec spec, List<ServiceSpec> beside) {
+        var labels = new TreeMap<>(spec.getTask().getContainer().getLabelsMap());
+        labels.putAll(spec.getAnnotations().getLabelsMap());
+        var advice = new ArrayList<String>();
+        if (labels.keySet().stream().noneMatch(RouteLabels::isKey)) {
+            traefik(labels).filter(_ -> !runs("traefik", state, beside)).ifPresent(advice::add);
+            nginxProxy(spec)
+                    .filter(_ -> !runs("nginx-proxy|docker-gen", state, beside))
+                    .ifPresent(advice::add);
+        }
+        if (!ScheduleOptions.TIMES.isIn(spec)) {
+            cronjob(labels).filter(_ -> !runs("swarm-cronjob", state, beside)).ifPresent(advice::add);
+        }
+        if (CsiLabel.isDriver(spec)
+                && spec.hasGlobal()
+                && !PredefinedNetwork.of(spec).contains(PredefinedNetwork.HOST)) {
+            advice.add("mounts of NFS, SMB and iSCSI hang when this CSI driver restarts, because they are tied to its"
+                    + " network. For such storage, set network_mode: host, or give --network host");
+        }
+        return advice.stream()
+                .map(text -> ShownText.line("service " + spec.getAnnotations().getName() + ": " + text))
+                .toList();
+    }
+
+    /** Whether a service has an image with one of these words in its name. */
+    private static boolean runs(String words, ClusterState state, List<ServiceSpec> beside) {
+        var named = Pattern.compile(words).asPredicate();
+        return Stream.concat(beside.stream(), state.services().values().stream().map(Service::getSpec))
+                .anyMatch(spec -> named.test(spec.getTask().getContainer().getImage()));
+    }
+
+    private static Optional<String> traefik(Map<String, String> labels) {
+        var host = values(labels, ".rule")
+                .map(TRAEFIK_HOST::matcher)
+                .filter(Matcher::find)
+                .map(found -> found.group(1))
+                .findFirst();
+        var enabled = labels.getOrDefault("traefik.enable", String.valueOf(host.isPresent()));
+        return Optional.of("no service runs Traefik, and Muster does not read its labels. "
+                        + route(
+                                host.orElse(ANY_HOST),
+                                values(labels, ".port").findFirst().orElse("80")))
+                .filter(_ -> enabled.equalsIgnoreCase("true"));
+    }
+
+    /** Those of Traefik's labels with this ending that are not for TCP or UDP. */
+    private static Stream<String> values(Map<String, String> labels, String ending) {
+        return labels.entrySet().stream()
+                .filter(label -> label.getKey().matches("traefik\\.(?!tcp|udp).*")
+                        && label.getKey().endsWith(ending))
+                .map(Map.Entry::getValue);
+    }
+
+    private static Optional<String> nginxProxy(ServiceSpec spec) {
+        return variable(spec, "VIRTUAL_HOST=")
+                .map(hosts -> "no service runs nginx-proxy, and Muster does not read VIRTUAL_HOST. "
+                        + route(
+                                hosts.split(",", 2)[0],
+                                variable(spec, "VIRTUAL_PORT=").orElse("80")));
+    }
+
+    private static Optional<String> variable(ServiceSpec spec, String prefix) {
+        return spec.getTask().getContainer().getEnvList().stream()
+                .filter(pair -> pair.startsWith(prefix) && !pair.equals(prefix))
+                .map(pair -> pair.substring(prefix.length()))
+                .findFirst();
+    }
+
+    private static String route(String host, String port) {
+        return "For a route of its own, add the service label " + RouteLabels.KEY + ": " + host + ",port=" + port;
+    }
+
+    /** Its schedules may begin with a field for the seconds. */
+    private static Optional<String> cronjob(Map<String, String> labels) {
+        return Optional.ofNullable(labels.get("swarm.cronjob.schedule"))
+                .filter(_ -> !"false".equals(labels.get("swarm.cronjob.enable")))
+                .map(times -> times.strip().replaceFirst("^\\S++\\s++(?=(\\S++\\s*+){5}$)", ""))
+                .map(times -> "no service runs swarm-cronjob, and Muster does not read its labels. For a schedule of"
+                        + " its own, use the mode replicated-job without replicas: 0, and the service label "
+                        + ScheduleOptions.TIMES.key() + ": \"" + times + "\"");
+    }
+}
