@@ -216,4 +216,13 @@ class StackProblemsTest {
         assertThat(Stacks.of(file + "{name: inside, drivr: overlay}").parsed().warnings())
                 .anyMatch(warning -> warning.contains("ignoring unknown option \"drivr\" of networks.my net"));
     }
+
+    @Test
+    void saysHowToReplaceANameWithADot() {
+        var network = Stacks.of("{services: {a: {image: x, networks: [meet.jitsi]}}, networks: {meet.jitsi: {}}}");
+        var service = Stacks.of("services: {a.b: {image: x}}");
+
+        assertThat(network.rendered(true).refused().toString()).contains("has no dot", "name: my-network");
+        assertThat(service.rendered(true).refused().toString()).contains("has no dot", "aliases");
+    }
 }

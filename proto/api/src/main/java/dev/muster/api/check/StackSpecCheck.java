@@ -22,15 +22,30 @@ public final class StackSpecCheck {
     /** The first failure of each object. Its message names the object. */
     public static List<SpecFailure> failures(StackSpec stack) {
         var check = new StackSpecCheck();
-        check.each("network", stack.getNetworksList(), NetworkSpec::getAnnotations, NetworkSpecCheck::check);
+        check.each("network", stack.getNetworksList(), NetworkSpec::getAnnotations, network -> {
+            refuseDot(
+                    network.getAnnotations(),
+                    "set another one in the network's definition, as in \"name: my-network\"");
+            NetworkSpecCheck.check(network);
+        });
         check.each("secret", stack.getSecretsList(), SecretSpec::getAnnotations, PayloadCheck::secret);
         check.each("config", stack.getConfigsList(), ConfigSpec::getAnnotations, PayloadCheck::config);
         check.each("service", stack.getServicesList(), ServiceSpec::getAnnotations, service -> {
+            refuseDot(
+                    service.getAnnotations(),
+                    "rename the service, and add its old name to the aliases in its networks");
             ServiceSpecCheck.check(service);
             ServiceSpecCheck.predefinedNetworks(service);
             ContainerSpecCheck.targets(service.getTask().getContainer());
         });
         return check.failures;
+    }
+
+    /** Compose takes such names, and swarm's message does not say what is wrong with them. */
+    private static void refuseDot(Annotations object, String advice) {
+        if (object.getName().contains(".")) {
+            throw SpecFailure.invalid("name must be valid as a DNS name component, which has no dot: " + advice);
+        }
     }
 
     private <T> void each(String kind, List<T> specs, Function<T, Annotations> annotations, Consumer<T> check) {
