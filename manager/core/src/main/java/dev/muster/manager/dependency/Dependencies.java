@@ -5,6 +5,7 @@ import dev.muster.api.Dependency;
 import dev.muster.api.Explained;
 import dev.muster.api.Hooks;
 import dev.muster.api.JobRuns;
+import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Replicas;
@@ -14,6 +15,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateMessages;
+import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.revision.Dirtiness;
 import dev.muster.manager.revision.PreStarts;
 import dev.muster.manager.state.ClusterState;
@@ -88,7 +90,7 @@ public final class Dependencies {
         return worstFirst.stream().findFirst().map(worst -> Explained.of(worst.code(), names, text));
     }
 
-    /** The services that depend on a touched service: their wait may have begun or ended. */
+    /** The services that depend on a touched service, or on one that touched nodes no longer match: their wait may have begun or ended. */
     public static SortedSet<String> dependents(ClusterState state, Touched touched) {
         var found = new TreeSet<String>();
         for (var id : touched.services()) {
@@ -96,7 +98,25 @@ public final class Dependencies {
                     .map(service -> service.getSpec().getAnnotations().getName())
                     .ifPresent(name -> found.addAll(state.dependents(name).keySet()));
         }
+        if (!touched.ids(Kind.KIND_NODE).isEmpty()) {
+            for (var global : state.selections().globalServices().values()) {
+                var waiting = state.dependents(global.getSpec().getAnnotations().getName());
+                if (!waiting.isEmpty() && matchesNoNode(state, global)) {
+                    found.addAll(waiting.keySet());
+                }
+            }
+        }
         return found;
+    }
+
+    /** Whether a global service is meant for no node. One whose nodes are only down or drained is still waited for. */
+    private static boolean matchesNoNode(ClusterState state, Service service) {
+        var spec = service.getSpec();
+        if (!spec.hasGlobal() && !spec.hasGlobalJob()) {
+            return false;
+        }
+        var constraints = Constraints.of(spec.getTask().getPlacement().getConstraintsList());
+        return state.nodes().values().stream().noneMatch(constraints::matches);
     }
 
     /** Whether another service waits for the tasks of this one to complete. */
@@ -144,7 +164,7 @@ public final class Dependencies {
                             Explained.of(Code.SERVICE_UNAVAILABLE, name + ", and there is no service of that name"));
         }
         var other = found.get();
-        if (Replicas.slots(other.getSpec()) == 0 || JobRuns.isScheduled(other)) {
+        if (Replicas.slots(other.getSpec()) == 0 || JobRuns.isScheduled(other) || matchesNoNode(state, other)) {
             // The dependency is not meant to run now, so it is not waited for.
             return Optional.empty();
         }

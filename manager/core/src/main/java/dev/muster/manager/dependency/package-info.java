@@ -4,7 +4,7 @@
  * before they stop running tasks. {@link dev.muster.manager.dependency.DependencyCycles} finds services that would wait for each
  * other for ever.
  *
- * <p>May depend on {@code dev.muster.manager.state} and revision rules. Pure. Start reading at
+ * <p>May depend on {@code dev.muster.manager.state}, and the rules of revisions and placement. Pure. Start reading at
  * {@link dev.muster.manager.dependency.Dependencies}.
  */
 @NullMarked

@@ -104,6 +104,20 @@ class DependencyScenarioTest {
     }
 
     @Test
+    void aGlobalServiceIsWaitedForOnlyWhileANodeMatchesIt() {
+        var node = cluster.state().nodes().firstKey();
+        cluster.nodeState(node, NodeState.NODE_DOWN);
+        cluster.create(Specs.constrained(Specs.global("gpu"), "node.id==" + node));
+        cluster.create(waiting(Specs.replicated("web", 1), "gpu", Condition.HEALTHY));
+        cluster.run(A_WHILE);
+        assertThat(reasons("web")).containsExactly("waits for gpu to be healthy");
+
+        cluster.removeNode(node);
+        cluster.run(Duration.ofSeconds(1));
+        assertThat(running("web")).hasSize(1);
+    }
+
+    @Test
     void aRemovedDependencyDelaysNothing() {
         cluster.create(waiting(Specs.replicated("web", 1), "db", Condition.STARTED));
         cluster.settle();
