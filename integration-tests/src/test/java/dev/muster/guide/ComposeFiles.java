@@ -48,6 +48,31 @@ final class ComposeFiles {
         HEALTHCHECK --interval=2s --timeout=20s --start-period=60s CMD wget -qO- 127.0.0.1 || exit 1
         """;
 
+    /** Has each form that the guide's Dockerfile for Python has, with busybox in Python's place. */
+    private static final String APP = """
+        # Première étape
+        FROM busybox:1.36 AS builder
+        ENV FIRST=bu \\
+            SECOND=ilt
+        WORKDIR /build
+        COPY page.txt .
+        RUN mkdir -p /build/pages \\
+            && echo $FIRST$SECOND | cmp - page.txt \\
+            && tr a-z A-Z <page.txt >pages/index.html
+        FROM busybox:1.36
+        RUN echo web:x:999: >>/etc/group && echo web:x:999:999::/:/bin/false >>/etc/passwd
+        WORKDIR /app
+        COPY --from=builder /build/pages /pages
+        RUN cp /pages/* .
+        COPY --chown=web:web . .
+        USER web
+        HEALTHCHECK --interval=2s --timeout=20s --start-period=60s \\
+            CMD sh -c "test -O page.txt && wget -qO- 'http://127.0.0.1:8000/'"
+        EXPOSE 8000
+        ENTRYPOINT ["httpd"]
+        CMD ["-f", "-p", "8000"]
+        """;
+
     private static final Map<String, String> IMAGES = Map.of(
             "three-tier",
             "{}\n",
@@ -68,6 +93,7 @@ final class ComposeFiles {
         Path folder = Files.createTempDirectory(cluster.dir(), "compose");
         for (String path : List.of(
                 "backend",
+                "app",
                 "frontend",
                 "nginx/ssl",
                 "nginx/logs",
@@ -88,6 +114,8 @@ final class ComposeFiles {
         Files.writeString(folder.resolve("backend/version"), "1\n");
         Files.writeString(folder.resolve("frontend/Dockerfile"), FRONTEND);
         Files.writeString(folder.resolve("frontend/page.txt"), "built\n");
+        Files.writeString(folder.resolve("app/Dockerfile"), APP);
+        Files.writeString(folder.resolve("app/page.txt"), "built\n");
         Files.writeString(folder.resolve(".env"), DOT_ENV);
         Files.writeString(folder.resolve("init.sql"), "select 1;\n");
         Files.writeString(folder.resolve("prometheus.yml"), "");
