@@ -49,11 +49,12 @@ public final class ServiceAdvice {
                 .toList();
     }
 
-    /** Whether a service has an image with one of these words in its name. */
+    /** Whether a service has one of these words in its name or its image. */
     private static boolean runs(String words, ClusterState state, List<ServiceSpec> beside) {
         var named = Pattern.compile(words).asPredicate();
         return Stream.concat(beside.stream(), state.services().values().stream().map(Service::getSpec))
-                .anyMatch(spec -> named.test(spec.getTask().getContainer().getImage()));
+                .anyMatch(spec -> named.test(spec.getTask().getContainer().getImage())
+                        || named.test(spec.getAnnotations().getName()));
     }
 
     private static Optional<String> traefik(Map<String, String> labels) {
