@@ -104,7 +104,7 @@ public final class Schedule {
                         + ": write values, rising ranges and steps within these limits, or *";
             }
         }
-        return "write five fields (minute, hour, day, month and weekday), such as \"30 2 * * *\", or @hourly, @daily,"
+        return "write minute, hour, day, month and weekday, such as \"30 2 * * *\", or @hourly, @daily,"
                 + " @weekly, @monthly or @yearly";
     }
 

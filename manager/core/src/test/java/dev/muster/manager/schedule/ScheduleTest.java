@@ -58,7 +58,7 @@ class ScheduleTest {
         "0 0 0 * *, the day",
         "0 0 * 13 *, the month",
         "0 0 * * FRI-MON, the weekday",
-        "0 0 * *, five fields",
+        "0 0 * *, write minute",
         "CRON_TZ=Asia/Tokyo 0 0 * * *, zone=NAME"
     })
     void saysWhatIsWrong(String text, String words) {
