@@ -16,7 +16,7 @@
         </p>
       </div>
     @endfor
-    <p class="muted" id="file-limits">Up to 5 MB together: 500 KB for a secret, 1,000 KB for a config.</p>
+    <p class="muted" id="file-limits">Up to 5 MB together: 500 kB for a secret, 1,000 kB for a config.</p>
   @endif
   @if(!inputs.variables().isEmpty())
     <h3 id="named-variables">Variables</h3>
