@@ -13,7 +13,6 @@ public final class DiskWarnings {
     /** With less free space, a leader accepts no changes, and an image hardly fits. */
     private static final long MIN_BYTES = 96L * 1024 * 1024;
 
-
     private DiskWarnings() {}
 
     /** Checks the daemon's directory and the manager's directory, which may be on a separate disk. */

@@ -33,7 +33,6 @@ public final class DiskSpace {
     /** Enough for a few segments: a member that starts with less would stop again immediately. */
     static final long START_BYTES = 32L * 1024 * 1024;
 
-
     private final Path directory;
     private final LongSupplier free;
 

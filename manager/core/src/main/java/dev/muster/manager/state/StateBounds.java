@@ -50,7 +50,6 @@ public final class StateBounds {
 
     private static final int SMALL_BYTES = 4096;
 
-
     private static final Set<Kind> USERS = Set.of(
             Kind.KIND_SERVICE,
             Kind.KIND_NETWORK,
