@@ -63,7 +63,7 @@ public final class IgnoreFile {
         }
     }
 
-    /** @param path in the context */
+    /** Whether this path in the context stays out. */
     public boolean excludes(String path) {
         var cleaned = clean(path);
         return rules.reversed().stream()

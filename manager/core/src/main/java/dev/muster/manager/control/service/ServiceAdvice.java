@@ -24,7 +24,7 @@ public final class ServiceAdvice {
 
     private ServiceAdvice() {}
 
-    /** @param beside the services that are deployed with it */
+    /** The advice for a service, beside which those others are deployed. */
     public static List<String> of(ClusterState state, ServiceSpec spec, List<ServiceSpec> beside) {
         var labels = new TreeMap<>(spec.getTask().getContainer().getLabelsMap());
         labels.putAll(spec.getAnnotations().getLabelsMap());
