@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154,SC2016 # the caller sets what this needs; the machine's shell expands what is quoted
+# shellcheck shell=bash disable=SC2034,SC2154,SC2016 # variables are shared with the caller; the machine's shell expands what is quoted
 # The features that depend most on the host, each while systemd restarts the daemon. Sourced by vm-proof.sh.
 
 api='curl -sS --unix-socket /run/muster/docker.sock'

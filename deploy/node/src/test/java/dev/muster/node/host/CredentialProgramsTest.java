@@ -43,7 +43,7 @@ class CredentialProgramsTest {
         echo s3cret                          | printed no JSON
         echo '{"Secret": "s3cret"}'          | printed no usable Username and Secret
         true                                 | printed no usable Username and Secret
-        yes s3cret                           | printed more than 64 KB
+        yes s3cret                           | printed more than 64 kB
         """)
     void saysWhatWentWrongWithoutTheOutput(String script, String error) throws IOException {
         var helpers = helpers(script, AMPLE);

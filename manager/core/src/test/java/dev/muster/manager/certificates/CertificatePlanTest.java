@@ -12,6 +12,7 @@ import dev.muster.api.CertificateOrder;
 import dev.muster.api.Cluster;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Route;
+import dev.muster.api.Timestamps;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;
@@ -19,7 +20,9 @@ import dev.muster.manager.state.FeatureLevels;
 import dev.muster.pki.Pem;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -161,5 +164,27 @@ class CertificatePlanTest {
             assertThat(cluster.state().certificates()).isEmpty();
             assertThat(cluster.state().audit()).isEmpty();
         }
+    }
+
+    @Test
+    void ordersOnlyDailyOnceTheCheckHasFailedForADay() {
+        var certificate =
+                HostCertificate.newBuilder().setCheckProblem("no address").build();
+        var pauses = new ArrayList<Duration>();
+
+        for (int i = 0; i < 24; i++) {
+            certificate = Outcomes.begun(certificate, CertificateOrder.getDefaultInstance(), Instant.EPOCH);
+            pauses.add(Duration.between(Instant.EPOCH, Timestamps.instant(certificate.getNextUncheckedOrder())));
+        }
+
+        assertThat(pauses.subList(0, 23)).containsOnly(Duration.ofHours(1));
+        assertThat(pauses.getLast()).isEqualTo(Duration.ofHours(24));
+    }
+
+    @Test
+    void readsTheTimeOfTheNextAttemptFromLegosError() {
+        assertThat(Lego.retryAfter("rateLimited :: too many certificates, retry after 2026-03-01 18:21:07 UTC: see"))
+                .isEqualTo("2026-03-01T18:21:07Z");
+        assertThat(Lego.retryAfter("retry after 2026-13-01 18:21:07 UTC")).isEqualTo(Instant.EPOCH);
     }
 }

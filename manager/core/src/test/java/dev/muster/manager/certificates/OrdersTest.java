@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpExchange;
-import dev.muster.api.CertificateOrder;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.ProxyStatus;
 import dev.muster.api.Timestamps;
@@ -25,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -164,22 +162,6 @@ class OrdersTest {
     }
 
     @Test
-    void ordersOnlyDailyOnceTheCheckHasFailedForADay() throws Exception {
-        pebble.serve(".well-known", exchange -> Pebble.answer(exchange, 404, "no"));
-        cluster.settle();
-        var certificate = cluster.acme(SHOP);
-        var pauses = new ArrayList<Duration>();
-
-        for (int i = 0; i < 24; i++) {
-            certificate = Outcomes.begun(certificate, CertificateOrder.getDefaultInstance(), Instant.EPOCH);
-            pauses.add(Duration.between(Instant.EPOCH, Timestamps.instant(certificate.getNextUncheckedOrder())));
-        }
-
-        assertThat(pauses.subList(0, 22)).containsOnly(ofHours(1));
-        assertThat(pauses.subList(22, 24)).containsOnly(ofHours(24));
-    }
-
-    @Test
     void keepsALinkInTheAuthoritysTextWhole() {
         var link = "https://portal.example.com/unpause?jwt=" + "e".repeat(400);
         useDirectory(
@@ -195,13 +177,6 @@ class OrdersTest {
         cluster.settle();
 
         assertThat(cluster.acme(SHOP).getProblem()).endsWith(link);
-    }
-
-    @Test
-    void readsTheTimeOfTheNextAttemptFromLegosError() {
-        assertThat(Lego.retryAfter("rateLimited :: too many certificates, retry after 2026-03-01 18:21:07 UTC: see"))
-                .isEqualTo("2026-03-01T18:21:07Z");
-        assertThat(Lego.retryAfter("retry after 2026-13-01 18:21:07 UTC")).isEqualTo(Instant.EPOCH);
     }
 
     @Test

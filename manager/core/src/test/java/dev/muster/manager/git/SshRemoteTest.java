@@ -57,7 +57,7 @@ class SshRemoteTest {
                 StrictModes no
                 PidFile none
                 """.formatted(port, keys));
-        var running = new Program("sshd", "-D", "-f", config.toString()).start();
+        var running = new Program("/usr/sbin/sshd", "-D", "-f", config.toString()).start();
         await().atMost(LIMIT)
                 .ignoreExceptions()
                 .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());

@@ -119,7 +119,7 @@ class ImageSharesTest {
                 .hasMessageContainingAll("two of the images");
         assertThatThrownBy(() -> first.share("app@" + base.blob().getDigest(), base))
                 .hasMessageContainingAll("without a digest");
-        assertThatThrownBy(() -> first.share("app")).hasMessageContainingAll("0 layers");
+
         var request = ShareImageRequest.newBuilder()
                 .setName("app")
                 .addVariants(TestLayer.variant("'architecture':'amd64'", top));

@@ -19,12 +19,14 @@ class DefinitionTest {
     @Test
     void everyFieldOfASpecIsShown() {
         walk(ServiceSpec.getDefaultInstance(), spec -> spec);
-        // The page's title has the name, objects are shown by their names, and the others are passwords.
+        // The page's title has the name, objects are shown by their names, only containers have ranges of ports, and
+        // the others are passwords.
         assertThat(invisible.stream().distinct())
                 .containsExactlyInAnyOrder(
                         "Annotations.name",
                         "SecretReference.secret_id",
                         "ConfigReference.config_id",
+                        "PortConfig.last_published_port",
                         "PullOptions.registry_auth",
                         "OptionsEntry.value");
     }
