@@ -79,9 +79,15 @@ class ManagersIT {
     private void everythingStillRunsBut(int host) {
         Set<String> elsewhere = new TreeSet<>(processes);
         elsewhere.removeIf(process -> process.startsWith("node-" + host + " "));
-        Eventually.within(
-                SOON,
-                () -> assertThat(serviceProcesses()).containsAll(elsewhere).hasSize(4));
+        Eventually.within(SOON, () -> {
+            // A task that is being replaced still has its process.
+            assertThat(type(otherThan(host), "docker service ps --format '{{.DesiredState}} {{.CurrentState}}' still")
+                            .lines())
+                    .filteredOn(line -> line.contains("Running"))
+                    .hasSize(4)
+                    .allMatch(line -> line.startsWith("Running Running"));
+            assertThat(serviceProcesses()).containsAll(elsewhere).hasSize(4);
+        });
         processes = serviceProcesses();
     }
 
