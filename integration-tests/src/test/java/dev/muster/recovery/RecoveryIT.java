@@ -189,6 +189,8 @@ class RecoveryIT {
         nothingWasRestarted();
         type(SURVIVOR, "muster node promote node-1").ok();
         Eventually.within(SOON, () -> assertThat(swarm.nodes(SURVIVOR)).contains("node-1 Ready Reachable"));
+        // It votes before it has loaded the large snapshot.
+        Eventually.within(SOON, () -> assertThat(swarm.configs(1)).contains("before"));
         type(1, "echo x | muster config create through-the-new-one -").ok();
         assertThat(swarm.configs(SURVIVOR)).contains("through-the-new-one", "before");
         assertThat(swarm.configs(1)).contains("large-1_c1", "large-2_c7", "large-3_c15");

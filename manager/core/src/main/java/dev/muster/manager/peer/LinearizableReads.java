@@ -120,7 +120,11 @@ public final class LinearizableReads {
 
     /** Asks the leader for the index. The leader also announces to all members that it is committed. */
     private long leaderIndex() {
-        var channel = link.channel().orElseThrow(() -> new ReadFailedException("no manager is known to lead"));
+        var channel = link.channel()
+                .orElseThrow(() -> new ReadFailedException(
+                        states.current().cluster().isEmpty()
+                                ? "this manager has not received or loaded the cluster's state yet: try again in a moment"
+                                : "no manager is known to lead"));
         try {
             return LeaderCall.answer(
                             ReadsGrpc.newFutureStub(channel)
