@@ -74,13 +74,12 @@ class ManagersIT {
 
     /**
      * A host whose daemon is away for longer than the grace, as on a busy machine, has its tasks replaced; the others' go on
-     * in any case.
+     * in any case. A task that is being replaced still has its process, so the tasks are asked too.
      */
     private void everythingStillRunsBut(int host) {
         Set<String> elsewhere = new TreeSet<>(processes);
         elsewhere.removeIf(process -> process.startsWith("node-" + host + " "));
         Eventually.within(SOON, () -> {
-            // A task that is being replaced still has its process.
             assertThat(type(otherThan(host), "docker service ps --format '{{.DesiredState}} {{.CurrentState}}' still")
                             .lines())
                     .filteredOn(line -> line.contains("Running"))
