@@ -52,7 +52,7 @@ final class DnsVariables {
                     OrderFailure.Kind.TEMPORARY,
                     "--acme-dns needs a provider that `lego dnshelp` lists, other than exec and manual");
         }
-        // Later versions still read the variables that they no longer list.
+        // lego also reads variables with the name of the provider, even if its help lists other ones.
         var prefixes = Stream.concat(documented.stream(), Stream.of(LetterCase.upper(provider) + "_"))
                 .distinct()
                 .toList();

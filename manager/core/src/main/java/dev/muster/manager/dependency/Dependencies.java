@@ -90,7 +90,7 @@ public final class Dependencies {
         return worstFirst.stream().findFirst().map(worst -> Explained.of(worst.code(), names, text));
     }
 
-    /** The services that depend on a touched service, or on one that touched nodes no longer match: their wait may have begun or ended. */
+    /** The services whose wait may have begun or ended: they depend on a touched service, or on a global one that matches no node. */
     public static SortedSet<String> dependents(ClusterState state, Touched touched) {
         var found = new TreeSet<String>();
         for (var id : touched.services()) {
