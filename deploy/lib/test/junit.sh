@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
 # Runs and counts the Java tests. They run without Maven, so that several runs can share one build.
-# Needs $tree, $results, $seed and $sealing_much; sourced after tally.sh.
+# Needs $tree, $results, $seed, $group and $sealing_much; sourced after tally.sh.
 
 # The modules that have tests.
 modules() { (cd "$tree" && find . -name target -prune -o -name '.?*' -prune -o -path '*/src/test/java' -print -prune | sed 's#^[.]/##; s#/src/test/java$##' | sort); }
@@ -8,7 +8,8 @@ modules() { (cd "$tree" && find . -name target -prune -o -name '.?*' -prune -o -
 # launch NAME MODULE TAGS PATTERN [OPTION…]: runs the tests that match JUnit's tag expression, of the classes whose names match
 # after "dev.muster.". Writes $results/NAME/outcomes.
 launch() {
-    local folder=$results/$1 status=0 compiler=(-XX:TieredStopAtLevel=1)
+    local folder=$results/$1 status=0 compiler=(-XX:TieredStopAtLevel=1) limit=40m
+    if [ "$group" = all ]; then limit=90m; fi
     if [[ $4 == "$sealing_much" || $4 =~ ^$sealing_much$ ]]; then
         # bin/musterd says why.
         compiler=('-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.'{GHASH,CounterMode}'::*,0.01')
@@ -16,7 +17,7 @@ launch() {
     mkdir -p "$folder"
     # A script's background jobs ignore SIGINT, and so would the commands that tests interrupt.
     # The class path is absolute, because tests hand it to programs that start in other directories.
-    (cd "$tree/$2" && exec env --default-signal=INT,QUIT timeout --foreground --kill-after 30 40m "$JAVA_HOME/bin/java" -ea \
+    (cd "$tree/$2" && exec env --default-signal=INT,QUIT timeout --foreground --kill-after 30 "$limit" "$JAVA_HOME/bin/java" -ea \
         -XX:+UseSerialGC "${compiler[@]}" -XX:ReservedCodeCacheSize=240m \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes= \
         -Dmuster.seed="$seed" -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test.classpath)" \
