@@ -104,6 +104,31 @@ class ProgramTest {
         awaitNoProcessWith("7003");
     }
 
+    /** Stands for a daemon. */
+    public static final class Parent {
+        private Parent() {}
+
+        public static void main(String[] arguments) throws InterruptedException {
+            sh("echo started; exec sleep 7004").run(System.out::println).check();
+        }
+    }
+
+    @Test
+    void diesWithADaemonThatIsKilled() throws Exception {
+        var java = System.getProperty("java.home") + "/bin/java";
+        try (var daemon =
+                new Program(java, "-cp", System.getProperty("java.class.path"), Parent.class.getName()).start()) {
+            assertThat(daemon.output().read()).isEqualTo('s');
+            while (processesWith("7004").isEmpty()) {
+                Thread.onSpinWait();
+            }
+
+            daemon.handle().destroyForcibly();
+
+            awaitNoProcessWith("7004");
+        }
+    }
+
     @Test
     void namesAProgramThatIsMissing() {
         assertThatThrownBy(new Program("no-such")::run).hasMessage("no-such is not installed");
