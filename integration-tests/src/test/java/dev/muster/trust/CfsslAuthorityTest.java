@@ -9,6 +9,7 @@ import dev.muster.api.ClusterSpec;
 import dev.muster.api.ExternalCa;
 import dev.muster.api.NodeRole;
 import dev.muster.api.RootCa;
+import dev.muster.dial.HttpProxy;
 import dev.muster.dial.Proxies;
 import dev.muster.manager.trust.CfsslAuthority;
 import dev.muster.manager.trust.RootUpdate;
@@ -22,6 +23,10 @@ import dev.muster.pki.PeerIdentity;
 import dev.muster.pki.Pem;
 import dev.muster.pki.TlsContexts;
 import dev.muster.pki.TrustRoots;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +37,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Scanner;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,6 +135,25 @@ class CfsslAuthorityTest {
 
         assertThat(server.asked()).as(output).containsExactly("O=c1,OU=swarm-worker,CN=w1 by nobody");
         assertThat(client.waitFor()).as(output).isZero();
+    }
+
+    @Test
+    void theAuthorityIsReachedThroughTheDaemonsProxy() throws Exception {
+        try (var proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var firstLine = new FutureTask<>(() -> {
+                try (var connection = proxy.accept()) {
+                    return new Scanner(connection.getInputStream(), StandardCharsets.US_ASCII).nextLine();
+                }
+            });
+            Thread.startVirtualThread(firstLine);
+            var address = new InetSocketAddress(proxy.getInetAddress(), proxy.getLocalPort());
+            var authority = new CfsslAuthority(Optional::empty, _ -> Optional.of(new HttpProxy(address, "")));
+
+            assertThatThrownBy(() -> authority.reach(spec().getExternalCas(0), server.root()))
+                    .hasMessageContaining("cannot be reached");
+            assertThat(firstLine.get())
+                    .startsWith("CONNECT " + URI.create(server.url()).getAuthority());
+        }
     }
 
     /** This is the case while the cluster moves to the authority's root. */

@@ -53,7 +53,8 @@ public final class RegistryOptions {
     @Option(
             names = "--https-proxy",
             paramLabel = "URL",
-            description = "The proxy for registries with TLS, and for the identity provider (default: HTTPS_PROXY).")
+            description =
+                    "The proxy for registries, authorities and identity providers with TLS (default: HTTPS_PROXY).")
     String httpsProxy = "";
 
     @Option(
