@@ -98,6 +98,9 @@ class SpecCheckTest {
                         "EndpointSpec: a published port needs a target port",
                         s -> s.getEndpointBuilder().addPorts(port(0, 80))),
                 bad(
+                        "EndpointSpec: only a stand-alone container can take one port of a range",
+                        s -> s.getEndpointBuilder().addPorts(port(80, 80).setLastPublishedPort(90))),
+                bad(
                         "EndpointSpec: a port in host mode is always local: leave prefer=local out",
                         s -> s.getEndpointBuilder()
                                 .addPorts(port(80, 80).setPreferLocal(true).setPublishMode(PublishMode.PUBLISH_HOST))));

@@ -240,6 +240,9 @@ public final class ServiceSpecCheck {
         if (!isPort(port.getTargetPort()) || !(port.getPublishedPort() == 0 || isPort(port.getPublishedPort()))) {
             throw SpecFailure.invalid("EndpointSpec: ports are numbers from 1 to " + MAX_PORT);
         }
+        if (port.getLastPublishedPort() != 0) {
+            throw SpecFailure.invalid("EndpointSpec: only a stand-alone container can take one port of a range");
+        }
         PortAddresses.problem(port.getHostIp()).ifPresent(problem -> {
             throw SpecFailure.invalid("EndpointSpec: " + problem);
         });
