@@ -42,6 +42,9 @@ class TidyTest {
                     + "|Thread\\.sleep|Math\\.random|UUID\\.randomUUID|Clock\\.system|InstantSource\\.system");
     private static final Pattern SLEEP =
             Pattern.compile("Thread\\.sleep|TimeUnit\\.\\w+\\.sleep|Math\\.random|UUID\\.random");
+    private static final Pattern OWN_BACKOFF_OR_UNIT = Pattern.compile(
+            "(\\w+) = [^;]*\\b\\1\\.multipliedBy\\(2\\)"
+                    + "|multipliedBy\\(1L? <<|\\+\\s*\" ?[kMGT]i?B\\b|\\.to[A-Z][a-z]+s\\(\\)\\s*\\+\\s*\" (m?s|min|minutes|h|hours|days)\\b");
     private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b|@author\\b|@Disabled\\b");
     private static final Pattern SWALLOWED = Pattern.compile("catch \\([^)]*\\) \\{\\s*\\}");
 
@@ -167,6 +170,15 @@ class TidyTest {
                 .isEmpty();
         assertThat(offences(INDIRECT_TEST_NAME, TidyTest::isTest))
                 .as("begin a test's name with its subject or its verb")
+                .isEmpty();
+    }
+
+    @Test
+    void pausesSizesAndDurationsAreMadeInOneWay() {
+        assertThat(offences(
+                        OWN_BACKOFF_OR_UNIT,
+                        file -> !isTest(file) && !name(file).startsWith("proto/host/")))
+                .as("use Backoff, SizeText and DurationText")
                 .isEmpty();
     }
 

@@ -3,6 +3,7 @@ package dev.muster.blob;
 import dev.muster.api.BlobChunk;
 import dev.muster.api.BlobsGrpc;
 import dev.muster.api.ReadBlobRequest;
+import dev.muster.host.DurationText;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -74,7 +75,7 @@ public final class PeerInput extends InputStream {
                 waitedNanos = 0;
             }
         } catch (TimeoutException e) {
-            throw new IOException("it has stalled for " + timeout.toSeconds() + " s", e);
+            throw new IOException("it has stalled for " + DurationText.exact(timeout), e);
         } catch (StatusException e) {
             var reason = String.valueOf(
                     e.getCause() == null

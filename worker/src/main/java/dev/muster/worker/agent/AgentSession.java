@@ -16,6 +16,7 @@ import dev.muster.api.SessionRequest;
 import dev.muster.api.SubscriptionsRequest;
 import dev.muster.api.UpdateNodeDescriptionRequest;
 import dev.muster.api.UpdateTaskStatusRequest;
+import dev.muster.host.DurationText;
 import dev.muster.worker.usage.UsageReport;
 import io.grpc.stub.StreamObserver;
 import java.lang.System.Logger;
@@ -127,7 +128,7 @@ final class AgentSession {
         try {
             return stream.poll(ManagerSearch.REGISTRATION_TIMEOUT)
                     .orElseThrow(() -> new LinkFailure("manager " + link.address() + " does not answer within "
-                            + ManagerSearch.REGISTRATION_TIMEOUT.toSeconds() + " s"));
+                            + DurationText.exact(ManagerSearch.REGISTRATION_TIMEOUT)));
         } catch (LinkFailure e) {
             throw e.whileRegistering();
         }

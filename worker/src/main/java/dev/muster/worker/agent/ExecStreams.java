@@ -7,6 +7,7 @@ import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.TerminalSize;
+import dev.muster.host.DurationText;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.RunningCommand;
@@ -80,7 +81,7 @@ final class ExecStreams {
                     && nanoClock.getAsLong() - inputNanos >= idle.get().toNanos()) {
                 return ExecEnd.newBuilder()
                         .setExitCode(1)
-                        .setError("ended: no input for " + idle.get().toSeconds() + " s")
+                        .setError("ended: no input for " + DurationText.exact(idle.get()))
                         .build();
             }
             keepAlive();

@@ -4,6 +4,7 @@ import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.TaskCommand;
+import dev.muster.host.DurationText;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.storage.WorkFailure;
 import java.io.IOException;
@@ -35,7 +36,7 @@ record BeforeCommands(Function<ExecOrder, Conversation<ExecInput, ExecOutput>> e
             Thread.ofVirtual().name("before-backup").start(end);
             problem = end.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
-            problem = "did not end within " + limit.toMinutes() + " minutes";
+            problem = "did not end within " + DurationText.exact(limit);
         } catch (ExecutionException e) {
             problem = "broke off (" + e.getMessage() + ")";
         }

@@ -1,5 +1,6 @@
 package dev.muster.worker.backup;
 
+import dev.muster.host.DurationText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ final class ResticWatch implements BiConsumer<ProcessHandle, String> {
         }
         if (idle.compareTo(limits.idle()) > 0) {
             throw new GivenUp((errors.isEmpty() ? "" : errors + "; ") + "timed out after "
-                    + limits.idle().toSeconds() + " s without progress");
+                    + DurationText.exact(limits.idle()) + " without progress");
         }
     }
 

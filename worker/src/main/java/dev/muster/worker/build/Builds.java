@@ -2,6 +2,7 @@ package dev.muster.worker.build;
 
 import dev.muster.api.Architectures;
 import dev.muster.dockerfile.Dockerfile;
+import dev.muster.host.DurationText;
 import dev.muster.host.SearchPath;
 import dev.muster.host.Tool;
 import dev.muster.worker.image.DiskReserve;
@@ -145,7 +146,7 @@ public final class Builds {
                 client.print("Waiting for another build on this node\n");
             }
             if (!turn.tryAcquire(TIME_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new WorkFailure("other builds have kept this node busy for " + TIME_LIMIT.toHours() + " hours");
+                throw new WorkFailure("other builds have kept this node busy for " + DurationText.exact(TIME_LIMIT));
             }
             return dockerfile;
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -159,7 +160,7 @@ public final class Builds {
         return new Buildah(cache, job, () -> {
             check.run();
             if (node.nanoClock().getAsLong() - start > limit.toNanos()) {
-                throw new WorkFailure("buildah did not finish within " + limit.toMinutes() + " minutes");
+                throw new WorkFailure("buildah did not finish within " + DurationText.exact(limit));
             }
         });
     }

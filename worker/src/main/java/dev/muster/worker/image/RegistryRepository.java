@@ -5,6 +5,7 @@ import dev.muster.api.ImageReference;
 import dev.muster.api.LetterCase;
 import dev.muster.api.RegistryNames;
 import dev.muster.host.Backoff;
+import dev.muster.host.DurationText;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.RegistryEndpoint.Capability;
@@ -304,8 +305,8 @@ final class RegistryRepository {
                 message(
                         session,
                         pause.reason(),
-                        "it is asked again after " + pause.length().toSeconds()
-                                + " s; many registries allow more with credentials: " + loginAdvice()),
+                        "it is asked again after " + DurationText.exact(pause.length())
+                                + "; many registries allow more with credentials: " + loginAdvice()),
                 session.left(pause));
     }
 

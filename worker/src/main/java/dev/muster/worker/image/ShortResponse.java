@@ -1,5 +1,6 @@
 package dev.muster.worker.image;
 
+import dev.muster.host.DurationText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpTimeoutException;
@@ -37,7 +38,7 @@ final class ShortResponse {
         } finally {
             done.countDown();
         }
-        throw new HttpTimeoutException("its answer did not end within " + atMost.toSeconds() + " s");
+        throw new HttpTimeoutException("its answer did not end within " + DurationText.exact(atMost));
     }
 
     /** Closing the body ends a blocked read. */

@@ -2,6 +2,7 @@ package dev.muster.worker.route;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.host.DurationText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
@@ -69,7 +70,7 @@ final class AdminSocket implements AutoCloseable {
     private void await(int operation) throws IOException {
         channel.register(selector, operation);
         if (selector.select(_ -> {}, TIMEOUT.toMillis()) == 0) {
-            throw new IOException("HAProxy does not answer within " + TIMEOUT.toSeconds() + " s");
+            throw new IOException("HAProxy does not answer within " + DurationText.exact(TIMEOUT));
         }
     }
 

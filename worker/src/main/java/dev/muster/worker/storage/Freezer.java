@@ -1,5 +1,6 @@
 package dev.muster.worker.storage;
 
+import dev.muster.host.DurationText;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ContainerSummary;
@@ -85,8 +86,8 @@ final class Freezer {
             } catch (TimeoutException e) {
                 throw new WorkFailure(
                         "cloning volume " + String.join(", ", names) + " would pause its containers for more than "
-                                + limit.toSeconds()
-                                + " s: keep the node's volumes on xfs or btrfs. The label muster.backup.mode=live needs no pause, but a database in such a backup may not open");
+                                + DurationText.exact(limit)
+                                + ": keep the node's volumes on xfs or btrfs. The label muster.backup.mode=live needs no pause, but a database in such a backup may not open");
             } catch (ExecutionException | CompletionException e) {
                 throw new WorkFailure(String.valueOf(
                         Objects.requireNonNullElse(e.getCause(), e).getMessage()));

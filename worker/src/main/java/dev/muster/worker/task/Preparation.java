@@ -10,6 +10,7 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.container.ProcessRules;
 import dev.muster.api.container.Signals;
+import dev.muster.host.DurationText;
 import dev.muster.net.Sandbox;
 import dev.muster.worker.health.HealthCheck;
 import dev.muster.worker.image.ImageFailure;
@@ -232,7 +233,7 @@ final class Preparation {
             if (e.temporary() && idle.compareTo(MAX_IDLE_PULL) >= 0) {
                 throw TaskFailure.fatal(
                         Code.REGISTRY_FAILED,
-                        "the pull has made no progress for " + idle.toSeconds() + " s: " + e.getMessage());
+                        "the pull has made no progress for " + DurationText.exact(idle) + ": " + e.getMessage());
             }
             throw e;
         }

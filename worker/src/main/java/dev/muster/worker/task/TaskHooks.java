@@ -9,6 +9,7 @@ import dev.muster.api.Hooks;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
+import dev.muster.host.DurationText;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.runtime.ContainerExit;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -95,7 +96,7 @@ record TaskHooks(NodeServices node, TaskProgress progress, Consumer<TaskStatus> 
             return;
         }
         if (exit.isEmpty()) {
-            progress.fail(preStartFailure("it did not end within " + timeout.toSeconds() + " s"), StopOrder.USUAL);
+            progress.fail(preStartFailure("it did not end within " + DurationText.exact(timeout)), StopOrder.USUAL);
         } else {
             progress.ended(Optional.of(exit.getFirst()));
         }

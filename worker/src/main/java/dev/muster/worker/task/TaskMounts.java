@@ -8,6 +8,7 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.VolumeOptions;
 import dev.muster.api.container.DockerDirectory;
 import dev.muster.api.container.MountRules;
+import dev.muster.host.DurationText;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.mount.BlockingCalls;
 import dev.muster.worker.mount.HeldPath;
@@ -191,7 +192,8 @@ final class TaskMounts {
                             late -> late.ifPresent(memory::release))
                     .orElseThrow(() -> TaskFailure.temporary(
                             Code.MOUNT_FAILED,
-                            what + " cannot be read within " + TIMEOUT.toSeconds() + " s: does its server answer?"))
+                            what + " cannot be read within " + DurationText.exact(TIMEOUT)
+                                    + ": does its server answer?"))
                     .orElseThrow(() -> TaskFailure.fatal(Code.MOUNT_FAILED, "there is no " + what));
         } catch (MountFailure e) {
             throw TaskFailure.fatal(Code.MOUNT_FAILED, "cannot use " + what + ": " + e.getMessage());

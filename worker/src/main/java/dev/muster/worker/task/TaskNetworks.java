@@ -9,6 +9,7 @@ import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.Reason.Code;
+import dev.muster.host.DurationText;
 import dev.muster.net.OverlayTables;
 import dev.muster.net.PreflightFinding;
 import dev.muster.net.Sandbox;
@@ -211,8 +212,8 @@ public final class TaskNetworks {
                         .findFirst())
                 .orElseThrow(() -> TaskFailure.temporary(
                         Code.NO_ADDRESS,
-                        "no address in network " + request.getPlace().getNetworkId() + " within " + TIMEOUT.toSeconds()
-                                + " s: all of them may be in use"));
+                        "no address in network " + request.getPlace().getNetworkId() + " within "
+                                + DurationText.exact(TIMEOUT) + ": all of them may be in use"));
         var fixed = request.getFixedAddress();
         if (!fixed.isEmpty() && !endpoint.getAddress().startsWith(fixed + "/")) {
             throw TaskFailure.fatal(
@@ -245,8 +246,7 @@ public final class TaskNetworks {
                     Code.NO_ADDRESS,
                     "node is missing network attachments, ip addresses may be exhausted: networks "
                             + String.join(", ", ids(spec)) + " did not become ready on this node within "
-                            + TIMEOUT.toSeconds()
-                            + " s");
+                            + DurationText.exact(TIMEOUT));
         }
         try (var _ = keepOpen()) {
             var target = required();

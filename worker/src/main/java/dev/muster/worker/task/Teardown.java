@@ -7,6 +7,7 @@ import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.container.Signals;
+import dev.muster.host.DurationText;
 import dev.muster.worker.runtime.ContainerExit;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -85,8 +86,8 @@ final class Teardown {
         node.runtime().kill(containerId, Signals.SIGKILL, true);
         var exit = node.runtime().await(containerId, KILL_TIMEOUT);
         if (exit.isEmpty()) {
-            throw TaskFailure.temporary("SIGKILL does not end it within " + KILL_TIMEOUT.toSeconds()
-                    + " s: a process of container " + ContainerIds.shortId(containerId) + " may hang in the kernel");
+            throw TaskFailure.temporary("SIGKILL does not end it within " + DurationText.exact(KILL_TIMEOUT)
+                    + ": a process of container " + ContainerIds.shortId(containerId) + " may hang in the kernel");
         }
         return exit;
     }

@@ -1,5 +1,6 @@
 package dev.muster.worker.volume;
 
+import dev.muster.host.DurationText;
 import dev.muster.worker.mount.BlockingCalls;
 import dev.muster.worker.mount.MountFailure;
 import dev.muster.worker.mount.MountTable;
@@ -45,7 +46,7 @@ final class VolumeMounts {
                 throw new VolumeFailure(
                         VolumeFailure.Kind.IO,
                         "failed to mount local volume " + volume.name() + ": " + options.device()
-                                + " does not answer within " + TIMEOUT.toSeconds() + " s");
+                                + " does not answer within " + DurationText.exact(TIMEOUT));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

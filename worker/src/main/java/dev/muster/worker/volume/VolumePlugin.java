@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.host.DurationText;
 import dev.muster.worker.mount.BlockingCalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -117,7 +118,7 @@ record VolumePlugin(String name, SocketAddress address, Duration timeout) implem
                 ? SocketChannel.open(StandardProtocolFamily.UNIX)
                 : SocketChannel.open()) {
             return BlockingCalls.call("plugin-" + name, timeout, () -> exchange(channel, request), _ -> {})
-                    .orElseThrow(() -> new IOException("it does not answer within " + timeout.toSeconds() + " s"));
+                    .orElseThrow(() -> new IOException("it does not answer within " + DurationText.exact(timeout)));
         } catch (IOException e) {
             throw failure(VolumeFailure.Kind.IO, what, String.valueOf(e.getMessage()));
         } catch (UncheckedIOException | UnresolvedAddressException e) {

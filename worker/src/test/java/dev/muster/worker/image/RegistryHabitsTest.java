@@ -135,7 +135,7 @@ class RegistryHabitsTest {
         own.on(MANIFEST, text(500, ""));
         assertThatThrownBy(() -> repository(RegistryPurpose.PULL).manifest("1")).hasMessageContaining("status 500");
         own.on(MANIFEST, text(429, "", "Retry-After", "60"));
-        assertThatThrownBy(() -> repository(RegistryPurpose.PULL).manifest("1")).hasMessageContaining("after 60 s");
+        assertThatThrownBy(() -> repository(RegistryPurpose.PULL).manifest("1")).hasMessageContaining("after 1 min");
 
         assertThat(own.requests()).hasSize(5);
         assertThat(Duration.ofNanos(nanos.get())).hasMillis(1750);

@@ -1,6 +1,7 @@
 package dev.muster.cli.command;
 
 import dev.muster.cli.console.CallerText;
+import dev.muster.host.DurationText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +41,7 @@ public record Subprocess(int status, String out, String err) {
         Thread errReader = Thread.ofPlatform().daemon().start(() -> receive(process.getErrorStream(), err));
         try {
             if (!process.waitFor(limit)) {
-                throw new CommandFailure(what + " did not end within " + limit.toMinutes() + " minutes");
+                throw new CommandFailure(what + " did not end within " + DurationText.exact(limit));
             }
             outReader.join(LAST_OUTPUT);
             errReader.join(LAST_OUTPUT);

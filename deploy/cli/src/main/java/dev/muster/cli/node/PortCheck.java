@@ -17,6 +17,7 @@ import dev.muster.api.Reachability;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
+import dev.muster.host.DurationText;
 import dev.muster.rpc.Conversation;
 import java.io.IOException;
 import java.time.Duration;
@@ -135,7 +136,7 @@ public final class PortCheck {
         } catch (ExecutionException _) {
             throw new IOException(answer.exceptionNow().getMessage(), answer.exceptionNow());
         } catch (TimeoutException failure) {
-            throw new IOException("no answer for " + TIMEOUT.toSeconds() + " s", failure);
+            throw new IOException("no answer for " + DurationText.exact(TIMEOUT), failure);
         } catch (InterruptedException failure) {
             Thread.currentThread().interrupt();
             throw new IOException("it was interrupted", failure);

@@ -10,6 +10,7 @@ import dev.muster.api.ShareImageResponse;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.host.DurationText;
 import dev.muster.host.SizeText;
 import dev.muster.rpc.Call;
 import java.nio.file.Path;
@@ -118,8 +119,9 @@ public final class Sharing {
             String holders =
                     "on " + response.getImage().getHoldersCount() + " of " + response.getManagers() + " managers";
             if (invocation.console().nanos().getAsLong() - start > STORE_TIMEOUT.toNanos()) {
-                throw new CommandFailure(request.getName() + " is not shared: after " + STORE_TIMEOUT.toMinutes()
-                        + " minutes it is only " + holders + ". Check `muster node ls`, and repeat the command");
+                throw new CommandFailure(
+                        request.getName() + " is not shared: after " + DurationText.exact(STORE_TIMEOUT)
+                                + " it is only " + holders + ". Check `muster node ls`, and repeat the command");
             }
             progress.show(step + ": " + holders);
             request.setRepeat(true);

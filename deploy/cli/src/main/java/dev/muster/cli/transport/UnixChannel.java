@@ -1,5 +1,6 @@
 package dev.muster.cli.transport;
 
+import dev.muster.host.DurationText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketException;
@@ -163,7 +164,7 @@ final class UnixChannel implements Connection {
             if (timeout.isPresent()) {
                 millis = timeout.get().toMillis() - (nanos.getAsLong() - start) / 1_000_000;
                 if (millis <= 0) {
-                    throw new IOException("no answer within " + timeout.get().toSeconds() + " s");
+                    throw new IOException("no answer within " + DurationText.exact(timeout.get()));
                 }
             }
             selector.select(millis);

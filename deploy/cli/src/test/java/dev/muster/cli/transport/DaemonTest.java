@@ -207,7 +207,7 @@ class DaemonTest {
         });
         assertThatThrownBy(() -> impatient.call(ControlCalls.getService(), GetServiceRequest.getDefaultInstance()))
                 .isInstanceOf(UnreachableFailure.class)
-                .hasMessageContaining("no answer within 0 s");
+                .hasMessageContaining("no answer within 50 ms");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.muster.node.host;
 
 import dev.muster.api.ImageReference;
+import dev.muster.host.DurationText;
 import dev.muster.host.SearchPath;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.registry.Credentials;
@@ -172,7 +173,7 @@ public final class RegistryDigests implements ImageResolver, RegistryAccess, Aut
         } catch (TimeoutException e) {
             asked.cancel(true);
             throw new ImageFailure(
-                    ImageFailure.Kind.UNREACHABLE, who + " did not answer within " + TIMEOUT.toSeconds() + " s");
+                    ImageFailure.Kind.UNREACHABLE, who + " did not answer within " + DurationText.exact(TIMEOUT));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof ImageFailure failure) {
                 throw failure;

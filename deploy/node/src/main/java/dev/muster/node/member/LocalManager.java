@@ -1,6 +1,7 @@
 package dev.muster.node.member;
 
 import dev.muster.api.ClusterSpec;
+import dev.muster.host.DurationText;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerFailure;
@@ -202,7 +203,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
                         System.Logger.Level.WARNING,
                         "this manager does not know its cluster yet, and keeps trying: {0}",
                         resumed.outage().isEmpty()
-                                ? "there has been no leader for " + timeout.toSeconds() + " s"
+                                ? "there has been no leader for " + DurationText.exact(timeout)
                                 : resumed.outage());
             }
         } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package dev.muster.manager.dispatcher;
 
+import dev.muster.host.DurationText;
 import dev.muster.manager.state.ProposalResult;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -41,7 +42,7 @@ final class DispatcherStatus {
     static StatusRuntimeException tooOften(String nodeId, String action) {
         return Status.RESOURCE_EXHAUSTED
                 .withDescription("node " + nodeId + " " + action + " too often: at most " + RegistrationLimit.MAX
-                        + " times in " + RegistrationLimit.WINDOW.toSeconds() + " s")
+                        + " times in " + DurationText.exact(RegistrationLimit.WINDOW))
                 .asRuntimeException();
     }
 

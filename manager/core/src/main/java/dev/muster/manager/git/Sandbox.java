@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.muster.api.Durations;
 import dev.muster.api.ShownText;
 import dev.muster.host.AtomicFiles;
+import dev.muster.host.DurationText;
 import dev.muster.host.Program;
 import dev.muster.host.ProgramFailure;
 import dev.muster.host.SearchPath;
@@ -116,7 +117,8 @@ final class Sandbox implements AutoCloseable {
             return Arrays.copyOf(output.toByteArray(), Math.min(output.size(), maxBytes));
         } catch (ProgramFailure e) {
             throw e.kind() == ProgramFailure.Kind.TIMEOUT
-                    ? new GitFailure("git did not finish within " + timeout.toSeconds() + " s for " + remote.url())
+                    ? new GitFailure(
+                            "git did not finish within " + DurationText.exact(timeout) + " for " + remote.url())
                     : failure(e);
         } catch (IOException e) {
             throw failure(e);

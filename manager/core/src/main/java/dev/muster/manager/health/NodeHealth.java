@@ -11,6 +11,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.Reachability;
 import dev.muster.api.ShownText;
 import dev.muster.api.Timestamps;
+import dev.muster.host.SizeText;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.text.Age;
@@ -101,7 +102,8 @@ public final class NodeHealth {
                         disk.getSince(),
                         name,
                         disk.getFull() ? "has a full disk" : "has a nearly full disk")
-                .setWhy(ShownText.line(disk.getDirectory()) + " has " + disk.getFreeMib() + " MB left."
+                .setWhy(ShownText.line(disk.getDirectory()) + " has " + SizeText.of(disk.getFreeMib() * (1L << 20))
+                        + " left."
                         + (disk.getFull()
                                 ? " New images, logs and data" + (manager ? ", and changes of the cluster," : "")
                                         + " need room."

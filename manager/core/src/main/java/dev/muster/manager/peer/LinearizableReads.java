@@ -2,6 +2,8 @@ package dev.muster.manager.peer;
 
 import dev.muster.api.ReadIndexRequest;
 import dev.muster.api.ReadsGrpc;
+import dev.muster.host.Backoff;
+import dev.muster.host.DurationText;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ReadFailedException;
@@ -28,7 +30,7 @@ public final class LinearizableReads {
     private static final Duration APPLIED = Duration.ofSeconds(2);
 
     /** After this time the leader is asked to announce the commit again; the interval doubles each time. */
-    private static final Duration REMINDER = Duration.ofMillis(10);
+    private static final Backoff REMINDER = new Backoff(Duration.ofMillis(10), APPLIED);
 
     private final ReadLog log;
     private final ClusterStates states;
@@ -82,13 +84,13 @@ public final class LinearizableReads {
 
     private void awaitApplied(long index) throws InterruptedException {
         var waited = Duration.ZERO;
-        var wait = REMINDER;
+        var wait = REMINDER.first();
         while (!log.awaitApplied(index, wait)) {
             waited = waited.plus(wait);
-            wait = wait.multipliedBy(2);
+            wait = REMINDER.next(wait);
             if (waited.compareTo(APPLIED) > 0) {
                 throw new ReadFailedException("this manager does not receive committed entries: entry " + index
-                        + " of the log has not come in " + waited.toMillis() + " ms");
+                        + " of the log has not come in " + DurationText.exact(waited));
             }
             if (log.leadingTerm() == 0) {
                 leaderIndex();
@@ -114,7 +116,8 @@ public final class LinearizableReads {
             throw new ReadFailedException("no majority of managers says that this one still leads");
         } catch (TimeoutException | ExecutionException e) {
             throw new ReadFailedException(
-                    "no majority of managers said within " + CHECK.toSeconds() + " s that this one still leads", e);
+                    "no majority of managers said within " + DurationText.exact(CHECK) + " that this one still leads",
+                    e);
         }
     }
 

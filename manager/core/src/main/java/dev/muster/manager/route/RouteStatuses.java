@@ -243,7 +243,7 @@ public final class RouteStatuses {
 
     private static String in(Duration time) {
         if (time.toDays() >= 2) {
-            return "in " + time.toDays() + " days";
+            return "in " + DurationText.age(time);
         }
         return time.isNegative() ? "now" : "in " + LetterCase.lower(DurationText.rough(time));
     }

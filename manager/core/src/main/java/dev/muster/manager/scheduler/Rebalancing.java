@@ -9,6 +9,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.host.DurationText;
 import dev.muster.manager.placement.RebalanceRule;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -65,7 +66,7 @@ final class Rebalancing {
             if (now.isBefore(batchAt.plus(BATCH_TIMEOUT))) {
                 return Optional.of(batchAt.plus(BATCH_TIMEOUT));
             }
-            end("not all tasks run after " + BATCH_TIMEOUT.toMinutes() + " minutes");
+            end("not all tasks run after " + DurationText.exact(BATCH_TIMEOUT));
         } else if (status.getMovesCount() > 0) {
             endBatch();
         } else {

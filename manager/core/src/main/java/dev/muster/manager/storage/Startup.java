@@ -8,6 +8,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.host.DurationText;
 import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.placement.NewestCopy;
 import dev.muster.manager.state.ClusterState;
@@ -123,8 +124,7 @@ sealed interface Startup {
                 .filter(one -> !one.is(Code.NONE))
                 .findFirst()
                 .orElse(Explained.of(
-                        Code.NO_TASK_HAS_RUN,
-                        "no task has stayed up within " + RUNNING_WITHIN.toMinutes() + " minutes"));
+                        Code.NO_TASK_HAS_RUN, "no task has stayed up within " + DurationText.exact(RUNNING_WITHIN)));
         return new Failed(error.withText("service " + use.serviceName() + " does not run: " + error.text()));
     }
 

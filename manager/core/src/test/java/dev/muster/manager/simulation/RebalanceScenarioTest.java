@@ -125,7 +125,7 @@ class RebalanceScenarioTest {
         cluster.always(() -> assertThat(spread()).containsExactly(4, 0, 0));
         cluster.run(LONG);
         var ended = cluster.service("web").getRebalance();
-        assertThat(ended.getErr()).contains(hangs ? "after 9 minutes" : "slot 4 does not run");
+        assertThat(ended.getErr()).contains(hangs ? "after 9 min" : "slot 4 does not run");
         assertThat(cluster.tasks("web")).filteredOn(TaskStates::active).hasSize(4);
         cluster.changeLeader();
         cluster.run(LONG);

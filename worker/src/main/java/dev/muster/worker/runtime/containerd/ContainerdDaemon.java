@@ -1,5 +1,6 @@
 package dev.muster.worker.runtime.containerd;
 
+import dev.muster.host.DurationText;
 import dev.muster.host.Program;
 import dev.muster.host.ProgramFailure;
 import dev.muster.host.SearchPath;
@@ -104,7 +105,7 @@ public final class ContainerdDaemon implements AutoCloseable {
                 stopProcess();
                 throw new RuntimeFailure(
                         Kind.UNAVAILABLE,
-                        "containerd did not come up within " + START_LIMIT.toSeconds() + " s. " + lastOutput());
+                        "containerd did not come up within " + DurationText.exact(START_LIMIT) + ". " + lastOutput());
             }
         } catch (IOException e) {
             throw new RuntimeFailure(

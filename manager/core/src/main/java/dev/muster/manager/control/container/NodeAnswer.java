@@ -2,6 +2,7 @@ package dev.muster.manager.control.container;
 
 import com.google.protobuf.Empty;
 import dev.muster.api.channel.CallFailure;
+import dev.muster.host.DurationText;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
@@ -41,7 +42,7 @@ final class NodeAnswer {
         } catch (TimeoutException e) {
             throw new ControlFailure(
                     RpcCode.DEADLINE_EXCEEDED,
-                    "node " + node + " has not answered for " + timeout.toSeconds() + " s: it may still do it");
+                    "node " + node + " has not answered for " + DurationText.exact(timeout) + ": it may still do it");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw ControlFailure.unavailable("node " + node + " was not waited for");
