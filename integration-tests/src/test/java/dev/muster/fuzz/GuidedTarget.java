@@ -16,11 +16,12 @@ public final class GuidedTarget {
 
     private GuidedTarget() {}
 
-    /** Writes the parser's examples into the directory of inputs. */
+    /** Writes the parser's examples into the directory of inputs. It runs them too, so that no input times out while classes are loaded. */
     public static void fuzzerInitialize(String[] arguments) throws IOException {
         for (int i = 0; i < SUBJECT.examples().size(); i++) {
-            Files.writeString(
-                    Path.of(arguments[0], "example-" + i), SUBJECT.examples().get(i));
+            var example = SUBJECT.examples().get(i);
+            Files.writeString(Path.of(arguments[0], "example-" + i), example);
+            var _ = SUBJECT.property().accepts(example);
         }
     }
 
