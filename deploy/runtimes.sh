@@ -1,6 +1,6 @@
 #!/bin/bash
 # Fetches the programs that Muster runs from another Debian release, to test with them: containerd, runc, crun, HAProxy, restic, rsync,
-# buildah and lego. Nothing is installed: they go into a separate folder, with their libraries, and the system's programs stay as they are.
+# buildah with netavark, and lego. Nothing is installed: they go into a separate folder, with their libraries, and the system's programs stay as they are.
 #   runtimes.sh RELEASE    trixie, sid, ...; whatever versions the release has now
 # Prints the folder with the programs, to put at the start of PATH. It stays in $MUSTER_RUNTIMES, default
 # /var/cache/muster-runtimes, and is fetched once: remove it for newer versions.
@@ -12,7 +12,7 @@ deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 # shellcheck source=lib/mirror.sh
 . "$deploy/lib/mirror.sh"
 
-packages=(containerd runc crun haproxy restic rsync buildah lego)
+packages=(containerd runc crun haproxy restic rsync buildah netavark lego)
 programs=("${packages[@]}" containerd-shim-runc-v2 ctr)
 
 # Downloads the packages with all their dependencies, as if nothing were installed.
@@ -32,13 +32,17 @@ unpack() {
     loader=$(find "$root" -name 'ld-linux-*.so.*' -print -quit)
     libraries=$(find "$root" -name 'libc.so.6' -printf '%h\n' -quit)
     for program in "${programs[@]}"; do
-        file=$(find "$root/usr/bin" "$root/usr/sbin" -name "$program" -print -quit)
+        file=$(find "$root/usr/bin" "$root/usr/sbin" "$root/usr/lib/podman" -name "$program" -print -quit)
         [ -n "$file" ] || die "the packages of $release have no $program"
         if patchelf --print-interpreter "$file" >/dev/null 2>&1; then
             patchelf --set-interpreter "$loader" --force-rpath --set-rpath "$libraries" "$file"
         fi
         ln -s "$file" "$target/bin/$program"
     done
+    # buildah does not look for netavark in the PATH.
+    rm "$target/bin/buildah"
+    printf '#!/bin/sh\nCONTAINERS_HELPER_BINARY_DIR="%s" exec "%s" "$@"\n' "$target/bin" "$root/usr/bin/buildah" >"$target/bin/buildah"
+    chmod +x "$target/bin/buildah"
 }
 
 works() {

@@ -9,7 +9,7 @@ in_the_image=linux-image-cloud-$architecture,systemd-sysv,udev,kmod,iproute2,pro
 if [ "$architecture" = arm64 ]; then
     in_the_image+=,ca-certificates,containerd,crun,pigz,tini,wireguard-tools recommends=0
 else
-    in_the_image+=,ca-certificates,python3,criu,curl,buildah,restic,git recommends=1
+    in_the_image+=,ca-certificates,python3,criu,curl,buildah,netavark,restic,git recommends=1
 fi
 
 # The packages' declared dependencies. They are put into the image, because the machine cannot download anything.
