@@ -256,7 +256,8 @@ public final class LocalVolumes {
             missing(name, force);
             return;
         }
-        try (var slot = lock(name)) {
+        try (var _ = holds.removal(name);
+                var slot = lock(name)) {
             var volume = inspect(name);
             if (volume.isEmpty()) {
                 missing(name, force);

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps containers from starting on volumes that are being cloned or replaced. Only in memory. Thread-safe. */
+/** Keeps volumes that are being cloned or replaced from starts of containers and from removal. Only in memory. Thread-safe. */
 public final class VolumeHolds {
     /** Longer than a freeze. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -18,13 +18,13 @@ public final class VolumeHolds {
 
     // Guarded by the lock. A name is in a list once for each caller.
     private final List<String> held = new ArrayList<>();
-    private final List<String> starting = new ArrayList<>();
+    private final List<String> changing = new ArrayList<>();
     private final Map<String, Long> holdsEver = new HashMap<>();
 
-    /** Returns when no container is starting on the volumes. None starts until the result is closed, once. */
+    /** Returns when no start or removal is under way on the volumes. None begins until the result is closed, once. */
     public StateLock.Held hold(Collection<String> names) throws InterruptedException {
         try (var _ = lock.hold()) {
-            await(starting, names, "a container is starting on volume %s: try again");
+            await(changing, names, "a container is starting on volume %s, or it is being removed: try again");
             names.forEach(name -> holdsEver.merge(name, 1L, Long::sum));
             return enter(held, names);
         }
@@ -34,7 +34,18 @@ public final class VolumeHolds {
     public StateLock.Held start(Collection<String> names) throws InterruptedException {
         try (var _ = lock.hold()) {
             await(held, names, "volume %s is being moved or replaced: start the container when that is done");
-            return enter(starting, names);
+            return enter(changing, names);
+        }
+    }
+
+    /** Like {@link #start}, for a removal: the copy of a half-deleted volume would count as complete. */
+    StateLock.Held removal(String name) {
+        try (var _ = lock.hold()) {
+            await(held, List.of(name), "volume %s is being moved or replaced: try again when that is done");
+            return enter(changing, List.of(name));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new VolumeFailure(VolumeFailure.Kind.IN_USE, "the removal of volume " + name + " was interrupted");
         }
     }
 

@@ -114,6 +114,25 @@ class ClonesTest {
     }
 
     @Test
+    void aRemovalWaitsForTheCloneOfItsVolume() throws Exception {
+        try (var node = new StorageLab("node1", directory)) {
+            var db = node.volume("db", "echo 1 >a");
+            var removal = Thread.ofPlatform()
+                    .unstarted(() -> node.tasks.services.volumes().remove("db", false));
+
+            freezer(node, DEADLINE).freeze(Set.of("db"), () -> {
+                removal.start();
+                await().atMost(DEADLINE)
+                        .until(() -> !removal.isAlive() || removal.getState() == Thread.State.TIMED_WAITING);
+                assertThat(db.resolve("a")).hasContent("1");
+            });
+
+            removal.join();
+            assertThat(db).doesNotExist();
+        }
+    }
+
+    @Test
     void aFreezeEndsAtItsLimitOrAtARestartAndFailsIfItWasBroken() throws Exception {
         try (var node = new StorageLab("node1", directory)) {
             var container = node.task(1, "db", TaskState.TASK_RUNNING);
