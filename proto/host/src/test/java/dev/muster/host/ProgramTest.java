@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -108,17 +110,23 @@ class ProgramTest {
     public static final class Parent {
         private Parent() {}
 
-        public static void main(String[] arguments) throws InterruptedException {
-            sh("echo started; exec sleep 7004").run(System.out::println).check();
+        public static void main(String[] arguments) throws IOException, InterruptedException {
+            try (var memory = new MemoryDirectory("test")) {
+                sh("echo secret >key; pwd; exec sleep 7004")
+                        .directory(memory.path())
+                        .run(System.out::println)
+                        .check();
+            }
         }
     }
 
     @Test
-    void diesWithADaemonThatIsKilled() throws Exception {
+    void diesWithADaemonThatIsKilledAndLeavesNoSecret() throws Exception {
         var java = System.getProperty("java.home") + "/bin/java";
         try (var daemon =
                 new Program(java, "-cp", System.getProperty("java.class.path"), Parent.class.getName()).start()) {
-            assertThat(daemon.output().read()).isEqualTo('s');
+            var memory = Path.of(new BufferedReader(new InputStreamReader(daemon.output(), UTF_8)).readLine());
+            assertThat(memory.resolve("key")).hasContent("secret");
             while (processesWith("7004").isEmpty()) {
                 Thread.onSpinWait();
             }
@@ -126,6 +134,9 @@ class ProgramTest {
             daemon.handle().destroyForcibly();
 
             awaitNoProcessWith("7004");
+            while (Files.exists(memory)) {
+                Thread.onSpinWait();
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package dev.muster.manager.certificates;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.host.MemoryDirectory;
 import dev.muster.host.Program;
 import dev.muster.host.ProgramFailure;
 import dev.muster.host.SearchPath;
@@ -33,7 +34,6 @@ final class Lego implements AutoCloseable {
     /** Debian reserves this id and systemd does not give it out, so no other process can read lego's files or environment. */
     static final int USER = 65_531;
 
-    private static final Path MEMORY = Path.of("/dev/shm");
     private static final Pattern INHERITED = Pattern.compile("(?i)(https?|no)_proxy|SSL_CERT_(FILE|DIR)");
     private static final Pattern LOG_TIME = Pattern.compile("(?m)^\\d{4}/\\d\\d/\\d\\d \\d\\d:\\d\\d:\\d\\d ");
     private static final Pattern RETRY_AFTER =
@@ -43,6 +43,7 @@ final class Lego implements AutoCloseable {
     private final OrderSettings settings;
     private final Map<String, String> daemon;
     private final Tool.Installed program;
+    private final MemoryDirectory memory;
     private final Path directory;
     private final boolean root;
 
@@ -61,10 +62,8 @@ final class Lego implements AutoCloseable {
         } catch (ProgramFailure e) {
             throw new OrderFailure(OrderFailure.Kind.TEMPORARY, e.getMessage() + ", on every manager");
         }
-        if (!Files.getFileStore(MEMORY).type().equals("tmpfs")) {
-            throw new OrderFailure(OrderFailure.Kind.TEMPORARY, "lego needs a tmpfs at " + MEMORY + " on the leader");
-        }
-        this.directory = Files.createTempDirectory(MEMORY, "muster-lego-");
+        this.memory = new MemoryDirectory("lego");
+        this.directory = memory.path();
         this.root = Files.getAttribute(directory, "unix:uid").equals(0);
     }
 
@@ -109,7 +108,7 @@ final class Lego implements AutoCloseable {
                 "--filename=issued",
                 "run"));
         if (root) {
-            for (var file : files()) {
+            for (var file : memory.files()) {
                 Files.setAttribute(file, "unix:uid", USER);
             }
         }
@@ -165,17 +164,8 @@ final class Lego implements AutoCloseable {
         }
     }
 
-    /** Each directory comes after its contents. */
-    private List<Path> files() throws IOException {
-        try (var files = Files.walk(directory)) {
-            return files.toList().reversed();
-        }
-    }
-
     @Override
     public void close() throws IOException {
-        for (var file : files()) {
-            Files.delete(file);
-        }
+        memory.close();
     }
 }

@@ -6,6 +6,7 @@ import dev.muster.api.Durations;
 import dev.muster.api.ShownText;
 import dev.muster.host.AtomicFiles;
 import dev.muster.host.DurationText;
+import dev.muster.host.MemoryDirectory;
 import dev.muster.host.Program;
 import dev.muster.host.ProgramFailure;
 import dev.muster.host.SearchPath;
@@ -13,7 +14,6 @@ import dev.muster.host.SizeText;
 import dev.muster.host.Tool;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -35,8 +35,6 @@ final class Sandbox implements AutoCloseable {
     /** Debian reserves this id and systemd does not give it out, so no other process can read git's files or environment. */
     private static final int USER = 65_530;
 
-    private static final Path MEMORY = Path.of("/dev/shm");
-    private static final String PREFIX = "muster-git-";
     private static final Pattern INHERITED = Pattern.compile("(?i)(https?|no)_proxy|GIT_SSL_CA(INFO|PATH)");
     private static final String SSH =
             "ssh -F /dev/null -o BatchMode=yes -o IdentitiesOnly=yes -o StrictHostKeyChecking=yes -o GlobalKnownHostsFile=/dev/null";
@@ -48,6 +46,7 @@ final class Sandbox implements AutoCloseable {
     private final Duration timeout;
     private final Instant deadline;
     private final Path program;
+    private final MemoryDirectory memory;
     private final Path directory;
     private final Path repository;
     private final boolean root;
@@ -64,10 +63,12 @@ final class Sandbox implements AutoCloseable {
             throw new GitFailure(e.getMessage() + ", on every manager");
         }
         try {
-            if (!Files.getFileStore(MEMORY).type().equals("tmpfs")) {
-                throw new GitFailure("git needs a tmpfs at " + MEMORY + " on every manager");
-            }
-            this.directory = Files.createTempDirectory(MEMORY, PREFIX);
+            this.memory = new MemoryDirectory("git");
+        } catch (IOException e) {
+            throw failure(e);
+        }
+        try {
+            this.directory = memory.path();
             this.repository = Files.createTempDirectory(directory, "repository");
             this.root = Files.getAttribute(directory, "unix:uid").equals(0);
             if (root) {
@@ -81,6 +82,7 @@ final class Sandbox implements AutoCloseable {
                 write("passwd", "git:x:" + USER + ":" + USER + "::/nonexistent:/bin/sh\n");
             }
         } catch (IOException e) {
+            close();
             throw failure(e);
         }
     }
@@ -146,7 +148,7 @@ final class Sandbox implements AutoCloseable {
     }
 
     private String reason(int status, String errors) throws IOException {
-        if (files(directory).stream().anyMatch(file -> file.toFile().length() >= git.maxBytes())) {
+        if (memory.files().stream().anyMatch(file -> file.toFile().length() >= git.maxBytes())) {
             return "the commit has more than " + SizeText.of(git.maxBytes())
                     + ": keep the stack's files in a smaller repository or branch";
         }
@@ -176,20 +178,11 @@ final class Sandbox implements AutoCloseable {
         return new GitFailure("git cannot be run: " + cause.getMessage());
     }
 
-    /** Each directory comes after its contents. */
-    private static List<Path> files(Path top) throws IOException {
-        try (var files = Files.walk(top)) {
-            return files.toList().reversed();
-        }
-    }
-
     @Override
     public void close() {
         try {
-            for (var file : files(directory)) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException | UncheckedIOException e) {
+            memory.close();
+        } catch (IOException e) {
             throw failure(e);
         }
     }
