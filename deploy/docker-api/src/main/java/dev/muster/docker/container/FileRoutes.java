@@ -128,7 +128,13 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
             new TreeWriter(
                             root(),
                             path,
-                            request.isOn("copyUIDGID") ? Optional.of(user()) : Optional.empty(),
+                            request.isOn("copyUIDGID")
+                                            && !EffectiveSpec.config(container)
+                                                    .getContainer()
+                                                    .getUser()
+                                                    .isEmpty()
+                                    ? Optional.of(user())
+                                    : Optional.empty(),
                             IdRange.ofProcess(pid))
                     .write(unpacked(request.exchange().body()));
             containers.events(container).publish("extract-to-dir");
