@@ -39,9 +39,12 @@ public final class Words {
                 : String.join(", ", parts.subList(0, 3)) + " and " + (parts.size() - 3) + " more";
     }
 
-    /** With a capital first letter. */
+    /** With a capital first letter, unless it begins with an address. */
     public static String capitalized(String text) {
-        return text.isEmpty() ? text : LetterCase.upper(text.substring(0, 1)) + text.substring(1);
+        var first = text.split(" ", 2)[0];
+        return first.isEmpty() || first.contains("@") || first.contains("://")
+                ? text
+                : LetterCase.upper(text.substring(0, 1)) + text.substring(1);
     }
 
     /** {@code a, b, c}. */

@@ -19,7 +19,7 @@ final class Repository {
         var failure = stack.getFailure();
         return new Facts()
                 .add("Address", source.getUrl())
-                .add("Branch", source.getBranch())
+                .add("Branch or tag", source.getBranch())
                 .add("Files", String.join(", ", source.getFilesList()))
                 .add(
                         "Commit",
