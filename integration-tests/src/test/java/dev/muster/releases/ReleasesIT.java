@@ -253,7 +253,7 @@ class ReleasesIT {
     void aLostNodeIsReportedAndGetsTasksBackWhileAnIdleServiceShrinks() {
         type("docker service update -d --label-add muster.rebalance=true spread");
         cluster.host("poweroff", WORKER);
-        awaitNotifications("node-4", 1);
+        awaitNotifications("Node node-4", 1);
         cluster.restart(swarm.leader(1), "");
         cluster.host("start", WORKER);
         awaitSleepers(7002, 0, 0, 2, 0);
@@ -262,7 +262,7 @@ class ReleasesIT {
             assertThat(sleepers(7002)).containsExactly(0, 0, 1, 1);
             assertThat(busyTasks()).isEqualTo(1);
         });
-        assertThat(outside.notifications("node-4")).hasSize(2);
+        assertThat(outside.notifications("Node node-4")).hasSize(2);
     }
 
     @Test
