@@ -96,6 +96,9 @@ final class Convergence {
         if (toComplete) {
             return completion(now);
         }
+        if (now.matchesNoNode() && now.tasks().stream().noneMatch(TaskStates::active)) {
+            return new View(List.of(), true, Optional.of(new View.End.Done("no tasks: no node meets its constraints")));
+        }
         List<View.Line> lines = new ArrayList<>();
         boolean running = service.getSpec().hasGlobal() ? global(now, lines) : replicated(now, lines);
         Optional<View.End> end = update(now, lines);

@@ -3,6 +3,7 @@ package dev.muster.cli.progress;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Dependency;
 import dev.muster.api.GetServiceRequest;
+import dev.muster.api.GetServiceResponse;
 import dev.muster.api.JobRuns;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.Node;
@@ -52,7 +53,7 @@ public final class Progress {
     /** As {@link #await}, but fails if the service was stopped again meanwhile. */
     public void awaitStart(String serviceId) {
         await(serviceId);
-        if (service(serviceId).hasStopped()) {
+        if (service(invocation, serviceId).getService().hasStopped()) {
             throw new CommandFailure("the service was stopped again");
         }
     }
@@ -136,22 +137,21 @@ public final class Progress {
         return Optional.empty();
     }
 
-    private Service service(String serviceId) {
-        return invocation
-                .call(
-                        ControlCalls.getService(),
-                        GetServiceRequest.newBuilder().setId(serviceId).build())
-                .getService();
+    static GetServiceResponse service(Invocation invocation, String id) {
+        return invocation.call(
+                ControlCalls.getService(),
+                GetServiceRequest.newBuilder().setId(id).build());
     }
 
     private Snapshot snapshot(String serviceId, boolean onlyUpToDate) {
-        Service service = service(serviceId);
+        var answer = service(invocation, serviceId);
+        Service service = answer.getService();
         var tasks = ListTasksRequest.newBuilder().addFilters(Filters.filter("service", service.getId()));
         if (onlyUpToDate && !Snapshot.needsAllTasks(service)) {
             tasks.addFilters(Filters.filter("_up-to-date", "true"));
         }
         var found = invocation.call(ControlCalls.listTasks(), tasks.build()).getTasksList();
-        return new Snapshot(service, found, activeNodes(invocation, found));
+        return new Snapshot(service, found, activeNodes(invocation, found), answer.getMatchesNoNode());
     }
 
     /** The ids of those nodes of the tasks that are not down. */

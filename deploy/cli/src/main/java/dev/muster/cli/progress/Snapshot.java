@@ -19,8 +19,9 @@ import java.util.stream.Stream;
  *
  * @param tasks the replicas of the service's current revision; all its tasks during a stop, pre_start or a trial
  * @param activeNodes ids of the tasks' nodes that are not down
+ * @param matchesNoNode whether it is global, and no node meets its constraints
  */
-record Snapshot(Service service, List<Task> tasks, Set<String> activeNodes) {
+record Snapshot(Service service, List<Task> tasks, Set<String> activeNodes, boolean matchesNoNode) {
 
     private static final int MAX_NOTES = 3;
 

@@ -3,7 +3,7 @@ package dev.muster.cli.progress;
 import static java.util.Objects.requireNonNull;
 
 import dev.muster.api.ControlCalls;
-import dev.muster.api.GetServiceRequest;
+import dev.muster.api.GetServiceResponse;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -100,7 +100,10 @@ public final class StackProgress {
                 .toList();
 
         // Services before tasks, so that the tasks are at least as new as the state of the update.
-        List<Service> services = waitedFor.stream().map(this::service).toList();
+        var answers =
+                waitedFor.stream().map(id -> Progress.service(invocation, id)).toList();
+        List<Service> services =
+                answers.stream().map(GetServiceResponse::getService).toList();
         List<Task> all = new ArrayList<>();
         services.stream()
                 .collect(Collectors.groupingBy(
@@ -113,18 +116,17 @@ public final class StackProgress {
                 .forEach(service -> progresses.values().forEach(progress -> progress.neededBy(service)));
         for (int i = 0; i < services.size(); i++) {
             String id = waitedFor.get(i);
-            var snapshot = new Snapshot(services.get(i), tasks.getOrDefault(id, List.of()), active);
+            var snapshot = new Snapshot(
+                    services.get(i),
+                    tasks.getOrDefault(id, List.of()),
+                    active,
+                    answers.get(i).getMatchesNoNode());
             requireNonNull(progresses.get(id))
                     .observe(snapshot, invocation.console().nanos().getAsLong(), invocation.now());
         }
         if (waitedFor.stream().anyMatch(id -> requireNonNull(progresses.get(id)).done())) {
             progresses.values().forEach(ServiceProgress::retry);
         }
-    }
-
-    private Service service(String id) {
-        var request = GetServiceRequest.newBuilder().setId(id).build();
-        return invocation.call(ControlCalls.getService(), request).getService();
     }
 
     private List<Task> tasks(List<String> services, boolean onlyUpToDate) {

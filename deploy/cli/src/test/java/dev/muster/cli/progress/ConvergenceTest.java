@@ -56,7 +56,7 @@ class ConvergenceTest {
     }
 
     private View observe(Service service, long seconds, Task... tasks) {
-        return convergence.observe(new Snapshot(service, List.of(tasks), NODES), seconds * SECOND);
+        return convergence.observe(new Snapshot(service, List.of(tasks), NODES, false), seconds * SECOND);
     }
 
     private static String text(View view) {
@@ -201,8 +201,8 @@ class ConvergenceTest {
         });
 
         var later = new Convergence(false);
-        later.observe(new Snapshot(back, List.of(running), NODES), 0);
-        assertThat(later.observe(new Snapshot(back, List.of(running), NODES), 6 * SECOND)
+        later.observe(new Snapshot(back, List.of(running), NODES, false), 0);
+        assertThat(later.observe(new Snapshot(back, List.of(running), NODES, false), 6 * SECOND)
                         .end())
                 .contains(new End.Done(""));
     }
@@ -232,6 +232,10 @@ class ConvergenceTest {
                 .setSpec(ServiceSpec.newBuilder().setGlobal(GlobalMode.getDefaultInstance()))
                 .build();
         assertThat(text(observe(global, 0))).isEqualTo("overall progress: waiting for new tasks");
+        assertThat(convergence
+                        .observe(new Snapshot(global, List.of(), NODES, true), 0)
+                        .end())
+                .contains(new End.Done("no tasks: no node meets its constraints"));
         Task one = task(0, TaskState.TASK_RUNNING);
         Task two = one.toBuilder()
                 .setNodeId("n2")

@@ -23,7 +23,8 @@ class FailedDependencyTest {
         return new Snapshot(
                 message("spec { annotations { name: \"" + name + "\" } " + spec + " } " + rest, Service.class),
                 List.of(message("id: \"t\" slot: 1 " + task, Task.class)),
-                Set.of("n"));
+                Set.of("n"),
+                false);
     }
 
     private static final Snapshot APP = snapshot(
@@ -106,7 +107,7 @@ class FailedDependencyTest {
         var progress = new ServiceProgress(name, unchanged);
         var service = message(
                 "spec { replicated { replicas: 2 } } stopped {} update_status { state: PAUSED }", Service.class);
-        observe(progress, new Snapshot(service, List.of(), Set.of("n")), 0);
+        observe(progress, new Snapshot(service, List.of(), Set.of("n"), false), 0);
         return progress;
     }
 

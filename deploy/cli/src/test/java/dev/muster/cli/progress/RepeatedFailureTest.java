@@ -46,7 +46,7 @@ class RepeatedFailureTest {
     }
 
     private Optional<View.End> check(Service service, long seconds, Task... tasks) {
-        return cause.check(new Snapshot(service, List.of(tasks), Set.of()), seconds * SECOND, false);
+        return cause.check(new Snapshot(service, List.of(tasks), Set.of(), false), seconds * SECOND, false);
     }
 
     @Test

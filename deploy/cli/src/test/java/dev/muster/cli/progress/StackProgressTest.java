@@ -31,7 +31,8 @@ class StackProgressTest {
         return new Snapshot(
                 service,
                 List.of(tasks).stream().map(task -> message(task, Task.class)).toList(),
-                Set.of("n"));
+                Set.of("n"),
+                false);
     }
 
     private static void observe(ServiceProgress course, Snapshot snapshot, long nanos) {
@@ -166,7 +167,7 @@ class StackProgressTest {
                 "spec { dependencies { service: 's_web' } } update_status { state: UPDATING "
                         + " reason { code: WAITS_FOR_SERVICE subjects: 's_web' } }",
                 Service.class);
-        observe(api, new Snapshot(dependent, List.of(), Set.of()), 0);
+        observe(api, new Snapshot(dependent, List.of(), Set.of(), false), 0);
         assertThat(together().end().orElseThrow())
                 .isInstanceOfSatisfying(
                         View.End.Held.class,

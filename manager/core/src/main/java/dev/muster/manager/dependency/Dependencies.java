@@ -110,7 +110,7 @@ public final class Dependencies {
     }
 
     /** Whether a global service is meant for no node. One whose nodes are only down or drained is still waited for. */
-    private static boolean matchesNoNode(ClusterState state, Service service) {
+    public static boolean matchesNoNode(ClusterState state, Service service) {
         var spec = service.getSpec();
         if (!spec.hasGlobal() && !spec.hasGlobalJob()) {
             return false;
@@ -164,8 +164,12 @@ public final class Dependencies {
                             Explained.of(Code.SERVICE_UNAVAILABLE, name + ", and there is no service of that name"));
         }
         var other = found.get();
-        if (Replicas.slots(other.getSpec()) == 0 || JobRuns.isScheduled(other) || matchesNoNode(state, other)) {
-            // The dependency is not meant to run now, so it is not waited for.
+        var condition = dependency.getCondition();
+        if (Replicas.slots(other.getSpec()) == 0
+                || JobRuns.isScheduled(other)
+                || (matchesNoNode(state, other)
+                        && (condition != Dependency.Condition.COMPLETED || dependency.getUnlessFailed()))) {
+            // The dependency is not meant to run now. But a mistyped constraint must not skip a migration.
             return Optional.empty();
         }
         if (other.hasStopped()) {
@@ -173,7 +177,6 @@ public final class Dependencies {
                     ? Optional.empty()
                     : Optional.of(Explained.of(Code.SERVICE_UNAVAILABLE, name, name + " to be started: it is stopped"));
         }
-        var condition = dependency.getCondition();
         var current = tasks(state, other).filter(task -> !Dirtiness.dirty(state, other, task));
         boolean changedLater = other.getSpecChangedAfter() > service.getSpecChangedAfter();
         if (dependency.getUnlessFailed() && isFailing(state, other)) {

@@ -118,6 +118,14 @@ class DependencyScenarioTest {
     }
 
     @Test
+    void aMigrationThatNoNodeMatchesIsNotSkipped() {
+        cluster.create(Specs.constrained(Specs.global("migration"), "node.labels.typo==yes"));
+        cluster.create(waiting(Specs.replicated("web", 1), "migration", Condition.COMPLETED));
+        cluster.run(A_WHILE);
+        assertThat(reasons("web")).containsExactly("waits for migration to complete");
+    }
+
+    @Test
     void aRemovedDependencyDelaysNothing() {
         cluster.create(waiting(Specs.replicated("web", 1), "db", Condition.STARTED));
         cluster.settle();

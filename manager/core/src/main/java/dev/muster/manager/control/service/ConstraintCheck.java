@@ -44,6 +44,15 @@ public final class ConstraintCheck {
                 + ": tasks wait until one does");
     }
 
+    /** For a service of a stack. The tasks of a replicated one say it themselves, but a global one has none. */
+    public static List<String> unmetGlobal(ClusterState state, ServiceSpec spec) {
+        return spec.hasGlobal() || spec.hasGlobalJob()
+                ? unmet(state, spec.getTask().getPlacement()).stream()
+                        .map(warning -> "service " + spec.getAnnotations().getName() + ": " + warning)
+                        .toList()
+                : List.of();
+    }
+
     /** Warns if the image fits none of the nodes that meet the constraints; for a global mode, if it misses any. */
     public static List<String> unsupported(ClusterState state, ServiceSpec spec) {
         var placement = spec.getTask().getPlacement();

@@ -33,6 +33,7 @@ import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.control.route.RouteAdmission;
+import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -157,6 +158,7 @@ public final class Services {
         return GetServiceResponse.newBuilder()
                 .setService(shown(state, service))
                 .setCounts(Counts.of(state, service))
+                .setMatchesNoNode(Dependencies.matchesNoNode(state, service))
                 .build();
     }
 
