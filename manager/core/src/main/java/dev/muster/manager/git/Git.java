@@ -6,6 +6,7 @@ import dev.muster.api.Durations;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,12 +31,21 @@ public record Git(Map<String, String> environment, InstantSource clock, Duration
 
     /** The commit of the branch or tag. Fetches nothing. */
     public String head(Remote remote) {
-        try (var sandbox = new Sandbox(this, remote, Durations.min(timeout, HEAD_TIMEOUT))) {
-            return find(sandbox, remote).commit();
-        }
+        return find(remote).commit();
+    }
+
+    /** The full name, such as {@code refs/tags/v1}, if the remote names a tag. Fetches nothing. */
+    public Optional<String> tag(Remote remote) {
+        return Optional.of(find(remote).ref()).filter(ref -> ref.startsWith(Remote.TAGS));
     }
 
     private record Head(String ref, String commit) {}
+
+    private Head find(Remote remote) {
+        try (var sandbox = new Sandbox(this, remote, Durations.min(timeout, HEAD_TIMEOUT))) {
+            return find(sandbox, remote);
+        }
+    }
 
     private static Head find(Sandbox sandbox, Remote remote) {
         var arguments = Stream.concat(Stream.of("ls-remote", "--", remote.url()), remote.refs().stream());

@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 
 /** A branch or a tag on a server, with the credentials for it. Immutable. */
 public final class Remote {
+    static final String TAGS = "refs/tags/";
+
     private static final int MAX_LENGTH = 4096;
     private static final String HOST = "(?:\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])";
     private static final String PATH = "[\\w.~%+@/-]*";
@@ -80,9 +82,12 @@ public final class Remote {
 
     /** The names that it may have on the server, in the order in which they count. */
     List<String> refs() {
+        if (branch.startsWith(TAGS)) {
+            return List.of(branch + "^{}", branch);
+        }
         return branch.isEmpty()
                 ? List.of("HEAD")
-                : List.of("refs/heads/" + branch, "refs/tags/" + branch + "^{}", "refs/tags/" + branch);
+                : List.of("refs/heads/" + branch, TAGS + branch + "^{}", TAGS + branch);
     }
 
     String branchInWords() {

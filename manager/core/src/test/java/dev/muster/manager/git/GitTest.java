@@ -126,12 +126,13 @@ class GitTest {
         server.git("-c", "user.name=a", "-c", "user.email=a@a.test", "tag", "--message=release", "v1.0");
         var newest = server.commit("a", "2");
 
-        Map.of("light", tagged, "v1.0", tagged, "main", newest).forEach((name, commit) -> {
-            var remote = new Remote(server.url(), name, Optional.empty());
-            assertThat(List.of(git.head(remote), git.read(remote, Checkout::commit)))
-                    .as(name)
-                    .containsOnly(commit);
-        });
+        Map.of("light", tagged, "v1.0", tagged, "main", newest, "refs/tags/main", tagged)
+                .forEach((name, commit) -> {
+                    var remote = new Remote(server.url(), name, Optional.empty());
+                    assertThat(List.of(git.head(remote), git.read(remote, Checkout::commit)))
+                            .as(name)
+                            .containsOnly(commit);
+                });
     }
 
     @Test

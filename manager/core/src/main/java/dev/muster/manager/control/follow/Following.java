@@ -27,6 +27,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The calls with which stacks follow repositories. Any thread. */
 public final class Following {
@@ -52,7 +53,7 @@ public final class Following {
     public FollowStackResponse follow(FollowStackRequest request, HttpCaller caller) {
         var before = transactions.read();
         check(before, request);
-        var wanted = FollowedStack.newBuilder()
+        var wanted = withFullTag(FollowedStack.newBuilder()
                 .setId(request.getName())
                 .setSource(request.getSource())
                 .setOwner(caller.name())
@@ -60,8 +61,8 @@ public final class Following {
                 .setWebhookToken(FollowedStacks.named(before, request.getName())
                         .map(FollowedStack::getWebhookToken)
                         .orElseGet(this::newToken))
-                .build();
-        var read = fetch(wanted);
+                .build());
+        var read = withGit(() -> deploys.fetch(wanted));
         var warnings = deploys.deploy(
                 read,
                 (state, _) -> FollowedStacks.named(state, wanted.getId())
@@ -106,11 +107,18 @@ public final class Following {
         }
     }
 
-    private CommitFiles.Read fetch(FollowedStack stack) {
+    /**
+     * Keeps a later branch of a tag's name from taking its place. Fails sooner than a fetch, and in better words, if the server or the name is wrong.
+     */
+    private FollowedStack withFullTag(FollowedStack stack) {
+        var named = stack.toBuilder();
+        withGit(() -> deploys.git().tag(deploys.remote(stack))).ifPresent(named.getSourceBuilder()::setBranch);
+        return named.build();
+    }
+
+    private static <T> T withGit(Supplier<T> call) {
         try {
-            // Fails sooner than a fetch, and in better words, if the server or the branch is wrong.
-            var _ = deploys.git().head(deploys.remote(stack));
-            return deploys.fetch(stack);
+            return call.get();
         } catch (GitFailure e) {
             throw ControlFailure.invalid(String.valueOf(e.getMessage()));
         }

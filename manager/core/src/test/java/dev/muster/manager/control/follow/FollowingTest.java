@@ -131,6 +131,13 @@ class FollowingTest {
     }
 
     @Test
+    void aTagIsStoredSoThatNoLaterBranchTakesItsPlace() throws IOException {
+        server.git("tag", "prod");
+        follow(source().setBranch("prod"));
+        assertThat(status().getSource().getBranch()).isEqualTo("refs/tags/prod");
+    }
+
+    @Test
     void deploysEachCommitOnceAndKeepsARollbackUntilTheNext() throws IOException {
         follow(source());
         assertThat(container().getImage()).isEqualTo("web:1");
