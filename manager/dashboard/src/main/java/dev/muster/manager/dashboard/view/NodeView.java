@@ -148,9 +148,11 @@ public record NodeView(
                 FormFields.of(node.getId(), node.getMeta()),
                 LetterCase.lower(node.getSpec().getAvailability().name().substring("AVAILABILITY_".length())),
                 manager,
-                "Then there are " + Words.count(then, "manager", "managers") + ", and "
-                        + (mayFail == 0 ? "none" : mayFail == 1 ? "one" : mayFail) + " may fail."
-                        + (then % 2 == 0 ? " An even number is no safer than one less." : ""),
+                then == 0
+                        ? "It is the only manager: promote another node first."
+                        : "Then there are " + Words.count(then, "manager", "managers") + ", and "
+                                + (mayFail == 0 ? "none" : mayFail == 1 ? "one" : mayFail) + " may fail."
+                                + (then % 2 == 0 ? " An even number is no safer than one less." : ""),
                 node.getStatus().getState() != NodeState.NODE_READY);
     }
 
