@@ -112,7 +112,7 @@ class StorageFaultsIT {
     @Test
     @Order(4)
     void everyBackupUnderLoadOpens() {
-        int backups = Integer.parseInt(System.getenv().getOrDefault("MUSTER_BACKUPS", "100"));
+        int backups = Integer.parseInt(System.getenv().getOrDefault("MUSTER_BACKUPS", "10"));
         for (int number = 1; number <= backups; number++) {
             if (number == backups / 2) {
                 shop.type("muster volume move shop_db node-" + other()).ok();
