@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Releases as containers and clients see them. What takes a minute begins in the first step, and is checked last. */
+@Tag("group.routes")
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(197)
 class ReleasesIT {

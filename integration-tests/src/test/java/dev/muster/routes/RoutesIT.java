@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** From one label to HTTPS on all nodes, as clients outside the cluster see it. */
+@Tag("group.routes")
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(195)
 class RoutesIT {
