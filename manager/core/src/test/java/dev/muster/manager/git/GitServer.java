@@ -71,7 +71,7 @@ public final class GitServer implements AutoCloseable {
         return git("rev-parse", "HEAD").strip();
     }
 
-    String git(String... arguments) throws IOException {
+    public String git(String... arguments) throws IOException {
         return run(Map.of(), new byte[0], arguments);
     }
 
