@@ -1,6 +1,7 @@
 package dev.muster.worker.build;
 
 import dev.muster.api.LetterCase;
+import dev.muster.host.SearchPath;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
 import dev.muster.worker.container.Containers;
@@ -28,7 +29,8 @@ public record BuildSandbox(Containers containers, String runtime, String cgroupP
     List<String> open(BuildOrder order, Path job) throws InterruptedException {
         var flags = new ArrayList<>(List.of(
                 "--isolation=oci",
-                "--runtime=" + runtime,
+                // By its name, buildah would prefer the one in /usr/bin to the one that the containers have.
+                "--runtime=" + SearchPath.ofProcess().find(runtime).orElse(Path.of(runtime)),
                 "--runtime-flag=root=" + job.resolve("runtime"),
                 "--cgroup-parent=" + cgroup()));
         var gateway = "127.0.0.1";
