@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Where the RUN steps of the current build run: in a cgroup, and in the network "bridge" like any container.
@@ -20,9 +21,20 @@ import java.util.Map;
  */
 public record BuildSandbox(Containers containers, String runtime, String cgroupParent) {
     private static final String NAME = "build";
+    private static final Pattern HARD_LIMIT = Pattern.compile("Max (processes|open files) +\\w+ +(\\d+)");
 
     private String cgroup() {
         return Path.of(cgroupParent, NAME).toString();
+    }
+
+    /** The daemon's own limits as options, which later ones replace. buildah would raise them, which root in a container cannot. */
+    static List<String> limits() throws IOException {
+        return HARD_LIMIT
+                .matcher(Files.readString(Path.of("/proc/self/limits")))
+                .results()
+                .map(limit -> "--ulimit=" + (limit.group(1).equals("processes") ? "nproc=" : "nofile=") + limit.group(2)
+                        + ":" + limit.group(2))
+                .toList();
     }
 
     /** Returns the options for buildah. */

@@ -189,6 +189,7 @@ public final class Builds {
         // Without these, RUN --mount finds only stages.
         bases.values().forEach(id -> command.add("--build-context=" + id + "=container-image://" + id));
         order.arguments().forEach((name, value) -> command.add("--build-arg=" + name + "=" + value));
+        command.addAll(BuildSandbox.limits());
         command.addAll(order.flags());
         if (dockerfile.mountsFiles()) {
             client.print("[Warning] " + Dockerfile.NO_CACHE + "\n");
