@@ -23,6 +23,9 @@ public record BuildSandbox(Containers containers, String runtime, String cgroupP
     private static final String NAME = "build";
     private static final Pattern HARD_LIMIT = Pattern.compile("Max (processes|open files) +\\w+ +(\\d+)");
 
+    /** buildah 1.28 may lower its own limit to this. */
+    private static final long MAX_PROCESSES = 32_768;
+
     private String cgroup() {
         return Path.of(cgroupParent, NAME).toString();
     }
@@ -32,9 +35,14 @@ public record BuildSandbox(Containers containers, String runtime, String cgroupP
         return HARD_LIMIT
                 .matcher(Files.readString(Path.of("/proc/self/limits")))
                 .results()
-                .map(limit -> "--ulimit=" + (limit.group(1).equals("processes") ? "nproc=" : "nofile=") + limit.group(2)
-                        + ":" + limit.group(2))
+                .map(limit -> limit.group(1).equals("processes")
+                        ? ulimit("nproc", Math.min(Long.parseLong(limit.group(2)), MAX_PROCESSES))
+                        : ulimit("nofile", Long.parseLong(limit.group(2))))
                 .toList();
+    }
+
+    private static String ulimit(String name, long limit) {
+        return "--ulimit=" + name + "=" + limit + ":" + limit;
     }
 
     /** Returns the options for buildah. */
