@@ -2,6 +2,7 @@ package dev.muster.manager.simulation.faults;
 
 import dev.muster.api.NodeState;
 import dev.muster.api.Service;
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.dispatcher.DispatcherDriver;
@@ -94,7 +95,7 @@ final class Convergence {
             boolean asWanted = living.size() == replicas(state, service)
                     && living.stream()
                             .allMatch(task -> task.getStatus().getState() == TaskState.TASK_RUNNING
-                                    && task.getRevision() == service.getRevision());
+                                    && isCurrent(state, service, task));
             if (!asWanted) {
                 return Optional.of(
                         "service " + service.getSpec().getAnnotations().getName() + " at revision "
@@ -122,6 +123,14 @@ final class Convergence {
         return running.equals(wanted)
                 ? Optional.empty()
                 : Optional.of("containers run for " + running + " instead of " + wanted);
+    }
+
+    /** A task of an earlier revision stays if the service has returned to that spec. */
+    private static boolean isCurrent(ClusterState state, Service service, Task task) {
+        var made = state.revision(task);
+        return task.getRevision() == service.getRevision()
+                || (made.getTask().equals(service.getSpec().getTask())
+                        && made.getEndpoint().equals(service.getSpec().getEndpoint()));
     }
 
     /** What is left of a job's present iteration. */
