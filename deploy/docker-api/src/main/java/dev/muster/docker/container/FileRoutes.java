@@ -128,13 +128,7 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
             new TreeWriter(
                             root(),
                             path,
-                            request.isOn("copyUIDGID")
-                                            && !EffectiveSpec.config(container)
-                                                    .getContainer()
-                                                    .getUser()
-                                                    .isEmpty()
-                                    ? Optional.of(user())
-                                    : Optional.empty(),
+                            request.isOn("copyUIDGID") && hasUser() ? Optional.of(user()) : Optional.empty(),
                             IdRange.ofProcess(pid))
                     .write(unpacked(request.exchange().body()));
             containers.events(container).publish("extract-to-dir");
@@ -162,6 +156,11 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
         int beginning = (archive.read() << 8) | archive.read();
         archive.reset();
         return beginning == GZIP ? new BufferedInputStream(new GZIPInputStream(archive), BUFFER_BYTES) : archive;
+    }
+
+    /** Without one, the copies keep the owners that the archive names, as in Docker. */
+    private boolean hasUser() {
+        return !EffectiveSpec.config(container).getContainer().getUser().isEmpty();
     }
 
     /** The user that the container's first process runs as. */
