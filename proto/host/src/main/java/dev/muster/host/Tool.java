@@ -38,8 +38,9 @@ public enum Tool {
      * A program that was found.
      *
      * @param version such as {@code 2.6.12}; empty if the program does not tell, as builds from source may not
+     * @param failure why it did not run when it was asked for its version; empty if it ran
      */
-    public record Installed(Path file, String version) {
+    public record Installed(Path file, String version, Optional<String> failure) {
         /** A program that does not tell its version is taken for neither old nor new. */
         public boolean isOlderThan(String other) {
             return !version.isEmpty() && Arrays.compare(parts(version), parts(other)) < 0;
@@ -74,20 +75,17 @@ public enum Tool {
 
     /** Finds the program, and runs it to learn its version. */
     public Optional<Installed> find(SearchPath path) {
-        return path.find(program).map(file -> new Installed(file, version(file, versionArgument)));
+        return path.find(program).map(file -> ask(file));
     }
 
-    /** The first version number that a program prints; empty if there is none. */
-    public static String version(Path file, String argument) {
+    private Installed ask(Path file) {
         try {
-            var number = NUMBER.matcher(new Program(file.toString(), argument)
-                    .answer(TIMEOUT)
-                    .lines()
-                    .findFirst()
-                    .orElse(""));
-            return number.find() ? number.group() : "";
-        } catch (IOException _) {
-            return "";
+            var answer = new Program(file.toString(), versionArgument).answer(TIMEOUT);
+            var number = NUMBER.matcher(answer.lines().findFirst().orElse(""));
+            return new Installed(file, number.find() ? number.group() : "", Optional.empty());
+        } catch (IOException e) {
+            return new Installed(
+                    file, "", String.valueOf(e.getMessage()).lines().findFirst());
         }
     }
 

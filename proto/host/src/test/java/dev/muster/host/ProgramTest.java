@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -158,7 +159,7 @@ class ProgramTest {
 
         var found = Tool.HAPROXY.find(new SearchPath(directory.toString()));
 
-        assertThat(found).contains(new Tool.Installed(file, version));
+        assertThat(found).contains(new Tool.Installed(file, version, Optional.empty()));
         assertThat(Tool.HAPROXY.problem(found).orElse("").startsWith("haproxy 2.4.24 is too old: routes need 2.6"))
                 .isEqualTo(old);
     }

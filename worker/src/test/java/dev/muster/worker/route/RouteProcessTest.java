@@ -126,7 +126,9 @@ class RouteProcessTest {
         lab.assign();
         lab.assign();
         assertThat(Files.readAllLines(bin.resolve("calls"))).containsExactly("-v", "-D", "-D");
-        assertThat(lab.status().getVersion()).startsWith(Tool.version(real, "-v"));
+        assertThat(lab.status().getVersion())
+                .startsWith(
+                        Tool.HAPROXY.find(SearchPath.ofProcess()).orElseThrow().version());
         assertThat(lab.get("a.test/").outcome()).isEqualTo("task 2");
     }
 

@@ -37,12 +37,16 @@ final class LocalPrograms {
     static void add(NodeInfoResponse.Builder answer, SearchPath path, Set<Tool> inUse) {
         for (var tool : Tool.values()) {
             var found = tool.find(path);
+            var failure = found.flatMap(Tool.Installed::failure);
             answer.addProgramsBuilder()
                     .setName(tool.program())
                     .setVersion(found.map(Tool.Installed::version).orElse(""))
-                    .setProblem(tool.fault(found).orElse(""))
+                    .setProblem(tool.fault(found)
+                            .or(() -> failure.map(_ -> "does not run"))
+                            .orElse(""))
                     .setPurpose(tool.purpose());
             tool.problem(found)
+                    .or(() -> failure)
                     .filter(_ -> inUse.contains(tool))
                     .ifPresent(
                             problem -> answer.addWarnings(tool.purpose() + " fail on this node, because " + problem));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LocalProgramsTest {
     @Test
     void listsAllProgramsAndWarnsOnlyOfThoseInUse(@TempDir Path directory) throws IOException {
-        for (var line : List.of("haproxy 2.4.24", "restic 0.19.1", "lego 5.3.0")) {
+        for (var line : List.of("haproxy 2.4.24", "restic 0.19.1", "lego 5.3.0", "ssh lacks a library; exit 127")) {
             var file = Files.writeString(directory.resolve(line.split(" ", -1)[0]), "#!/bin/sh\necho " + line);
             assertThat(file.toFile().setExecutable(true)).isTrue();
         }
@@ -29,7 +29,12 @@ class LocalProgramsTest {
 
         assertThat(answer.getProgramsList())
                 .map(each -> each.getName() + " " + each.getVersion() + " " + each.getProblem())
-                .contains("haproxy 2.4.24 too old", "restic 0.19.1 ", "lego 5.3.0 too new", "git  not installed");
+                .contains(
+                        "haproxy 2.4.24 too old",
+                        "restic 0.19.1 ",
+                        "lego 5.3.0 too new",
+                        "git  not installed",
+                        "ssh  does not run");
         assertThat(answer.getWarningsList())
                 .satisfiesExactly(
                         first -> assertThat(first)
