@@ -234,7 +234,8 @@ class NotifierTest {
         set(ClusterSpec.newBuilder().setTaskHistoryLimit(3));
         assertThat(cluster().getNotifications().getQueueList()).containsExactly(FIRST);
         var removal = RemoveSecretRequest.newBuilder().setId("slack").build();
-        assertThatThrownBy(() -> fixture.control.secrets().remove(removal)).hasMessageContaining("--notify");
+        assertThatThrownBy(() -> fixture.control.secrets().remove(removal))
+                .hasMessageEndingWith("is in use by --notify");
         set(ClusterSpec.newBuilder().setNotifySecret(""));
         passes(1);
         assertThat(texts).isEmpty();

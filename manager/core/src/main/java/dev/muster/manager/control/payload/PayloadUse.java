@@ -10,6 +10,7 @@ import dev.muster.manager.route.RouteSecrets;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.state.ObjectKey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -73,10 +74,21 @@ public final class PayloadUse {
             addUsers(state, new ObjectKey(payload.key().kind(), earlier), leaving, users);
         }
         if (!users.isEmpty()) {
-            throw ControlFailure.invalid(ObjectKey.word(payload.key().kind()) + " '" + name
-                    + "' is in use by the following " + (users.size() == 1 ? "service: " : "services: ")
-                    + String.join(", ", users));
+            throw ControlFailure.invalid(
+                    ObjectKey.word(payload.key().kind()) + " '" + name + "' is in use by " + describe(users));
         }
+    }
+
+    /** Settings have the names of their flags. */
+    private static String describe(Set<String> users) {
+        var parts = new ArrayList<>(
+                users.stream().filter(user -> user.startsWith("--")).toList());
+        var services = users.stream().filter(user -> !parts.contains(user)).toList();
+        if (!services.isEmpty()) {
+            parts.add("the following " + (services.size() == 1 ? "service: " : "services: ")
+                    + String.join(", ", services));
+        }
+        return String.join(" and by ", parts);
     }
 
     /** Refuses a change to an earlier version. */
