@@ -326,7 +326,9 @@ final class Convergence {
                 .toList();
         List<View.Line> lines = new ArrayList<>();
         if (!replicated && tasks.isEmpty()) {
-            lines.add(new View.Line("job progress", "waiting for tasks"));
+            lines.add(new View.Line(
+                    "job progress",
+                    now.matchesNoNode() ? "waiting for a node that meets its constraints" : "waiting for tasks"));
             return new View(lines, false, Optional.empty());
         }
         Map<String, Task> places =

@@ -139,7 +139,8 @@ public record ServiceHealth(
             status = job && !Hooks.isUnfinished(service) ? IN_PROGRESS : activity.get();
         } else if (ended > 0 || desired == 0) {
             mark = Mark.OFF;
-            status = ended == 0 ? "stopped" : running == 0 ? "finished" : "partly finished";
+            var idle = Dependencies.matchesNoNode(state, service) ? "waiting for a matching node" : "stopped";
+            status = ended == 0 ? idle : running == 0 ? "finished" : "partly finished";
         } else {
             mark = Mark.OK;
             status = !job ? "healthy" : counts.getRunning() > 0 ? IN_PROGRESS : "complete";

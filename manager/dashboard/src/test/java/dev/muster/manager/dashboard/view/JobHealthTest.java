@@ -20,6 +20,13 @@ class JobHealthTest {
     }
 
     @Test
+    void aGlobalServiceThatNoNodeMatchesIsNotCalledStopped() {
+        cluster.nodes(1);
+        cluster.create(Specs.constrained(Specs.global("job"), "node.labels.gpu==yes"));
+        assertThat(after(1).status()).isEqualTo("waiting for a matching node");
+    }
+
+    @Test
     void betweenRunsOnlyTheLastResultCounts() {
         cluster.nodes(1);
         cluster.create(Specs.scheduled("job", "@hourly", "timeout=1m"));
