@@ -19,6 +19,7 @@ import dev.muster.worker.storage.NodeStorage;
 import dev.muster.worker.storage.StorageLayout;
 import dev.muster.worker.storage.WorkFailure;
 import dev.muster.worker.volume.FileTrees;
+import dev.muster.worker.volume.VolumeHolds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -50,6 +51,7 @@ public final class BackupWorks {
     }
 
     private final StorageLayout layout;
+    private final VolumeHolds holds;
     private final Cloner clones;
     private final BeforeCommands before;
     private final Function<Repository, Restic> repositories;
@@ -58,12 +60,14 @@ public final class BackupWorks {
 
     BackupWorks(
             StorageLayout layout,
+            VolumeHolds holds,
             Cloner clones,
             BeforeCommands before,
             Function<Repository, Restic> repositories,
             String hostname,
             InstantSource clock) {
         this.layout = layout;
+        this.holds = holds;
         this.clones = clones;
         this.before = before;
         this.repositories = repositories;
@@ -81,6 +85,7 @@ public final class BackupWorks {
             InstantSource clock) {
         var works = new BackupWorks(
                 storage.layout(),
+                storage.holds(),
                 storage.clones()::make,
                 new BeforeCommands(exec, BEFORE_LIMIT),
                 repository -> new Restic(repository, dataDir, nodeId.get()),
@@ -92,6 +97,17 @@ public final class BackupWorks {
     }
 
     void backup(StorageWork work, StorageReport.Builder report) throws IOException, InterruptedException {
+        var live = work.getVolumesList().stream()
+                .filter(WorkVolume::getLive)
+                .map(WorkVolume::getName)
+                .toList();
+        // What is left of a volume during its removal would become the newest backup.
+        try (var _ = holds.read(live)) {
+            store(work, report);
+        }
+    }
+
+    private void store(StorageWork work, StorageReport.Builder report) throws IOException, InterruptedException {
         var cloned = new TreeMap<String, Path>();
         for (var volume : work.getVolumesList()) {
             if (!Files.isDirectory(layout.volume(volume.getName()).resolve(StorageLayout.CONTENT))) {

@@ -4,6 +4,7 @@ import dev.muster.api.PrepareWork;
 import dev.muster.api.StorageWork;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.task.StartCheck;
+import dev.muster.worker.volume.VolumeHolds;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ public final class NodeStorage implements AutoCloseable {
     private static final Logger LOG = System.getLogger(NodeStorage.class.getName());
 
     private final StorageLayout layout;
+    private final VolumeHolds holds;
     private final StorageExecutor executor;
     private final Clones clones;
     private final TransferServer transfers;
@@ -27,6 +29,7 @@ public final class NodeStorage implements AutoCloseable {
     public NodeStorage(Containers containers, Path runDirectory) {
         var node = containers.node();
         this.layout = new StorageLayout(node.volumes().root());
+        this.holds = node.volumes().holds();
         this.executor = new StorageExecutor(layout);
         var disk = new Disk(layout.volumes(), node.facts().hostname());
         var users = new VolumeUsers(containers);
@@ -81,6 +84,10 @@ public final class NodeStorage implements AutoCloseable {
 
     public TransferServer transfers() {
         return transfers;
+    }
+
+    public VolumeHolds holds() {
+        return holds;
     }
 
     public StorageLayout layout() {

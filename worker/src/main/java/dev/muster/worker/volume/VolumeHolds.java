@@ -19,6 +19,7 @@ public final class VolumeHolds {
     // Guarded by the lock. A name is in a list once for each caller.
     private final List<String> held = new ArrayList<>();
     private final List<String> changing = new ArrayList<>();
+    private final List<String> read = new ArrayList<>();
     private final Map<String, Long> holdsEver = new HashMap<>();
 
     /** Returns when no start or removal is under way on the volumes. None begins until the result is closed, once. */
@@ -41,11 +42,19 @@ public final class VolumeHolds {
     /** Like {@link #start}, for a removal: the copy of a half-deleted volume would count as complete. */
     StateLock.Held removal(String name) {
         try (var _ = lock.hold()) {
+            await(read, List.of(name), "volume %s is being backed up: try again when that is done");
             await(held, List.of(name), "volume %s is being moved or replaced: try again when that is done");
             return enter(changing, List.of(name));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new VolumeFailure(VolumeFailure.Kind.IN_USE, "the removal of volume " + name + " was interrupted");
+        }
+    }
+
+    /** Keeps the volumes from removal until the result is closed, once. Containers may start. */
+    public StateLock.Held read(Collection<String> names) {
+        try (var _ = lock.hold()) {
+            return enter(read, names);
         }
     }
 

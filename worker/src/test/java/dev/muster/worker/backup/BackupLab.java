@@ -16,6 +16,7 @@ import dev.muster.rpc.LocalConversation;
 import dev.muster.worker.backup.ResticWatch.Limits;
 import dev.muster.worker.storage.StorageHandler;
 import dev.muster.worker.storage.StorageLayout;
+import dev.muster.worker.volume.VolumeHolds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -39,6 +40,7 @@ final class BackupLab {
     final Path root;
     final Path directory;
     final StorageLayout layout;
+    final VolumeHolds holds = new VolumeHolds();
     /** What was done to containers, in order. */
     final List<String> steps = new CopyOnWriteArrayList<>();
 
@@ -94,7 +96,13 @@ final class BackupLab {
 
     private BackupWorks works() {
         return new BackupWorks(
-                layout, this::copy, new BeforeCommands(this::exec, commandLimit), _ -> restic(), "node-1", () -> now);
+                layout,
+                holds,
+                this::copy,
+                new BeforeCommands(this::exec, commandLimit),
+                _ -> restic(),
+                "node-1",
+                () -> now);
     }
 
     private Instant copy(Map<String, Path> directories) throws IOException, InterruptedException {

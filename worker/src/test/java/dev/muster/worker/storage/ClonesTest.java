@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("kernel")
 class ClonesTest {
@@ -113,19 +114,27 @@ class ClonesTest {
         }
     }
 
-    @Test
-    void aRemovalWaitsForTheCloneOfItsVolume() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRemovalWaitsForTheCloneOrTheLiveBackupOfItsVolume(boolean live) throws Exception {
         try (var node = new StorageLab("node1", directory)) {
             var db = node.volume("db", "echo 1 >a");
             var removal = Thread.ofPlatform()
                     .unstarted(() -> node.tasks.services.volumes().remove("db", false));
 
-            freezer(node, DEADLINE).freeze(Set.of("db"), () -> {
+            Runnable meanwhile = () -> {
                 removal.start();
                 await().atMost(DEADLINE)
                         .until(() -> !removal.isAlive() || removal.getState() == Thread.State.TIMED_WAITING);
                 assertThat(db.resolve("a")).hasContent("1");
-            });
+            };
+            if (live) {
+                try (var _ = node.tasks.services.volumes().holds().read(Set.of("db"))) {
+                    meanwhile.run();
+                }
+            } else {
+                freezer(node, DEADLINE).freeze(Set.of("db"), meanwhile::run);
+            }
 
             removal.join();
             assertThat(db).doesNotExist();
