@@ -33,6 +33,7 @@ public final class LocalVolumes {
     private final InstantSource clock;
     private final VolumeMounts mounts;
     private final KeptVolumes kept;
+    private final RemovedVolumes removed;
     private final VolumePlugins plugins;
     private final PluginVolumes external;
     private final HostEvents events;
@@ -62,6 +63,8 @@ public final class LocalVolumes {
         this.plugins = plugins;
         this.external = new PluginVolumes(root, plugins);
         this.kept = new KeptVolumes(root);
+        this.removed = new RemovedVolumes(root);
+        removed.finish();
     }
 
     /** For a node without plugins. */
@@ -283,7 +286,7 @@ public final class LocalVolumes {
 
     private void delete(Path directory) {
         try {
-            FileTrees.delete(directory);
+            removed.delete(directory);
             events.volume("destroy", directory.getFileName().toString());
         } catch (IOException e) {
             throw io("could not remove volume " + directory.getFileName(), e);

@@ -2,7 +2,9 @@ package dev.muster.worker.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.muster.host.Program;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.mount.Mounts;
@@ -258,6 +260,21 @@ class LocalVolumesTest {
         assertThat(volumes.list()).isEmpty();
         assertThatThrownBy(() -> volumes.remove("db", false)).hasMessage("get db: no such volume");
         volumes.remove("db", true);
+    }
+
+    @Test
+    void aRemovalThatStopsHalfwayLeavesNoPartOfTheVolumeInUseAndIsFinishedLater() throws Exception {
+        var content = volumes.create(named("db", Map.of())).mountpoint();
+        new Program("chattr", "+i", Files.createFile(content.resolve("table")).toString())
+                .run()
+                .check();
+
+        assertThatThrownBy(() -> volumes.remove("db", false)).hasMessageContaining("could not remove volume db");
+
+        new Program("chattr", "-R", "-i", temporary.toString()).run().check();
+        assertThat(volumes.list()).isEmpty();
+        assertThat(reopened().create(named("db", Map.of())).mountpoint()).isEmptyDirectory();
+        await().until(() -> volumes.root().resolve(".removed").toFile().list().length == 0);
     }
 
     @Test

@@ -68,7 +68,8 @@ class SizeLimitsTest {
         assertThat(shell(flood)).isNotZero();
         volumes.release("b", false);
         volumes.remove("db", false);
-        assertThat(volumes.root()).isEmptyDirectory();
+        assertThat(volumes.root()).isDirectoryNotContaining("glob:**/db");
+        assertThat(volumes.root().resolve(".removed")).isEmptyDirectory();
     }
 
     @ParameterizedTest
