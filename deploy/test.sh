@@ -4,8 +4,8 @@
 #   test.sh --all         also all groups, the newest versions of the programs that Muster runs, more checks of the package, and the tests with the tag "long"
 #   test.sh --no-cluster  without the tests that start clusters (counted as skipped)
 # Each run draws a seed for the tests that use chance, and one of the groups of tests that take turns. It prints both.
-# MUSTER_SEED=N repeats a run. MUSTER_GROUP chooses the group: clients, containers, dashboard, faults, guide, install, managers,
-# routes, stacks, storage, or all.
+# MUSTER_SEED=N repeats a run. MUSTER_GROUP chooses the group: clients, containers, copies, dashboard, faults, guide, install,
+# managers, routes, stacks, storage, or all.
 
 set -euo pipefail
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
@@ -27,7 +27,7 @@ for argument in "$@"; do
     esac
 done
 
-groups=(clients containers dashboard faults guide install managers routes stacks storage)
+groups=(clients containers copies dashboard faults guide install managers routes stacks storage)
 seed=${MUSTER_SEED:-$RANDOM}
 number MUSTER_SEED "$seed"
 group=${MUSTER_GROUP:-${groups[10#$seed % ${#groups[@]}]}}

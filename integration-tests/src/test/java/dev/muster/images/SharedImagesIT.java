@@ -1,4 +1,5 @@
 package dev.muster.images;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** A developer builds with buildah outside the cluster, and deploys over ssh. No node can reach a registry. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
+@Tag("group.copies")
 @Order(117)
 class SharedImagesIT {
     private static final Duration SOON = Duration.ofSeconds(90);

@@ -1,4 +1,5 @@
 package dev.muster.storage;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * must see what the last one saw. The volume has another one mounted inside it, and the VOLUME of its image.
  */
 @OnCluster(managers = 1, workers = 2)
+@Tag("group.copies")
 class CopiesIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final int CHANGES = 40;
