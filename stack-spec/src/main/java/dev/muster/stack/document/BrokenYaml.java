@@ -1,4 +1,5 @@
 package dev.muster.stack.document;
+import org.yaml.snakeyaml.error.YAMLException;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -158,7 +159,7 @@ final class BrokenYaml {
                     last = scalar;
                 }
             }
-        } catch (MarkedYAMLException _) {
+        } catch (YAMLException _) {
             return Optional.ofNullable(last);
         }
         return Optional.empty();

@@ -45,6 +45,7 @@ class BrokenYamlTest {
         ····a: "b\\d"                       => f:3:11: yaml: unknown escape in a text in double quotes (write \\\\ for a \\, or use single quotes)
         ····a: {{ b }}                      => f:3:9: Non-string key in services.web.a: a mapping (keys are strings; put quotes around a text that begins with { or [)
         ····a: {<: *b, c: "d"               => f:3:12: yaml: found undefined alias b (put quotes around a text that begins with *, or define the anchor with &)
+        ····a: {*b: [c]⏎}·d                 => f:3:9: yaml: found undefined alias b (put quotes around a text that begins with *, or define the anchor with &)
         ····a: b⏎```                        => f:4:1: yaml: ``` is Markdown, not YAML (delete this line)
         ····a: b⏎=======                    => f:4:1: yaml: the mark of an unresolved merge conflict (keep one of the two versions, and delete the lines with <<<<<<<, ======= and >>>>>>>)
         """)
