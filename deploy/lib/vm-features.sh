@@ -34,7 +34,7 @@ build() {
 # In namespaces of the machine.
 start_second_node() {
     vm 'cat >second.sh' <<'END'
-mount -t tmpfs run /run && hostname second && ip link set lo up && ip link set eth0 up
+umount --lazy /run && mount -t tmpfs run /run && hostname second && ip link set lo up && ip link set eth0 up
 ip address add 192.168.77.2/24 dev eth0 && ip route add default via 192.168.77.1
 exec musterd --data-dir /var/lib/second --socket /var/lib/second/muster.sock --cgroup-parent /second
 END
@@ -46,7 +46,7 @@ END
 start_route() {
     step "a route with HTTPS"
     service=shop
-    does "muster backup target /srv/backups"
+    does "mkdir /srv/backups && muster backup target /srv/backups"
     does "muster service create --quiet --name shop --label muster.route=shop.test,port=81,tls=internal \
         --mount type=volume,source=orders,target=/orders,volume-label=muster.backup=@yearly \
         $image sh -c 'echo first >/orders/order; exec httpd -f -p 81 -h /orders' && muster route root >root.pem"
@@ -60,18 +60,19 @@ start_bridge() {
 }
 
 start_encryption() {
-    local address
+    local token address
     step "an encrypted network between two nodes"
     reaches "the second node runs" 'curl -sSf --unix-socket /var/lib/second/muster.sock http://localhost/_ping'
     does "muster save $image | $second load"
-    does "$second swarm join --token \$(muster swarm join-token --quiet worker) 10.0.2.15:2377"
+    token=$(vm muster swarm join-token --quiet worker)
+    # The first TLS handshakes of an emulated JVM can take longer than a join waits.
+    reaches "it has joined" "$second swarm join --token $token 10.0.2.15:2377"
     service=far
     does "muster service create --quiet --no-resolve-image --name far --network inside --constraint node.hostname==second $image httpd -f -p 83 -h /etc"
     address=$(vm "muster service inspect --format '{{(index .Endpoint.VirtualIPs 0).Addr}}' far")
     probe overlay "nsenter --target \$(pgrep -oxf '$server') --net curl -sSf --max-time 90 http://${address%/*}:83/hostname"
     has "WireGuard outside the kernel" 0 'pgrep -c wireguard-go'
-    has "handshakes" some 'for space in /run/muster/netns/* /proc/1/ns/net; do
-        nsenter --net=$space wg show all latest-handshakes; done 2>/dev/null | awk "\$3 > 0 { print \"some\"; exit }"'
+    has "handshakes" some 'nsenter --net=/run/muster/network/netns/tunnels wg show all latest-handshakes | awk "\$3 > 0 { print \"some\"; exit }"'
 }
 
 restart_during_build_and_freeze() {

@@ -73,7 +73,7 @@ site_process() { vm "pid=\$(pgrep -xf '$server') && ps -o pid=,lstart= -p \$pid"
 # goes_on WHAT: checks that the same container still answers.
 goes_on() {
     local now
-    wait_until 300 site_answers || fails "$1: the published port does not answer"
+    wait_until "$longest" site_answers || fails "$1: the published port does not answer"
     now=$(site_process || true)
     [ "$now" = "$process" ] || fails "$1: another container runs: '$now', and '$process' before"
     [ "$(starts)" = "$begun" ] || fails "$1: the container began again"
@@ -130,7 +130,7 @@ END
 check_service() {
     local cgroup pid="\$(pgrep -xf '$server')"
     cgroup="/sys/fs/cgroup\$(sed -n s/^0:://p /proc/$pid/cgroup)"
-    wait_until 300 site_answers || fails "the published port does not answer"
+    wait_until "$longest" site_answers || fails "the published port does not answer"
     step "  published port: answers"
     has "memory limit" 67108864 "cat $cgroup/memory.max"
     has "processor limit" "50000 100000" "cat $cgroup/cpu.max"
@@ -139,7 +139,7 @@ check_service() {
     has "secret" swordfish "cat /proc/$pid/root/run/secrets/word"
     has "state" Running "muster service ps --filter desired-state=running --format '{{.CurrentState}}' $service | cut -d' ' -f1"
     has "encryption" WireGuard "muster node inspect --format '{{.Description.Encryption}}' self"
-    wait_until 300 answers healthy >"$work/answer" || fails "the health check has not run"
+    wait_until "$longest" answers healthy >"$work/answer" || fails "the health check has not run"
     step "  health check: runs in the container"
 }
 

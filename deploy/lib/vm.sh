@@ -62,11 +62,12 @@ vm_start() {
 
 # boot CONSOLE QEMU [OPTION...]: the disk stays as it is, and what the machine writes is lost when it ends. Without no_timer_check,
 # the kernel would take a busy host for a broken timer. Without norandmaps, qemu would translate the libraries again for each process.
+# The daemon has only its first compiler: when the second one replaces a method, qemu 7.2 may run half of the old code, and the JVM crashes.
 boot() {
     : >"$work/qemu"
     "${@:2}" -accel tcg,thread=multi -smp 2 -m 3072 \
         -kernel "$cache/kernel" -initrd "$cache/initrd" \
-        -append "root=/dev/vda rw console=$1 no_timer_check norandmaps" \
+        -append "root=/dev/vda rw console=$1 no_timer_check norandmaps systemd.setenv=MUSTERD_JAVA_OPTS=-XX:TieredStopAtLevel=1" \
         -drive "file=$cache/disk,format=raw,if=virtio,snapshot=on,cache=unsafe" \
         -drive "file=$work/packages.disk,format=raw,if=virtio,readonly=on" \
         -netdev "user,id=wire,hostfwd=tcp:127.0.0.1:$ssh_port-:22,hostfwd=tcp:127.0.0.1:8080-:8080" \
