@@ -78,6 +78,9 @@ on_copy dpkg --remove muster-docker
 # A user has stopped the daemon, which leaves containerd running, and then removes the package.
 rm "$host/calls"
 echo "$$ 1" >"$host/run/muster/containerd.pid"
+mount --mkdir -t tmpfs muster-secrets "$host/run/muster/secrets/task"
+echo swordfish >"$host/run/muster/secrets/task/0"
 on_copy dpkg --remove muster
+[ ! -e "$host/run/muster/secrets/task/0" ] || die "a task's secret outlives the package"
 is "start musterd.service stop musterd.service " "$(cat "$host/calls")" "asked of systemd by the removal"
 is MUSTER_HEAP=2g "$(cat "$host$settings")" "settings after the removal"

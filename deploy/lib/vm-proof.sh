@@ -200,4 +200,5 @@ has "state" kept '[ -e /var/lib/muster ] && echo kept'
 step "apt purge muster"
 vm 'DEBIAN_FRONTEND=noninteractive apt-get purge --quiet --yes muster' >"$work/apt" 2>&1 || fails "apt purge: $(tail -15 "$work/apt")"
 has "state" gone '[ -e /var/lib/muster ] || [ -e /etc/muster ] || echo gone'
+has "mounts" 0 'grep -c /run/muster /proc/mounts'
 keep_machine
