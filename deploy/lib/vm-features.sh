@@ -46,7 +46,6 @@ END
 start_route() {
     step "a route with HTTPS"
     service=shop
-    does "mkdir /srv/backups && muster backup target /srv/backups"
     does "muster service create --quiet --name shop --label muster.route=shop.test,port=81,tls=internal \
         --mount type=volume,source=orders,target=/orders,volume-label=muster.backup=@yearly \
         $image sh -c 'echo first >/orders/order; exec httpd -f -p 81 -h /orders' && muster route root >root.pem"
@@ -111,6 +110,8 @@ try_mapped_users() {
 }
 
 try_features() {
+    # First, because restic needs both emulated processors to make its key in time.
+    does "mkdir /srv/backups && muster backup target /srv/backups"
     start_second_node
     start_route
     start_bridge
