@@ -64,8 +64,8 @@ start_encryption() {
     reaches "the second node runs" 'curl -sSf --unix-socket /var/lib/second/muster.sock http://localhost/_ping'
     does "muster save $image | $second load"
     token=$(vm muster swarm join-token --quiet worker)
-    # The first TLS handshakes of an emulated JVM can take longer than a join waits.
-    reaches "it has joined" "$second swarm join --token $token 10.0.2.15:2377"
+    # The first TLS handshakes of an emulated JVM can take longer than a join waits. It then fails, or continues in the background.
+    reaches "it has joined" "$second swarm join --token $token 10.0.2.15:2377 || $second info | grep 'Swarm: active'"
     service=far
     does "muster service create --quiet --no-resolve-image --name far --network inside --constraint node.hostname==second $image httpd -f -p 83 -h /etc"
     address=$(vm "muster service inspect --format '{{(index .Endpoint.VirtualIPs 0).Addr}}' far")
