@@ -21,11 +21,17 @@ routes_add() {
 
 routes_orders() { grep -c 'Added order' "$dir/outside/pebble.log"; }
 
-routes_serial() {
-    on outside openssl s_client -connect "${routes_nodes[2]}:443" -servername "$routes_name" </dev/null 2>/dev/null | openssl x509 -noout -serial
+# The serial numbers of the certificates that the nodes serve, each once.
+routes_serials() {
+    local node
+    for node in "${routes_nodes[@]}"; do
+        on outside openssl s_client -connect "$node:443" -servername "$routes_name" </dev/null 2>/dev/null | openssl x509 -noout -serial
+    done | sort -u
 }
 
-routes_renewed() { sleep 1 && [ "$(routes_serial)" != "$1" ]; }
+routes_renewed() { sleep 1 && ! routes_serials | grep -xF "$1" >/dev/null; }
+
+routes_await_renewal() { wait_until 180 routes_renewed "$(routes_serials)" || die "the certificate was not renewed on all nodes"; }
 
 # routes_memory WHEN
 routes_memory() {
@@ -55,19 +61,19 @@ routes_client() {
 routes_has_enough() { [ "$(cat "$dir"/outside/answers.* | wc -l)" -ge 100000 ]; }
 
 routes_changes() {
-    local i serial
+    local i
     change service update -q --force --update-order stop-first bench-web
     change service update -q --force --update-order start-first bench-web
     change node update --availability drain node-3
     wait_until 120 nothing_runs_on node-3 || die "node-3 is not drained"
     change node update --availability active node-3
-    step "five reloads, a restart of a worker's daemon, a renewal, and the manager is killed"
-    serial=$(routes_serial)
+    step "five reloads, a restart of a worker's daemon, two renewals, and the manager is killed"
     for i in 1 2 3 4 5; do routes_add "reload-$i" ",timeout=5${i}s"; done
+    # Each outage follows a renewal, or the short certificate could expire while a node cannot get the next one.
+    routes_await_renewal
     host_does stop 2
     host_does start 2
-    # The renewal comes first, or the short certificate could expire while there is no manager.
-    wait_until 180 routes_renewed "$serial" || die "the certificate was not renewed"
+    routes_await_renewal
     host_does kill 1
     host_does start 1
     served 1 || die "node-1 is not back"
