@@ -62,7 +62,7 @@ vm_start() {
 
 # boot CONSOLE QEMU [OPTION...]: the disk stays as it is, and what the machine writes is lost when it ends. Without no_timer_check,
 # the kernel would take a busy host for a broken timer. Without norandmaps, qemu would translate the libraries again for each process.
-# The daemon has only its first compiler: when the second one replaces a method, qemu 7.2 may run half of the old code, and the JVM crashes.
+# The daemon runs without Java's optimizing compiler: under qemu 7.2 the JVM often crashes when that compiler replaces a method.
 boot() {
     : >"$work/qemu"
     "${@:2}" -accel tcg,thread=multi -smp 2 -m 3072 \
