@@ -1,12 +1,12 @@
 package dev.muster.worker.volume;
 
+import dev.muster.host.AtomicFiles;
 import java.io.File;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /** Moves a volume away before it deletes the files, so that a crash cannot leave half of a volume in use. Thread-safe. */
@@ -27,7 +27,8 @@ final class RemovedVolumes {
     private Path moveAway(Path volume) {
         try {
             var place = Files.createTempDirectory(Files.createDirectories(root), "");
-            return Files.move(volume, place, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(volume, place);
+            return place;
         } catch (IOException _) {
             return volume;
         }
