@@ -41,6 +41,11 @@ public final class RouteSyntax {
         return matches(PATH, text);
     }
 
+    /** 0 stands for the default. */
+    public static boolean isHeaderLimit(long bytes) {
+        return bytes == 0 || (bytes >= 16 * 1024 && bytes <= 128 * 1024);
+    }
+
     public static boolean isSubnet(String text) {
         return matches(SUBNET, text)
                 && (Subnet.parse(text).isPresent() || Ipv6Subnet.parse(text).isPresent());

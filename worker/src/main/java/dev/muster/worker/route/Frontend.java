@@ -33,8 +33,11 @@ final class Frontend {
 
     private static final int MAX_TRUSTED_HOPS = 5;
 
-    /** HAProxy keeps a part of each buffer for itself, which leaves a little more than 60 KB for the headers. */
-    private static final int BUFFER_BYTES = 72 * 1024;
+    /** HAProxy's own default. It copies a whole buffer for each GET, to be able to retry it, so larger ones cost time. */
+    private static final int DEFAULT_BUFFER_BYTES = 16 * 1024;
+
+    /** The part of a larger buffer that HAProxy needs for itself, and for the headers that it adds. */
+    private static final int RESERVED_BYTES = 12 * 1024;
 
     /** Over HTTP/2, each cookie is a header. */
     private static final int MAX_HEADERS = 500;
@@ -119,8 +122,8 @@ final class Frontend {
         var files = new TreeMap<String, String>();
         files.put(
                 ProxyPlan.CONFIG,
-                sections(machine.user(), clientMillis) + Handover.backends(clientMillis) + "frontend routes\n"
-                        + rules.indent(2));
+                sections(machine.user(), clientMillis, settings.getMaxHeaderBytes()) + Handover.backends(clientMillis)
+                        + "frontend routes\n" + rules.indent(2));
         files.put(HOSTS, identityMap(routes.hosts().keySet().stream()));
         files.put("routes.map", identityMap(shares.keySet().stream()));
         files.put("lower-case.map", identityMap(shares.keySet().stream().map(LetterCase::lower)));
@@ -143,7 +146,8 @@ final class Frontend {
         return ProxyPlan.lines(keys.map(key -> key + " " + key));
     }
 
-    private static String sections(String user, long clientMillis) {
+    private static String sections(String user, long clientMillis, long maxHeaderBytes) {
+        long bufferBytes = maxHeaderBytes == 0 ? DEFAULT_BUFFER_BYTES : maxHeaderBytes + RESERVED_BYTES;
         return """
               user %s
               gid 65534
@@ -173,7 +177,7 @@ final class Frontend {
               option redispatch 1
               option idle-close-on-response
             backend unavailable
-            """.formatted(user, BUFFER_BYTES, MAX_HEADERS, clientMillis, KEEP_ALIVE_MILLIS);
+            """.formatted(user, bufferBytes, MAX_HEADERS, clientMillis, KEEP_ALIVE_MILLIS);
     }
 
     private static String challenge(String thumbprint) {

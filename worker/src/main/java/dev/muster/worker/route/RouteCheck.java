@@ -28,6 +28,7 @@ final class RouteCheck {
                 && settings.getHttpPort() != settings.getHttpsPort()
                 && settings.getTrustedProxiesList().stream().allMatch(RouteSyntax::isSubnet)
                 && settings.getProxyProtocolList().stream().allMatch(RouteSyntax::isSubnet)
+                && RouteSyntax.isHeaderLimit(settings.getMaxHeaderBytes())
                 && THUMBPRINT.matcher(settings.getAcmeThumbprint()).matches();
     }
 

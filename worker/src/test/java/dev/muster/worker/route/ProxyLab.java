@@ -55,7 +55,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 public final class ProxyLab implements AutoCloseable {
     static final boolean IPV6 = hasIpv6();
 
-    /** The most that the manual promises. */
+    /** Nearly the most headers that the manual promises, with 60 kB. */
     static final String LARGE_HEADERS = ("x-large: " + "a".repeat(109) + "\r\n").repeat(490);
 
     private static final AtomicInteger NEXT_PORT =

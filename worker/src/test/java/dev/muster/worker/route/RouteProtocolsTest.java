@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the proxy speaks with load balancers in front of it, and with the tasks behind it. */
 @Tag("kernel")
@@ -119,5 +121,22 @@ class RouteProtocolsTest {
         var context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), null, null);
         return context.getServerSocketFactory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {60 * 1024, 128 * 1024})
+    void passesHeadersUpToTheLimitThatIsSet(int limit) throws IOException {
+        lab.settings.setMaxHeaderBytes(limit);
+        lab.task(7, "large");
+        lab.add(lab.route("large.test", "large"));
+        lab.reload();
+        var answer = lab.get("large.test/large", ProxyLab.LARGE_HEADERS.strip());
+        assertThat(answer.header("x-large")).hasSize(490);
+        assertThat(answer.body()).contains(ProxyLab.LARGE_HEADERS);
+        assertThat(lab.get("large.test/", "Cookie: a=" + "a".repeat(limit - 100))
+                        .status())
+                .isEqualTo(200);
+        assertThat(lab.get("large.test/" + "a".repeat(16_000)).status()).isEqualTo(200);
+        assertThat(lab.get("large.test/" + ";".repeat(17_000)).status()).isEqualTo(414);
     }
 }

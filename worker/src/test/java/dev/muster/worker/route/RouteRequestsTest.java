@@ -174,14 +174,11 @@ class RouteRequestsTest {
     }
 
     @Test
-    void passesLargeHeadersInBothDirections() throws IOException {
-        var answer = lab.get("a.x.test/large", ProxyLab.LARGE_HEADERS.strip());
-        assertThat(answer.header("x-large")).hasSize(490);
-        assertThat(answer.body()).contains(ProxyLab.LARGE_HEADERS);
-        assertThat(lab.get("a.x.test/", "Cookie: a=" + "a".repeat(60_000)).status())
+    void takesHeadersOf14kBByDefault() throws IOException {
+        assertThat(lab.get("a.x.test/", "Cookie: a=" + "a".repeat(14_000)).status())
                 .isEqualTo(200);
-        assertThat(lab.get("a.x.test/" + "a".repeat(16_000)).status()).isEqualTo(200);
-        assertThat(lab.get("g.x.test/" + ";".repeat(17_000)).status()).isEqualTo(414);
+        assertThat(lab.get("a.x.test/", "Cookie: a=" + "a".repeat(17_000)).status())
+                .isIn(400, 431);
     }
 
     @Test

@@ -26,6 +26,9 @@ final class RouteFlags {
                 .text("acme-url", "url", "", "Directory of the ACME authority; '' for Let's Encrypt")
                 .text("dashboard-name", "host", "", "Host name of the dashboard: HOST[,tls=internal|secret:NAME]")
                 .list("route-constraint", "Only nodes that match serve routes; replaces the list, '' clears it")
+                .bytes(
+                        "route-max-header-size",
+                        "Accept headers up to this size, such as 64k; 0 for the default of 14 kB")
                 .checked("route-ports", "ports", "80,443", "Ports of all routes: HTTP,HTTPS", RouteFlags::ports)
                 .list(
                         "route-proxy-protocol",
@@ -50,6 +53,8 @@ final class RouteFlags {
         flags.find("acme-root").ifPresent(file -> acme.setRootPem(file.isEmpty() ? "" : PemFile.read(file)));
         flags.find("acme-url").ifPresent(acme::setUrl);
         flags.find("dashboard-name").ifPresent(routes::setDashboard);
+        flags.find("route-max-header-size")
+                .ifPresent(_ -> routes.setMaxHeaderBytes(flags.bytes("route-max-header-size")));
         flags.find("route-ports")
                 .map(RouteFlags::ports)
                 .ifPresent(ports -> routes.setHttpPort(ports.getFirst()).setHttpsPort(ports.getLast()));

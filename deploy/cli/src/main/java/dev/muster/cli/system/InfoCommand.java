@@ -190,6 +190,10 @@ public final class InfoCommand {
         setting(out, "Constraints", String.join(", ", routes.getConstraintsList()));
         setting(out, "Trusted Proxies", String.join(", ", routes.getTrustedProxiesList()));
         setting(out, "PROXY Protocol From", String.join(", ", routes.getProxyProtocolList()));
+        setting(
+                out,
+                "Max Header Size",
+                routes.getMaxHeaderBytes() == 0 ? "" : SizeText.memory(routes.getMaxHeaderBytes()));
         setting(out, "Dashboard Name", routes.getDashboard());
         setting(out, "ACME Email", acme.getEmail());
         setting(out, "ACME URL", acme.getUrl());

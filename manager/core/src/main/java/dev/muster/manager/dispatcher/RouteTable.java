@@ -133,6 +133,7 @@ final class RouteTable {
                         .setHttpsPort(settings.getHttpsPort())
                         .addAllTrustedProxies(settings.getTrustedProxiesList())
                         .addAllProxyProtocol(settings.getProxyProtocolList())
+                        .setMaxHeaderBytes(settings.getMaxHeaderBytes())
                         .setAcmeThumbprint(HostCertificates.issuer(state, HostCertificates.ACME)
                                 .getThumbprint()))
                 .build();

@@ -53,6 +53,9 @@ final class ProxyProblems {
                 if (RouteNodes.settings(state).getProxyProtocolCount() > 0) {
                     add(ALL_HOSTS, "its version of Muster does not know the PROXY protocol: upgrade it", node);
                 }
+                if (RouteNodes.settings(state).getMaxHeaderBytes() > 0) {
+                    add(ALL_HOSTS, "its version of Muster does not know --route-max-header-size: upgrade it", node);
+                }
             }
             proxy.getHostProblemsMap().forEach((host, problem) -> add(host, problem, node));
         }

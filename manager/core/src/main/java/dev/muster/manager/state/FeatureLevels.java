@@ -80,7 +80,7 @@ public final class FeatureLevels {
     /** Tasks that await their node, more steps of operations, deploys, the field for image ids: older nodes know none. */
     public static final int SAFE_DATA = 12;
 
-    /** TLS to the tasks of a route, and the PROXY protocol: an older leader or agent would do without them. */
+    /** TLS to the tasks of a route, the PROXY protocol, large headers: an older leader or agent would do without them. */
     public static final int ROUTE_PROTOCOLS = 12;
 
     private FeatureLevels() {}
@@ -99,7 +99,8 @@ public final class FeatureLevels {
                 || !service.getSpec().getTask().getContainer().getImageId().isEmpty()) {
             return SAFE_DATA;
         }
-        if (change.getObject().getCluster().getSpec().getRoutes().getProxyProtocolCount() > 0) {
+        var routes = change.getObject().getCluster().getSpec().getRoutes();
+        if (routes.getProxyProtocolCount() > 0 || routes.getMaxHeaderBytes() > 0) {
             return ROUTE_PROTOCOLS;
         }
         if (change.getObject().hasSharedImage()

@@ -4,6 +4,7 @@ import dev.muster.api.AcmeSettings;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSettings;
+import dev.muster.api.RouteSyntax;
 import dev.muster.api.ShownText;
 import dev.muster.api.check.ConstraintSyntax;
 import dev.muster.manager.control.request.ControlFailure;
@@ -34,6 +35,9 @@ public final class RouteSettingsCheck {
     /** The settings as they are stored. Throws {@link ControlFailure}. */
     public static RouteSettings checked(ClusterState state, RouteSettings wanted, Instant now) {
         require(wanted.getSerializedSize() <= MAX_BYTES, "the settings of routes may take at most 64 kB");
+        require(
+                RouteSyntax.isHeaderLimit(wanted.getMaxHeaderBytes()),
+                "--route-max-header-size needs a size from 16k to 128k");
         wanted.getConstraintsList()
                 .forEach(constraint -> refuse("--route-constraint", ConstraintSyntax.problem(constraint)));
         try {

@@ -172,6 +172,8 @@ class RouteAdmissionTest {
         Map.of(
                         "two different ports",
                         RouteSettings.newBuilder().setHttpPort(443),
+                        "from 16k to 128k",
+                        RouteSettings.newBuilder().setMaxHeaderBytes(64),
                         "--route-constraint",
                         RouteSettings.newBuilder().addConstraints("edge"),
                         "invalid subnet",

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.host.SizeText;
 import dev.muster.manager.health.Mark;
 import dev.muster.manager.health.RouteHealth;
 import dev.muster.manager.route.HostCertificates;
@@ -107,6 +108,9 @@ public record RoutesView(
                         settings.getConstraintsCount() == 0 ? "all" : String.join(", ", settings.getConstraintsList()))
                 .add("trusted proxies", String.join(", ", settings.getTrustedProxiesList()))
                 .add("PROXY protocol from", String.join(", ", settings.getProxyProtocolList()))
+                .add(
+                        "largest headers",
+                        settings.getMaxHeaderBytes() == 0 ? "" : SizeText.memory(settings.getMaxHeaderBytes()))
                 .add("HAProxy", versions(state))
                 .add("authority", acme.getEmail().isEmpty() ? "none" : authority + ", as " + acme.getEmail())
                 .add("DNS provider", acme.getDnsProvider())
