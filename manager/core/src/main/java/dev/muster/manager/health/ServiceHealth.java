@@ -63,6 +63,8 @@ public record ServiceHealth(
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    public static final String UNMATCHED = "waiting for a matching node";
+
     private static final String IN_PROGRESS = "in progress";
     private static final String FAILED = "failed";
     private static final String FAILING = "failing";
@@ -139,7 +141,7 @@ public record ServiceHealth(
             status = job && !Hooks.isUnfinished(service) ? IN_PROGRESS : activity.get();
         } else if (ended > 0 || desired == 0) {
             mark = Mark.OFF;
-            var idle = Dependencies.matchesNoNode(state, service) ? "waiting for a matching node" : "stopped";
+            var idle = Dependencies.matchesNoNode(state, service) ? UNMATCHED : "stopped";
             status = ended == 0 ? idle : running == 0 ? "finished" : "partly finished";
         } else {
             mark = Mark.OK;

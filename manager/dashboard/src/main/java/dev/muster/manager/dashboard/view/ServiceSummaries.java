@@ -4,6 +4,7 @@ import dev.muster.manager.health.Mark;
 import dev.muster.manager.health.ServiceHealth;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The summaries of one service, and of several. Pure. */
 final class ServiceSummaries {
@@ -40,8 +41,7 @@ final class ServiceSummaries {
             return stopped(all);
         }
         ServiceHealth first = some.getFirst();
-        String statuses = String.join(
-                " or ", some.stream().map(ServiceHealth::status).distinct().toList());
+        String statuses = statuses(some.stream().map(ServiceHealth::status));
         return Optional.of(new Summary(
                 first.mark(),
                 some.size() == 1
@@ -61,12 +61,18 @@ final class ServiceSummaries {
         if (some.isEmpty()) {
             return Optional.empty();
         }
+        String status = statuses(
+                some.stream().map(one -> one.status().equals(ServiceHealth.UNMATCHED) ? one.status() : "stopped"));
         String which =
-                some.size() == 1 ? some.getFirst().name() + " is stopped." : some.size() + " services are stopped.";
+                (some.size() == 1 ? some.getFirst().name() + " is " : some.size() + " services are ") + status + ".";
         return Optional.of(
                 some.size() == all.size()
-                        ? new Summary(Mark.OFF, which, "", "stopped")
+                        ? new Summary(Mark.OFF, which, "", status)
                         : new Summary(Mark.OK, which, "The other services are healthy.", "healthy"));
+    }
+
+    private static String statuses(Stream<String> all) {
+        return String.join(" or ", all.distinct().toList());
     }
 
     private static Summary trouble(ServiceHealth health, String runs, String risk) {

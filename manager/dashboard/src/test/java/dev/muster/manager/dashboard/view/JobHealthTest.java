@@ -9,6 +9,7 @@ import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class JobHealthTest {
@@ -23,7 +24,9 @@ class JobHealthTest {
     void aGlobalServiceThatNoNodeMatchesIsNotCalledStopped() {
         cluster.nodes(1);
         cluster.create(Specs.constrained(Specs.global("job"), "node.labels.gpu==yes"));
-        assertThat(after(1).status()).isEqualTo("waiting for a matching node");
+        assertThat(ServiceSummaries.unsettled(List.of(after(1))))
+                .map(Summary::sentence)
+                .contains("job is waiting for a matching node.");
     }
 
     @Test
