@@ -87,6 +87,10 @@ class RouteCommandsTest {
                 .isEqualTo(message(
                         "http_port: 82 https_port: 445 trusted_proxies: '::1' acme { email: 'me@a.test' }",
                         RouteSettings.class));
+        assertThat(daemon.run("swarm update --route-proxy-protocol 0.0.0.0/0").err())
+                .contains("any client can claim any address");
+        assertThat(daemon.run("swarm update --route-proxy-protocol 10.0.0.0/8").err())
+                .isEmpty();
         assertThat(daemon.run("swarm update --route-ports 80").err()).contains("such as 8080,8443");
     }
 

@@ -69,6 +69,16 @@ final class RouteFlags {
         }
     }
 
+    /** For the flags that believe every client about its address. */
+    static List<String> warnings(Arguments flags) {
+        return Stream.of("route-proxy-protocol", "route-trusted-proxy")
+                .filter(name -> flags.list(name).stream().anyMatch(subnet -> subnet.endsWith("/0")))
+                .map(
+                        name -> "WARNING: with --" + name
+                                + " for all addresses, any client can claim any address, and so pass a route's 'allow'. Give only the load balancer's subnet.")
+                .toList();
+    }
+
     private static List<String> values(Arguments flags, String name) {
         return flags.list(name).stream().filter(value -> !value.isEmpty()).toList();
     }

@@ -60,6 +60,7 @@ final class SwarmUpdate {
         }
         if (RouteFlags.areGiven(flags)) {
             RouteFlags.apply(flags, spec);
+            RouteFlags.warnings(flags).forEach(invocation.console()::warn);
             // An older daemon would accept the settings and ignore them, but it refuses this call.
             RouteCommands.fetch(invocation, List.of());
         }
