@@ -40,10 +40,12 @@ final class BackupLab {
     final Path root;
     final Path directory;
     final StorageLayout layout;
-    final VolumeHolds holds = new VolumeHolds();
+
     /** What was done to containers, in order. */
     final List<String> steps = new CopyOnWriteArrayList<>();
 
+    VolumeHolds holds = new VolumeHolds();
+    Runnable beforeRestic = () -> {};
     Instant now = START;
     String nodeId = "";
     Repository repository;
@@ -100,7 +102,10 @@ final class BackupLab {
                 holds,
                 this::copy,
                 new BeforeCommands(this::exec, commandLimit),
-                _ -> restic(),
+                _ -> {
+                    beforeRestic.run();
+                    return restic();
+                },
                 "node-1",
                 () -> now);
     }

@@ -13,6 +13,9 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeBackup;
 import dev.muster.host.Program;
 import dev.muster.worker.backup.ResticWatch.Limits;
+import dev.muster.worker.event.HostEvents;
+import dev.muster.worker.volume.LocalVolumes;
+import dev.muster.worker.volume.VolumeRequest;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -20,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -262,5 +266,28 @@ class BackupWorksTest {
                 .isTrue();
         assertThat(ResticErrors.onlyVanished(error.replace("NAME", "file"), lab.layout.volume("db")))
                 .isFalse();
+    }
+
+    @Test
+    void theRemovalOfAVolumeWaitsForItsLiveBackup() throws Exception {
+        var volumes = LocalVolumes.open(lab.layout.volumes(), InstantSource.system(), new HostEvents());
+        var content = volumes.create(new VolumeRequest("logs", "", Map.of(), Map.of(), false))
+                .mountpoint();
+        var file = Files.writeString(content.resolve("file"), "line");
+        var removal = Thread.ofPlatform().unstarted(() -> volumes.remove("logs", false));
+        lab.holds = volumes.holds();
+        lab.beforeRestic = () -> {
+            lab.beforeRestic = () -> {};
+            removal.start();
+            await().until(() -> !removal.isAlive() || removal.getState() == Thread.State.TIMED_WAITING);
+        };
+
+        assertThat(lab.backup(volume("logs").setLive(true))
+                        .getBackupsOrThrow("logs")
+                        .getBytes())
+                .isEqualTo(4);
+
+        removal.join();
+        assertThat(file).doesNotExist();
     }
 }

@@ -278,6 +278,27 @@ class LocalVolumesTest {
     }
 
     @Test
+    void aVolumeCanBeRemovedFromAFullDisk() throws Exception {
+        Mounts.mount("tmpfs", temporary, "tmpfs", 0, "nr_inodes=20");
+        try {
+            var full = reopened();
+            var content = full.create(named("db", Map.of())).mountpoint();
+            assertThatThrownBy(() -> {
+                        for (int i = 0; i < 20; i++) {
+                            Files.createFile(content.resolve("f" + i));
+                        }
+                    })
+                    .hasMessageContaining("No space left");
+
+            full.remove("db", false);
+
+            assertThat(content).doesNotExist();
+        } finally {
+            Mounts.unmount(temporary);
+        }
+    }
+
+    @Test
     void aBindGetsItsRestrictionsAndItsPropagationAndLeavesItsSourceMounted() throws Exception {
         var source = Files.createDirectory(temporary.resolve("source"));
         Mounts.mount("tmpfs", source, "tmpfs", Mounts.NO_SUID, "");

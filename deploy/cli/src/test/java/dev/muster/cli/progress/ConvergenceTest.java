@@ -3,6 +3,7 @@ package dev.muster.cli.progress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Duration;
+import dev.muster.api.GlobalJobMode;
 import dev.muster.api.GlobalMode;
 import dev.muster.api.JobStatus;
 import dev.muster.api.ReplicatedJobMode;
@@ -223,6 +224,16 @@ class ConvergenceTest {
         assertThat(observe(with(global.build(), UpdateStatus.State.COMPLETED, ""), 200, first)
                         .end())
                 .contains(new End.Done(""));
+    }
+
+    @Test
+    void aGlobalJobThatNoNodeMatchesIsNotCompleteAndSaysWhy() {
+        var job = Service.newBuilder()
+                .setSpec(ServiceSpec.newBuilder().setGlobalJob(GlobalJobMode.getDefaultInstance()))
+                .build();
+        var view = convergence.observe(new Snapshot(job, List.of(), NODES, true), 0);
+        assertThat(view.end()).isEmpty();
+        assertThat(text(view)).isEqualTo("job progress: waiting for a node that meets its constraints");
     }
 
     @Test
