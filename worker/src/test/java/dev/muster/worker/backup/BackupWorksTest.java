@@ -282,12 +282,11 @@ class BackupWorksTest {
             await().until(() -> !removal.isAlive() || removal.getState() == Thread.State.TIMED_WAITING);
         };
 
-        assertThat(lab.backup(volume("logs").setLive(true))
-                        .getBackupsOrThrow("logs")
-                        .getBytes())
-                .isEqualTo(4);
+        lab.backup(volume("logs").setLive(true));
 
         removal.join();
         assertThat(file).doesNotExist();
+        lab.fetch(volume("copy").setSeries("logs"), Optional.empty());
+        assertThat(fetched("copy")).hasContent("line");
     }
 }
