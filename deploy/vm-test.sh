@@ -6,7 +6,7 @@
 #       --arch     default: this machine's. arm64 is always emulated, and has a shorter test, without upgrade, restart and reboot
 #       --package  the package to test; default: built from this tree
 #       --from     the package of an earlier version to upgrade from; default: the same package with a lower version
-# Takes about an hour without KVM, and far more if the host is busy. The machine's disk stays in $MUSTER_VMS, default /var/cache/muster-vms, for the next time.
+# Takes about 35 minutes without KVM, and far more if the host is busy. The machine's disk stays in $MUSTER_VMS, default /var/cache/muster-vms, for the next time.
 # With MUSTER_KEEP_CLUSTER=1 the machine keeps running until Ctrl-C, for inspection, also when something has failed.
 
 # shellcheck disable=SC2034 # the sourced scripts use some of these variables
