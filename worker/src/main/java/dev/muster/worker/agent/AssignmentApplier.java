@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -227,6 +228,9 @@ final class AssignmentApplier implements AutoCloseable {
         var routes = adoptedRoutes.or(now.set()::routes);
         try {
             journal(now);
+            if (now.whole() && routes.isPresent()) {
+                redirectRequests(now.set(), routes, settings);
+            }
             handOver(now.set(), logDriver);
             cleanUpDue |= now.whole();
             open(settings);
@@ -248,6 +252,20 @@ final class AssignmentApplier implements AutoCloseable {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    /** Managers may have told tasks to stop without waiting for this node. Its proxy must leave them first. */
+    private void redirectRequests(AssignmentSet set, Optional<Routes> routes, Optional<NetworkSettings> settings)
+            throws InterruptedException {
+        try {
+            open(settings);
+            program(set);
+        } catch (RuntimeException e) {
+            LOG.log(Level.DEBUG, "the networks are tried again after the tasks: {0}", e.getMessage());
+        }
+        var done = new CountDownLatch(1);
+        proxy.assign(routes, set::tables, done::countDown);
+        done.await();
     }
 
     /** Schedules a retry, unless a newer target has arrived meanwhile. */

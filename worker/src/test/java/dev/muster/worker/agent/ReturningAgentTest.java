@@ -1,10 +1,14 @@
 package dev.muster.worker.agent;
 
 import static dev.muster.worker.agent.AgentLab.awaitSession;
+import static dev.muster.worker.agent.AgentLab.awaitState;
 import static dev.muster.worker.agent.AgentLab.complete;
 import static dev.muster.worker.agent.AgentLab.endpoint;
 import static dev.muster.worker.agent.AgentLab.generation;
 import static dev.muster.worker.agent.AgentLab.network;
+import static dev.muster.worker.agent.AgentLab.revision;
+import static dev.muster.worker.agent.AgentLab.task;
+import static dev.muster.worker.agent.AgentLab.web;
 import static dev.muster.worker.task.TaskLab.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,12 +17,14 @@ import dev.muster.api.AssignmentChange;
 import dev.muster.api.KeptTable;
 import dev.muster.api.NetworkEndpoint;
 import dev.muster.api.ProxyStatus;
+import dev.muster.api.TaskState;
 import dev.muster.api.table.KnownTables;
 import dev.muster.api.table.TablePart;
 import dev.muster.worker.route.ProxyLab;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,13 +85,9 @@ class ReturningAgentTest {
 
     @Test
     void routesOutliveTheDaemonUntilManagersSendASetWithoutThem() {
-        var settings = AssignmentChange.newBuilder();
-        settings.getSetBuilder()
-                .getProxyBuilder()
-                .setHttpPort(ProxyLab.freePort())
-                .setHttpsPort(ProxyLab.freePort());
+
         try {
-            manager.assign(complete(1, 2, network("net1"), settings.build()).build());
+            manager.assign(complete(1, 2, network("net1"), proxy()).build());
             awaitInForce(1, 2);
             await(
                     "the proxy's status",
@@ -107,6 +109,33 @@ class ReturningAgentTest {
             awaitSession(manager);
             manager.assign(complete(2, 1, network("net1")).build());
             await("the proxy's end", () -> !Files.exists(directory.resolve("proxy")));
+        } finally {
+            node.lab.services.proxy().remove();
+        }
+    }
+
+    @Test
+    void aTaskThatWasGivenUpStopsOnlyAfterTheRoutesHaveLeftIt() {
+        var proxy = proxy();
+        try {
+            manager.assign(complete(1, 2, network("net1"), NINE, proxy, task(web(1)), revision(web(1)))
+                    .build());
+            awaitState(manager, 1, TaskState.TASK_RUNNING);
+            awaitInForce(1, 2);
+            comeBack();
+            var wanted = new CopyOnWriteArrayList<TaskState>();
+            node.lab.network.afterProgram(() -> node.agent
+                    .controllers()
+                    .tasks()
+                    .forEach(one -> wanted.add(one.task().getDesiredState())));
+            var stop = task(web(1)).toBuilder();
+            stop.getSetBuilder().getTaskBuilder().setDesiredState(TaskState.TASK_SHUTDOWN);
+
+            manager.assign(complete(2, 1, network("net1"), proxy, stop.build(), revision(web(1)))
+                    .build());
+
+            awaitState(manager, 1, TaskState.TASK_SHUTDOWN);
+            assertThat(wanted).startsWith(TaskState.TASK_RUNNING);
         } finally {
             node.lab.services.proxy().remove();
         }
@@ -136,6 +165,15 @@ class ReturningAgentTest {
         assertThat(manager.known.getLast()).isEmpty();
         assertThat(manager.acknowledged).doesNotContain(generation(2, 1));
         assertThat(endpoints()).extracting(NetworkEndpoint::getTaskId).containsExactly("t9");
+    }
+
+    private static AssignmentChange proxy() {
+        var settings = AssignmentChange.newBuilder();
+        settings.getSetBuilder()
+                .getProxyBuilder()
+                .setHttpPort(ProxyLab.freePort())
+                .setHttpsPort(ProxyLab.freePort());
+        return settings.build();
     }
 
     private void comeBack() {

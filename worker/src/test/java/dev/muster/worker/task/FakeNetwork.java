@@ -27,6 +27,7 @@ import java.util.function.BiConsumer;
 public final class FakeNetwork implements SandboxNetwork {
     private final Map<String, SandboxSpec> attached = new ConcurrentHashMap<>();
     private final List<OverlayTables> programmed = new CopyOnWriteArrayList<>();
+    private volatile Runnable afterProgram = () -> {};
     private volatile Optional<OverlayException> refusal = Optional.empty();
     private volatile Set<Integer> reserved = Set.of();
     private volatile Set<InetSocketAddress> closed = Set.of();
@@ -70,12 +71,17 @@ public final class FakeNetwork implements SandboxNetwork {
         return new HostRoutes(List.of());
     }
 
+    public void afterProgram(Runnable step) {
+        afterProgram = step;
+    }
+
     @Override
     public void program(OverlayTables tables) {
         refusal.ifPresent(failure -> {
             throw failure;
         });
         programmed.add(tables);
+        afterProgram.run();
     }
 
     @Override
