@@ -97,12 +97,9 @@ public final class BackupWorks {
     }
 
     void backup(StorageWork work, StorageReport.Builder report) throws IOException, InterruptedException {
-        var live = work.getVolumesList().stream()
-                .filter(WorkVolume::getLive)
-                .map(WorkVolume::getName)
-                .toList();
-        // What is left of a volume during its removal would become the newest backup.
-        try (var _ = holds.read(live)) {
+        // A removal would make the backup fail, or leave only a part of the volume for it.
+        try (var _ = holds.read(
+                work.getVolumesList().stream().map(WorkVolume::getName).toList())) {
             store(work, report);
         }
     }

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class BackupWorksTest {
@@ -268,8 +270,9 @@ class BackupWorksTest {
                 .isFalse();
     }
 
-    @Test
-    void theRemovalOfAVolumeWaitsForItsLiveBackup() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRemovalOfAVolumeWaitsForItsBackup(boolean live) throws Exception {
         var volumes = LocalVolumes.open(lab.layout.volumes(), InstantSource.system(), new HostEvents());
         var content = volumes.create(new VolumeRequest("logs", "", Map.of(), Map.of(), false))
                 .mountpoint();
@@ -282,7 +285,7 @@ class BackupWorksTest {
             await().until(() -> !removal.isAlive() || removal.getState() == Thread.State.TIMED_WAITING);
         };
 
-        lab.backup(volume("logs").setLive(true));
+        lab.backup(volume("logs").setLive(live));
 
         removal.join();
         assertThat(file).doesNotExist();
