@@ -113,7 +113,7 @@ public record ServiceHealth(
         long running = counts.getRunning() + counts.getCompleted();
         long ended = job ? 0 : SlotHealth.of(slots, Kind.ENDED).count();
         long desired = Mode.of(service).perNode()
-                ? Math.max(counts.getDesired(), slots.size())
+                ? Math.max(counts.getDesired() + counts.getCompleted(), slots.size())
                 : Replicas.slots(service.getSpec());
         var starting = SlotHealth.of(slots, Kind.STARTING).min(Comparator.comparing(SlotHealth::lateAt));
         boolean missing = running + ended < desired;

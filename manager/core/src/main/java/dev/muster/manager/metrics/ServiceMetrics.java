@@ -97,7 +97,7 @@ public final class ServiceMetrics {
             long total = Replicas.totalCompletions(spec.getReplicatedJob());
             return Math.min(desired, Math.max(0, total - counts.getCompleted()));
         }
-        return spec.hasGlobalJob() ? Math.max(0, desired - counts.getCompleted()) : desired;
+        return desired;
     }
 
     private void addWaiting(ClusterState state, Families to) {

@@ -11,7 +11,7 @@ import dev.muster.api.TaskStates;
 public final class Counts {
     private Counts() {}
 
-    /** Tasks that are told to stop are not counted as running, though they may still run. */
+    /** Tasks that are told to stop are not counted as running, though they may still run. A global job desires only the tasks that have yet to complete. */
     public static ServiceCounts of(ClusterState state, Service service) {
         var spec = service.getSpec();
         if (Replicas.isReplicated(spec)) {
@@ -31,12 +31,13 @@ public final class Counts {
                 if (isJob && task.getJobIteration() != service.getJobStatus().getIteration()) {
                     continue;
                 }
-                var active = TaskStates.active(task);
+                var complete = task.getStatus().getState() == TaskState.TASK_COMPLETE;
+
                 if (TaskStates.runs(task)) {
                     running++;
                 }
-                slotIsWanted |= active || (isJob && task.getStatus().getState() == TaskState.TASK_COMPLETE);
-                if (task.getStatus().getState() == TaskState.TASK_COMPLETE) {
+                slotIsWanted |= TaskStates.active(task) && !(isJob && complete);
+                if (complete) {
                     completed++;
                 }
             }

@@ -2,12 +2,15 @@ package dev.muster.manager.dashboard.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.GlobalJobMode;
+import dev.muster.api.ServiceCounts;
 import dev.muster.api.TaskState;
 import dev.muster.manager.health.Mark;
 import dev.muster.manager.health.ServiceHealth;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
+import dev.muster.manager.state.Counts;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,6 +30,21 @@ class JobHealthTest {
         assertThat(ServiceSummaries.unsettled(List.of(after(1))))
                 .map(Summary::sentence)
                 .contains("job is waiting for a matching node.");
+    }
+
+    @Test
+    void aGlobalJobDesiresOnlyTheTasksThatHaveNotCompleted() {
+        cluster.nodes(2);
+        cluster.agents().image("v1", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(90), TaskState.TASK_COMPLETE));
+        cluster.create(Specs.global("job").setGlobalJob(GlobalJobMode.getDefaultInstance()));
+        assertThat(after(1).desired()).isEqualTo(2);
+        assertThat(Counts.of(cluster.state(), cluster.service("job")).getDesired())
+                .isEqualTo(2);
+        assertThat(after(1))
+                .extracting(ServiceHealth::status, ServiceHealth::desired)
+                .containsExactly("complete", 2L);
+        assertThat(Counts.of(cluster.state(), cluster.service("job")))
+                .isEqualTo(ServiceCounts.newBuilder().setCompleted(2).build());
     }
 
     @Test
