@@ -25,7 +25,9 @@ final class ServiceSummaries {
                         Mark.OFF,
                         is,
                         health.desired() == 0
-                                ? "No task is desired."
+                                ? health.status().equals(ServiceHealth.UNMATCHED)
+                                        ? "No node meets its constraints."
+                                        : "No task is desired."
                                 : others(health) + " Tasks that end are not started again.",
                         runs);
             case OK -> new Summary(Mark.OK, is, health.status().equals("healthy") ? others(health) : "", health.name());
