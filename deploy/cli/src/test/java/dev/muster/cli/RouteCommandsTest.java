@@ -82,15 +82,18 @@ class RouteCommandsTest {
     @Test
     void updateReplacesClearsAndKeepsSettings() {
         daemon.on(ControlCalls.getCluster(), message(CLUSTER, GetClusterResponse.class));
-        daemon.run("swarm update --route-ports 82,445 --acme-root= --route-constraint= --route-trusted-proxy ::1");
+        daemon.run(
+                "swarm update --route-max-header-size 64k --route-ports 82,445 --acme-root= --route-constraint= --route-trusted-proxy ::1");
         assertThat(daemon.sent(ControlCalls.updateCluster()).getSpec().getRoutes())
                 .isEqualTo(message(
-                        "http_port: 82 https_port: 445 trusted_proxies: '::1' acme { email: 'me@a.test' }",
+                        "max_header_bytes: 65536 http_port: 82 https_port: 445 trusted_proxies: '::1' acme { email: 'me@a.test' }",
                         RouteSettings.class));
         assertThat(daemon.run("swarm update --route-proxy-protocol 0.0.0.0/0").err())
                 .contains("any client can claim any address");
         assertThat(daemon.run("swarm update --route-proxy-protocol 10.0.0.0/8").err())
                 .isEmpty();
+        assertThat(daemon.run("swarm update --route-max-header-size=").err()).isEmpty();
+        assertThat(daemon.run("swarm update --help").out()).contains("\nOptions:\n", "\nRoutes:\n");
         assertThat(daemon.run("swarm update --route-ports 80").err()).contains("such as 8080,8443");
     }
 

@@ -60,8 +60,10 @@ final class Help {
         }
         StringBuilder text = new StringBuilder(text(spec));
         if (grouped) {
-            sections.forEach((title, part) ->
-                    text.append('\n').append(title).append(":\n").append(optionList(part)));
+            sections.forEach((title, part) -> text.append('\n')
+                    .append(title.isEmpty() ? "Options" : title)
+                    .append(":\n")
+                    .append(optionList(part)));
         }
         return text.append(exitCodes(command)).append(examples(path)).toString();
     }

@@ -3,6 +3,7 @@ package dev.muster.cli.swarm;
 import dev.muster.api.ClusterSpec;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
+import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,9 +27,12 @@ final class RouteFlags {
                 .text("acme-url", "url", "", "Directory of the ACME authority; '' for Let's Encrypt")
                 .text("dashboard-name", "host", "", "Host name of the dashboard: HOST[,tls=internal|secret:NAME]")
                 .list("route-constraint", "Only nodes that match serve routes; replaces the list, '' clears it")
-                .bytes(
+                .checked(
                         "route-max-header-size",
-                        "Accept headers up to this size, such as 64k; 0 for the default of 14 kB")
+                        "bytes",
+                        "",
+                        "Accept larger headers, from 16k to 128k; '' for the default of 14 kB",
+                        RouteFlags::size)
                 .checked("route-ports", "ports", "80,443", "Ports of all routes: HTTP,HTTPS", RouteFlags::ports)
                 .list(
                         "route-proxy-protocol",
@@ -53,8 +57,7 @@ final class RouteFlags {
         flags.find("acme-root").ifPresent(file -> acme.setRootPem(file.isEmpty() ? "" : PemFile.read(file)));
         flags.find("acme-url").ifPresent(acme::setUrl);
         flags.find("dashboard-name").ifPresent(routes::setDashboard);
-        flags.find("route-max-header-size")
-                .ifPresent(_ -> routes.setMaxHeaderBytes(flags.bytes("route-max-header-size")));
+        flags.find("route-max-header-size").map(RouteFlags::size).ifPresent(routes::setMaxHeaderBytes);
         flags.find("route-ports")
                 .map(RouteFlags::ports)
                 .ifPresent(ports -> routes.setHttpPort(ports.getFirst()).setHttpsPort(ports.getLast()));
@@ -81,6 +84,10 @@ final class RouteFlags {
 
     private static List<String> values(Arguments flags, String name) {
         return flags.list(name).stream().filter(value -> !value.isEmpty()).toList();
+    }
+
+    private static long size(String text) {
+        return text.isEmpty() ? 0 : ByteSize.parse(text);
     }
 
     private static List<Integer> ports(String text) {
