@@ -22,7 +22,7 @@ class RouteCommandsTest {
     private static final String ROUTED =
             "{ id: 'i' spec { annotations { name: 'web' labels { key: 'muster.route' value: 'a.test' } } } }";
     private static final String CLUSTER = """
-        cluster { id: 'c' spec { routes {
+        cluster { id: 'c' feature_level: 12 spec { routes {
           http_port: 81 https_port: 444 constraints: 'node.role==worker' trusted_proxies: '10.0.0.0/8'
           acme { email: 'me@a.test' root_pem: 'R' }
         } } }
@@ -89,12 +89,21 @@ class RouteCommandsTest {
                         "max_header_bytes: 65536 http_port: 82 https_port: 445 trusted_proxies: '::1' acme { email: 'me@a.test' }",
                         RouteSettings.class));
         assertThat(daemon.run("swarm update --route-proxy-protocol 0.0.0.0/0").err())
-                .contains("any client can claim any address");
+                .contains("any client can fake its address");
         assertThat(daemon.run("swarm update --route-proxy-protocol 10.0.0.0/8").err())
                 .isEmpty();
         assertThat(daemon.run("swarm update --route-max-header-size=").err()).isEmpty();
         assertThat(daemon.run("swarm update --help").out()).contains("\nOptions:\n", "\nRoutes:\n");
         assertThat(daemon.run("swarm update --route-ports 80").err()).contains("such as 8080,8443");
+    }
+
+    @Test
+    void settingsThatOlderManagersWouldIgnoreAreRefused() {
+        daemon.on(ControlCalls.getCluster(), message("cluster { feature_level: 11 }", GetClusterResponse.class));
+        for (var flag :
+                new String[] {"--acme-eab-secret s", "--route-max-header-size 64k", "--route-proxy-protocol ::1"}) {
+            assertThat(daemon.run("swarm update " + flag).err()).contains("needs feature level 12");
+        }
     }
 
     @Test

@@ -200,7 +200,7 @@ final class SampleCluster {
                 GetClusterResponse.class)
                 .toBuilder();
         cluster.getClusterBuilder()
-                .setFeatureLevel(10)
+                .setFeatureLevel(12)
                 .getRootCaBuilder()
                 .setCertificatePem(ByteString.copyFromUtf8(ROOT));
         daemon

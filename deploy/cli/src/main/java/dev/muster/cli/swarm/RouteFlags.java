@@ -72,13 +72,13 @@ final class RouteFlags {
         }
     }
 
-    /** For the flags that believe every client about its address. */
+    /** One warning for each flag that trusts all addresses. */
     static List<String> warnings(Arguments flags) {
         return Stream.of("route-proxy-protocol", "route-trusted-proxy")
                 .filter(name -> flags.list(name).stream().anyMatch(subnet -> subnet.endsWith("/0")))
                 .map(
                         name -> "WARNING: with --" + name
-                                + " for all addresses, any client can claim any address, and so pass a route's 'allow'. Give only the load balancer's subnet.")
+                                + " for all addresses, any client can fake its address and bypass a route's 'allow' option. Use only the subnet of your load balancer.")
                 .toList();
     }
 

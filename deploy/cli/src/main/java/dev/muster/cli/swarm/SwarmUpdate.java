@@ -11,12 +11,14 @@ import dev.muster.cli.flag.Flags;
 import dev.muster.cli.route.RouteCommands;
 import dev.muster.cli.route.RouteNotes;
 import java.util.List;
+import java.util.Map;
 
 /** {@code swarm update}: changes the given settings and keeps the others. */
 final class SwarmUpdate {
 
-    /** An older daemon would accept the setting and ignore it. */
-    private static final int NOTIFY_LEVEL = 10;
+    /** The feature levels of the settings that an older daemon would accept and ignore. */
+    private static final Map<String, Integer> LEVELS =
+            Map.of("notify", 10, "acme-eab-secret", 12, "route-max-header-size", 12, "route-proxy-protocol", 12);
 
     private SwarmUpdate() {}
 
@@ -55,9 +57,12 @@ final class SwarmUpdate {
         ClusterFlags.apply(flags, spec);
         ExternalCaFlag.apply(flags, spec, "");
         flags.find("notify").ifPresent(spec::setNotifySecret);
-        if (flags.has("notify") && cluster.getFeatureLevel() < NOTIFY_LEVEL) {
-            throw new CommandFailure("--notify needs feature level " + NOTIFY_LEVEL + ": upgrade all managers first");
-        }
+        LEVELS.forEach((flag, level) -> {
+            if (flags.has(flag) && cluster.getFeatureLevel() < level) {
+                throw new CommandFailure(
+                        "--" + flag + " needs feature level " + level + ": upgrade all managers first");
+            }
+        });
         if (RouteFlags.areGiven(flags)) {
             RouteFlags.apply(flags, spec);
             RouteFlags.warnings(flags).forEach(invocation.console()::warn);
