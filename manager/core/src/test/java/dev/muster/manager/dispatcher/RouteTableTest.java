@@ -80,6 +80,16 @@ class RouteTableTest {
     }
 
     @Test
+    void nodesGetTheLimitForHeaders() {
+        var _ = sent(() -> routes.settings(RouteSettings.newBuilder().setMaxHeaderBytes(65_536)));
+        var before = table.forNode(cluster.state(), ControlFixture.WORKER);
+        var _ = sent(() -> routes.put("web", "a.test"));
+
+        assertThat(table.changesSince(before))
+                .anyMatch(change -> change.getSet().getProxy().getMaxHeaderBytes() == 65_536);
+    }
+
+    @Test
     void theDashboardsNameWaitsForItsPort() {
         assertThat(sent(() -> routes.settings(RouteSettings.newBuilder().setDashboard("d.test"))))
                 .containsExactly("+");

@@ -78,6 +78,8 @@ class RoutesTest {
         expect(true);
         routes.settings(RouteSettings.newBuilder().addProxyProtocol("10.0.0.9"));
         expect(false, "w1: its version of Muster does not know the PROXY protocol: upgrade it");
+        routes.settings(RouteSettings.newBuilder().setMaxHeaderBytes(65_536));
+        expect(false, "w1: its version of Muster does not know --route-max-header-size: upgrade it");
     }
 
     @Test
