@@ -20,18 +20,18 @@ final class ServiceSummaries {
         return switch (health.mark()) {
             case BAD, WARN -> trouble(health, runs, risk);
             case RUN -> new Summary(Mark.RUN, is, others(health), runs);
-            case OFF, NEUTRAL ->
-                new Summary(
-                        Mark.OFF,
-                        is,
-                        health.desired() == 0
-                                ? health.status().equals(ServiceHealth.UNMATCHED)
-                                        ? "No node meets its constraints."
-                                        : "No task is desired."
-                                : others(health) + " Tasks that end are not started again.",
-                        runs);
+            case OFF, NEUTRAL -> new Summary(Mark.OFF, is, whyIdle(health), runs);
             case OK -> new Summary(Mark.OK, is, health.status().equals("healthy") ? others(health) : "", health.name());
         };
+    }
+
+    private static String whyIdle(ServiceHealth health) {
+        if (health.desired() > 0) {
+            return others(health) + " Tasks that end are not started again.";
+        }
+        return health.status().equals(ServiceHealth.UNMATCHED)
+                ? "No node meets its constraints."
+                : "No task is desired.";
     }
 
     /** The summary of services of which none is in trouble; empty if all are healthy. */
