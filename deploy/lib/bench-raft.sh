@@ -33,7 +33,7 @@ log_writers() {
     scratch=$(mktemp -d "$dir/raft.XXXX")
     "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC \
         -cp "$tree/manager/core/target/test-classes:$(cat "$classpath")" \
-        dev.muster.manager.raft.RaftBench "$scratch" "$writes" 2>"$scratch.log" || die "the bench failed: $(tail -5 "$scratch.log")"
+        dev.muster.manager.consensus.raft.RaftBench "$scratch" "$writes" 2>"$scratch.log" || die "the bench failed: $(tail -5 "$scratch.log")"
     rm -rf "$scratch" "$scratch.log"
 }
 

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.CopiesView
-@import dev.muster.manager.health.Mark
+@import dev.muster.manager.monitoring.health.Mark
 @param CopiesView copies
 <section class="section">
   @template.heading(title = "Newest copies", note = "With a host, or with all hosts, you would lose what is newer.")

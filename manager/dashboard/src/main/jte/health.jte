@@ -1,6 +1,6 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.HealthView
-@import dev.muster.manager.health.Mark
+@import dev.muster.manager.monitoring.health.Mark
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param HealthView view

@@ -1,4 +1,4 @@
-@import dev.muster.manager.health.RouteHealth
+@import dev.muster.manager.monitoring.health.RouteHealth
 @import java.util.List
 @param List<RouteHealth> routes
 @param boolean withService = true

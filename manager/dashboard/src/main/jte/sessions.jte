@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.SessionList
-@import dev.muster.manager.login.SessionLists
+@import dev.muster.manager.security.login.SessionLists
 @param SessionList list
 @param String path
 @param boolean named = false

@@ -1,4 +1,4 @@
-@import dev.muster.manager.health.Mark
+@import dev.muster.manager.monitoring.health.Mark
 @param Mark mark
 @param String text
 <i class="mark ${mark.css()}"></i><span>${text}</span>

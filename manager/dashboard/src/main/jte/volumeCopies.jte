@@ -1,4 +1,4 @@
-@import dev.muster.manager.health.Mark
+@import dev.muster.manager.monitoring.health.Mark
 @import dev.muster.manager.dashboard.view.VolumeCopies
 @param VolumeCopies copies
 @param String name

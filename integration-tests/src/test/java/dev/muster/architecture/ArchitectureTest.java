@@ -50,18 +50,18 @@ class ArchitectureTest {
                 "dev.muster.stack",
                 "dev.muster.net",
                 "dev.muster.manager.state",
-                "dev.muster.manager.raft",
+                "dev.muster.manager.consensus.raft",
                 "dev.muster.manager.assembly",
-                "dev.muster.manager.recovery",
+                "dev.muster.manager.assembly.recovery",
                 "dev.muster.manager.loop",
                 "dev.muster.manager.orchestrator",
                 "dev.muster.manager.allocator",
                 "dev.muster.manager.scheduler",
-                "dev.muster.manager.dispatcher",
+                "dev.muster.manager.node.dispatcher",
                 "dev.muster.manager.control",
-                "dev.muster.manager.ca",
-                "dev.muster.manager.logs",
-                "dev.muster.manager.gate",
+                "dev.muster.manager.security.ca",
+                "dev.muster.manager.node.logs",
+                "dev.muster.manager.control.gate",
                 "dev.muster.manager.dashboard",
                 "dev.muster.docker.cluster",
                 "dev.muster.worker.agent",
@@ -215,15 +215,15 @@ class ArchitectureTest {
         forbid(
                 "dev.muster.manager.state..",
                 "dev.muster.manager.loop..",
-                "dev.muster.manager.raft..",
+                "dev.muster.manager.consensus.raft..",
                 "dev.muster.manager.orchestrator..",
                 "dev.muster.manager.allocator..",
                 "dev.muster.manager.scheduler..",
-                "dev.muster.manager.dispatcher..",
+                "dev.muster.manager.node.dispatcher..",
                 "dev.muster.manager.control..",
-                "dev.muster.manager.ca..",
-                "dev.muster.manager.logs..",
-                "dev.muster.manager.gate..");
+                "dev.muster.manager.security.ca..",
+                "dev.muster.manager.node.logs..",
+                "dev.muster.manager.control.gate..");
     }
 
     @Test
@@ -236,7 +236,7 @@ class ArchitectureTest {
                     forbid("dev.muster.manager." + one + "..", "dev.muster.manager." + other + "..");
                 }
             }
-            forbid("dev.muster.manager." + one + "..", "dev.muster.manager.raft..", "org.apache.ratis..");
+            forbid("dev.muster.manager." + one + "..", "dev.muster.manager.consensus.raft..", "org.apache.ratis..");
         }
     }
 
@@ -256,11 +256,11 @@ class ArchitectureTest {
                 .resideOutsideOfPackages(
                         "dev.muster.manager",
                         "dev.muster.manager.assembly..",
-                        "dev.muster.manager.recovery..",
-                        "dev.muster.manager.raft..")
+                        "dev.muster.manager.assembly.recovery..",
+                        "dev.muster.manager.consensus.raft..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("dev.muster.manager.raft..")
+                .resideInAPackage("dev.muster.manager.consensus.raft..")
                 .check(classes);
     }
 
@@ -280,7 +280,7 @@ class ArchitectureTest {
 
     @Test
     void theWorkAroundsForRatisDoNotSeeTheRestOfRaft() {
-        forbid("dev.muster.manager.raft.*..", "dev.muster.manager.raft");
+        forbid("dev.muster.manager.consensus.raft.*..", "dev.muster.manager.consensus.raft");
     }
 
     @Test

@@ -15,8 +15,8 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Route;
 import dev.muster.http.Router;
-import dev.muster.manager.gate.Calls;
-import dev.muster.manager.gate.Gate;
+import dev.muster.manager.control.gate.Calls;
+import dev.muster.manager.control.gate.Gate;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
@@ -118,7 +118,7 @@ class EveryRouteTest {
     void noClassWithRoutesIsLeftOut() {
         assertThat(new ClassFileImporter()
                                 .withImportOption(new ImportOption.DoNotIncludeTests())
-                                .importPackages("dev.muster.docker", "dev.muster.manager.gate")
+                                .importPackages("dev.muster.docker", "dev.muster.manager.control.gate")
                                 .stream()
                                 .filter(type -> type.tryGetMethod("addTo", Router.class)
                                         .filter(method -> Modifier.isPublic(

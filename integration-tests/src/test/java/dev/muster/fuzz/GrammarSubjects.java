@@ -21,7 +21,7 @@ import dev.muster.cli.value.MountOption;
 import dev.muster.cli.value.NetworkOption;
 import dev.muster.cli.value.PublishOption;
 import dev.muster.host.DurationText;
-import dev.muster.manager.placement.Constraint;
+import dev.muster.manager.service.placement.Constraint;
 import dev.muster.pki.JoinToken;
 import dev.muster.pki.ManagerAddress;
 import dev.muster.pki.UnlockKey;

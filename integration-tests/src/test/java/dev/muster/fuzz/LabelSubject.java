@@ -3,7 +3,7 @@ package dev.muster.fuzz;
 import dev.muster.api.CsiLabel;
 import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
-import dev.muster.manager.schedule.Schedule;
+import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.storage.VolumePolicies;
 import dev.muster.stack.label.ReleaseLabels;
 import dev.muster.stack.label.RouteLabels;

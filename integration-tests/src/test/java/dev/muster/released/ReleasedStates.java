@@ -17,7 +17,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.VolumeBackup;
-import dev.muster.manager.login.Passwords;
+import dev.muster.manager.security.login.Passwords;
 import dev.muster.manager.state.ClusterState;
 import java.security.SecureRandom;
 import java.time.Instant;

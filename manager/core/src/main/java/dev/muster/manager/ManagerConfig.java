@@ -1,7 +1,7 @@
 package dev.muster.manager;
 
-import dev.muster.manager.raft.RaftConfig;
-import dev.muster.manager.raft.RaftTimings;
+import dev.muster.manager.consensus.raft.RaftConfig;
+import dev.muster.manager.consensus.raft.RaftTimings;
 import dev.muster.manager.state.ClusterReducer;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

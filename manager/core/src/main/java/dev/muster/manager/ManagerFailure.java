@@ -1,6 +1,6 @@
 package dev.muster.manager;
 
-import dev.muster.manager.raft.RaftException;
+import dev.muster.manager.consensus.raft.RaftException;
 
 /** The manager half of this node cannot start or go on, or a cluster could not be made. The message is for the user. */
 public final class ManagerFailure extends RuntimeException {

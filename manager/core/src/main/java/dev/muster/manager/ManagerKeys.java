@@ -1,8 +1,8 @@
 package dev.muster.manager;
 
-import dev.muster.manager.raft.KeyRing;
-import dev.muster.manager.raft.LockedException;
-import dev.muster.manager.raft.RaftException;
+import dev.muster.manager.consensus.raft.KeyRing;
+import dev.muster.manager.consensus.raft.LockedException;
+import dev.muster.manager.consensus.raft.RaftException;
 import dev.muster.pki.UnlockKey;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.Timestamps;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.gate.Calls;
+import dev.muster.manager.control.gate.Calls;
 import java.io.IOException;
 
 /** The output of services and tasks, from all nodes. */

@@ -23,7 +23,7 @@ import dev.muster.docker.form.ServiceForms;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.WarningLog;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.gate.Calls;
+import dev.muster.manager.control.gate.Calls;
 import dev.muster.rpc.Rule;
 import java.util.HashSet;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
 import dev.muster.http.Route;
 import dev.muster.http.Router;
-import dev.muster.manager.gate.Gate;
+import dev.muster.manager.control.gate.Gate;
 import dev.muster.net.OverlayException;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Recorded;

@@ -21,7 +21,7 @@ import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.http.RpcRoutes;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.gate.Calls;
+import dev.muster.manager.control.gate.Calls;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;

@@ -6,7 +6,7 @@ import dev.muster.api.Durations;
 import dev.muster.api.ExternalCa;
 import dev.muster.api.NodeSpec;
 import dev.muster.api.SecretSpec;
-import dev.muster.manager.settings.ClusterSettings;
+import dev.muster.manager.state.settings.ClusterSettings;
 
 /** The forms of the specs of clusters, nodes, networks, secrets and configs. */
 public final class ClusterForms {

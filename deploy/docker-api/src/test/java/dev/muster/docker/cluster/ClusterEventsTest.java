@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Cluster;
 import dev.muster.api.Secret;
 import dev.muster.api.ServiceSpec;
-import dev.muster.manager.revision.SpecChange;
+import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;

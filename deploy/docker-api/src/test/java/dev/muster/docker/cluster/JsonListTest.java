@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.control.gate.AskedExchange;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;

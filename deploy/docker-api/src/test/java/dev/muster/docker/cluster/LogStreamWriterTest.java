@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.LogStream;
 import dev.muster.api.ServiceLogsResponse;
 import dev.muster.docker.request.DockerRequest;
-import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.control.gate.AskedExchange;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
-import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;

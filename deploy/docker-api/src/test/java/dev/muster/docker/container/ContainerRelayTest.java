@@ -14,7 +14,7 @@ import dev.muster.api.channel.CallFrames;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.LocalConversation;
 import dev.muster.rpc.RpcCode;

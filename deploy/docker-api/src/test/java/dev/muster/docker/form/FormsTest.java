@@ -15,7 +15,7 @@ import dev.muster.api.NodeSpec;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.ServiceSpec;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.settings.ClusterSettings;
+import dev.muster.manager.state.settings.ClusterSettings;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Random;

@@ -3,7 +3,7 @@ package dev.muster.node.api;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.openid.OpenId;
 import dev.muster.manager.dashboard.session.GroupRoles;
-import dev.muster.manager.placement.AddressRange;
+import dev.muster.manager.service.placement.AddressRange;
 import dev.muster.node.host.DaemonOptions;
 import dev.muster.node.host.DashboardOptions;
 import dev.muster.worker.image.RegistrySettings;

@@ -2,8 +2,8 @@ package dev.muster.node.api;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.RootCa;
-import dev.muster.manager.settings.ClusterSettings;
-import dev.muster.manager.trust.ApiSigner;
+import dev.muster.manager.security.trust.ApiSigner;
+import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.node.host.Host;
 import dev.muster.node.host.HostAddresses;
 import dev.muster.pki.ApiCertificates;

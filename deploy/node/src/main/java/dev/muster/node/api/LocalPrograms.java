@@ -5,7 +5,7 @@ import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.VolumeLabels;
 import dev.muster.host.SearchPath;
 import dev.muster.host.Tool;
-import dev.muster.manager.git.Remote;
+import dev.muster.manager.control.git.Remote;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;

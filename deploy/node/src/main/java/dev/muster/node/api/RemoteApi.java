@@ -2,8 +2,8 @@ package dev.muster.node.api;
 
 import dev.muster.api.Cluster;
 import dev.muster.manager.ManagerFailure;
+import dev.muster.manager.security.trust.TrustFailure;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.trust.TrustFailure;
 import dev.muster.node.host.Host;
 import dev.muster.node.host.HostPort;
 import dev.muster.node.member.ClusterPart;

@@ -5,7 +5,7 @@ import dev.muster.api.SharedImage;
 import dev.muster.blob.BlobFailure;
 import dev.muster.blob.BlobStore;
 import dev.muster.host.SizeText;
-import dev.muster.manager.recovery.SavedStates;
+import dev.muster.manager.assembly.recovery.SavedStates;
 import dev.muster.worker.backup.Restic;
 import dev.muster.worker.storage.StorageLayout;
 import dev.muster.worker.storage.WorkFailure;

@@ -1,8 +1,8 @@
 package dev.muster.node.backup;
 
 import dev.muster.manager.assembly.ManagerNode;
+import dev.muster.manager.assembly.recovery.StateSaves;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.recovery.StateSaves;
 import dev.muster.node.host.Host;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.muster.node.metrics;
 
 import dev.muster.manager.assembly.ManagerNode;
-import dev.muster.manager.metrics.SwarmMetrics;
+import dev.muster.manager.monitoring.metrics.SwarmMetrics;
 import dev.muster.metrics.Families;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;

@@ -6,7 +6,7 @@ import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.assembly.ManagerNode;
-import dev.muster.manager.metrics.ScrapeTargets;
+import dev.muster.manager.monitoring.metrics.ScrapeTargets;
 import dev.muster.metrics.Families;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.host.SearchPath;
-import dev.muster.manager.registry.Credentials;
+import dev.muster.manager.image.registry.Credentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

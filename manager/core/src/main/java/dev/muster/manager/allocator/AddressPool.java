@@ -2,7 +2,7 @@ package dev.muster.manager.allocator;
 
 import dev.muster.api.Network;
 import dev.muster.api.Subnet;
-import dev.muster.manager.placement.AddressSpace;
+import dev.muster.manager.service.placement.AddressSpace;
 import dev.muster.manager.state.NetworkUse;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,8 +3,8 @@ package dev.muster.manager.assembly;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.muster.api.Cluster;
-import dev.muster.manager.raft.KeyRing;
-import dev.muster.manager.recovery.SavedStates;
+import dev.muster.manager.assembly.recovery.SavedStates;
+import dev.muster.manager.consensus.raft.KeyRing;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import java.io.IOException;

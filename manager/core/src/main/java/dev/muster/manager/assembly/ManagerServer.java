@@ -1,10 +1,10 @@
 package dev.muster.manager.assembly;
 
 import dev.muster.manager.ManagerFailure;
-import dev.muster.manager.access.AccessInterceptor;
-import dev.muster.manager.access.AccessWatch;
-import dev.muster.manager.access.AnonymousLimits;
-import dev.muster.manager.access.HandshakeQueue;
+import dev.muster.manager.security.access.AccessInterceptor;
+import dev.muster.manager.security.access.AccessWatch;
+import dev.muster.manager.security.access.AnonymousLimits;
+import dev.muster.manager.security.access.HandshakeQueue;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.pki.ManagerChannel;

@@ -1,11 +1,11 @@
 package dev.muster.manager.assembly;
 
 import dev.muster.api.ChangeSet;
-import dev.muster.manager.peer.ReadLog;
-import dev.muster.manager.peer.TermProposer;
-import dev.muster.manager.raft.GroupMembers;
-import dev.muster.manager.raft.MemberId;
-import dev.muster.manager.raft.RaftNode;
+import dev.muster.manager.consensus.peer.ReadLog;
+import dev.muster.manager.consensus.peer.TermProposer;
+import dev.muster.manager.consensus.raft.GroupMembers;
+import dev.muster.manager.consensus.raft.MemberId;
+import dev.muster.manager.consensus.raft.RaftNode;
 import dev.muster.manager.state.ProposalResult;
 import java.time.Duration;
 import java.util.List;

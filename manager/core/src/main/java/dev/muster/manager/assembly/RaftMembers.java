@@ -3,11 +3,11 @@ package dev.muster.manager.assembly;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
-import dev.muster.manager.membership.LogDisk;
-import dev.muster.manager.membership.RaftGroup;
-import dev.muster.manager.raft.MemberId;
-import dev.muster.manager.raft.RaftException;
-import dev.muster.manager.raft.RaftNode;
+import dev.muster.manager.consensus.membership.LogDisk;
+import dev.muster.manager.consensus.membership.RaftGroup;
+import dev.muster.manager.consensus.raft.MemberId;
+import dev.muster.manager.consensus.raft.RaftException;
+import dev.muster.manager.consensus.raft.RaftNode;
 import dev.muster.manager.state.ProposalResult;
 import java.time.Duration;
 import java.util.Comparator;

@@ -3,10 +3,10 @@ package dev.muster.manager.assembly;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.muster.api.Peer;
-import dev.muster.manager.peer.LinearizableReads;
-import dev.muster.manager.peer.MissingQuorum;
-import dev.muster.manager.peer.PeerLinks;
-import dev.muster.manager.raft.RaftNode;
+import dev.muster.manager.consensus.peer.LinearizableReads;
+import dev.muster.manager.consensus.peer.MissingQuorum;
+import dev.muster.manager.consensus.peer.PeerLinks;
+import dev.muster.manager.consensus.raft.RaftNode;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;

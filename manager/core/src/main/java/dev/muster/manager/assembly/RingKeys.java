@@ -1,9 +1,9 @@
 package dev.muster.manager.assembly;
 
 import dev.muster.api.DataKey;
-import dev.muster.manager.membership.DataKeys;
-import dev.muster.manager.raft.KeyRing;
-import dev.muster.manager.raft.RaftNode;
+import dev.muster.manager.consensus.membership.DataKeys;
+import dev.muster.manager.consensus.raft.KeyRing;
+import dev.muster.manager.consensus.raft.RaftNode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

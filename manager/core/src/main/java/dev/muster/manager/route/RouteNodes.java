@@ -5,7 +5,7 @@ import dev.muster.api.IngressLabel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.RouteSettings;
-import dev.muster.manager.placement.Constraints;
+import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;
 import java.util.List;

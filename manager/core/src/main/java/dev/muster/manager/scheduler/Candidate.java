@@ -9,7 +9,7 @@ import dev.muster.api.Resources;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
-import dev.muster.manager.placement.FreeResources;
+import dev.muster.manager.service.placement.FreeResources;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeLoad;
 import java.util.ArrayList;

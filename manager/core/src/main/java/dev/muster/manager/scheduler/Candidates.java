@@ -2,9 +2,9 @@ package dev.muster.manager.scheduler;
 
 import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
-import dev.muster.manager.placement.Constraint;
-import dev.muster.manager.placement.Constraints;
-import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.service.placement.Constraint;
+import dev.muster.manager.service.placement.Constraints;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,7 +2,7 @@ package dev.muster.manager.scheduler;
 
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Node;
-import dev.muster.manager.placement.AddressSpace;
+import dev.muster.manager.service.placement.AddressSpace;
 import dev.muster.manager.state.ClusterState;
 import java.util.HashMap;
 import java.util.HashSet;

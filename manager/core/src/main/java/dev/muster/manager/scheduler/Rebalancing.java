@@ -10,7 +10,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.host.DurationText;
-import dev.muster.manager.placement.RebalanceRule;
+import dev.muster.manager.service.placement.RebalanceRule;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;

@@ -1,6 +1,6 @@
 package dev.muster.manager.scheduler;
 
-import dev.muster.manager.placement.Constraint;
+import dev.muster.manager.service.placement.Constraint;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import dev.muster.api.Resources;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
-import dev.muster.manager.placement.HomeVolumes;
+import dev.muster.manager.service.placement.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 

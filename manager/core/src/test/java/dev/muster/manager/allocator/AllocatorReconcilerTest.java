@@ -13,7 +13,7 @@ import dev.muster.api.NetworkSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.VirtualIp;
-import dev.muster.manager.placement.HostNetworks;
+import dev.muster.manager.service.placement.HostNetworks;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ClusterState;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.PruneSharedImagesRequest;
 import dev.muster.api.UnshareImageRequest;
-import dev.muster.manager.images.TestLayer;
+import dev.muster.manager.image.shared.TestLayer;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.SharedImageList;
 import java.nio.file.Files;

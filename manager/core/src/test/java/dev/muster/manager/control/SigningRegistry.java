@@ -8,7 +8,7 @@ import dev.muster.api.TrustRules;
 import dev.muster.api.TrustedKey;
 import dev.muster.api.VerifiedSignature;
 import dev.muster.manager.control.service.ImageResolver;
-import dev.muster.manager.registry.Signatures;
+import dev.muster.manager.image.registry.Signatures;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.util.ArrayList;

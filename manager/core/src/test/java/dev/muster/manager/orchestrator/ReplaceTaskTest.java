@@ -7,7 +7,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateConfig;
-import dev.muster.manager.placement.ReplaceRule;
+import dev.muster.manager.service.placement.ReplaceRule;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.SlotNames;

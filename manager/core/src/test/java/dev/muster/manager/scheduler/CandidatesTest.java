@@ -8,7 +8,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
-import dev.muster.manager.placement.Constraints;
+import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;

@@ -7,7 +7,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateConfig;
-import dev.muster.manager.placement.RebalanceRule;
+import dev.muster.manager.service.placement.RebalanceRule;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;

@@ -6,7 +6,7 @@ import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.gate.Calls;
+import dev.muster.manager.control.gate.Calls;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.rpc.Rule;
 import java.io.IOException;

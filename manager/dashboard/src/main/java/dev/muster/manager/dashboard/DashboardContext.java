@@ -1,9 +1,9 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.manager.control.Control;
+import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.view.Failures;
 import dev.muster.manager.dashboard.view.Freshness;
-import dev.muster.manager.gate.Views;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Supplier;

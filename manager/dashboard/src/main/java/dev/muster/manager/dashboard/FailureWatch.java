@@ -6,7 +6,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.dashboard.view.Failures;
-import dev.muster.manager.health.ExitTexts;
+import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import java.time.Duration;

@@ -6,9 +6,9 @@ import dev.muster.api.ImageCalls;
 import dev.muster.api.UnshareImageRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpFailure;
+import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.view.ServiceView;
-import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.UserRole;
 
 /** Gives a service another image and changes nothing else, as a deployer may; and unshares images. One request. */

@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.view.PageModel;
-import dev.muster.manager.gate.Views;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.Kind;
 import dev.muster.http.HttpFailure;
+import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.page.JteaccountGenerated;
 import dev.muster.manager.dashboard.page.JteauditGenerated;
 import dev.muster.manager.dashboard.page.JtedeployGenerated;
@@ -65,7 +66,6 @@ import dev.muster.manager.dashboard.view.UserView;
 import dev.muster.manager.dashboard.view.UsersView;
 import dev.muster.manager.dashboard.view.VolumeView;
 import dev.muster.manager.dashboard.view.VolumesView;
-import dev.muster.manager.gate.Views;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.rpc.UserRole;
 import gg.jte.html.HtmlInterceptor;

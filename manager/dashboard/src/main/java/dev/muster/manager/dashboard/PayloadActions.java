@@ -15,8 +15,8 @@ import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateSecretRequest;
+import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
-import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.Rule;
 import java.util.Collection;
 

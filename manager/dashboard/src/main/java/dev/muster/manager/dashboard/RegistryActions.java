@@ -6,8 +6,8 @@ import dev.muster.api.RemoveTrustRuleRequest;
 import dev.muster.api.SetRegistryLoginRequest;
 import dev.muster.api.SetTrustRuleRequest;
 import dev.muster.api.TrustCalls;
+import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
-import dev.muster.manager.gate.Calls;
 
 /** Actions on the cluster's logins to registries, and on its trust rules. One request. */
 record RegistryActions(Calls calls) {

@@ -12,7 +12,7 @@ import dev.muster.api.TerminalSize;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.WebSocket;
-import dev.muster.manager.gate.Calls;
+import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.rpc.Conversation;

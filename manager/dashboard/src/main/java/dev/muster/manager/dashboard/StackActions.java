@@ -5,6 +5,7 @@ import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.RollBackStackRequest;
+import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JteplanGenerated;
@@ -12,7 +13,6 @@ import dev.muster.manager.dashboard.page.JtestackInputsGenerated;
 import dev.muster.manager.dashboard.page.JtestackRollbackGenerated;
 import dev.muster.manager.dashboard.view.PlanView;
 import dev.muster.manager.dashboard.view.Stacks;
-import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.Recorded;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ReplaceTaskRequest;
-import dev.muster.manager.gate.Calls;
+import dev.muster.manager.control.gate.Calls;
 
 /** Actions on a task. One request. */
 record TaskActions(Calls calls) {

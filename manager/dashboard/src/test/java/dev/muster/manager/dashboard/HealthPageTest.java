@@ -7,7 +7,7 @@ import dev.muster.api.Node;
 import dev.muster.api.Reachability;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.write.CurrentActor;
+import dev.muster.manager.state.write.CurrentActor;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

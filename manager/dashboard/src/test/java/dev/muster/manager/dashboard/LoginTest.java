@@ -5,7 +5,7 @@ import static dev.muster.manager.dashboard.Managers.cookie;
 import static dev.muster.manager.dashboard.Managers.getPage;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.control.gate.AskedExchange;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package dev.muster.manager.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.dashboard.PlaceholderPage.Reason;
 import dev.muster.manager.dashboard.view.Freshness;
-import dev.muster.manager.gate.AskedExchange;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

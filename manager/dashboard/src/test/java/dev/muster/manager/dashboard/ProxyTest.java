@@ -5,10 +5,10 @@ import static dev.muster.manager.dashboard.Managers.getPage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Node;
+import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.dashboard.session.GroupRoles;
 import dev.muster.manager.dashboard.session.TrustedProxy;
-import dev.muster.manager.gate.AskedExchange;
-import dev.muster.manager.placement.AddressRange;
+import dev.muster.manager.service.placement.AddressRange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.rpc.UserRole;
 import java.util.HashMap;

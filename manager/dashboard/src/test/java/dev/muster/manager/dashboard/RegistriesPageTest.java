@@ -1,14 +1,14 @@
 package dev.muster.manager.dashboard;
 
-import static dev.muster.manager.registry.LoginCluster.password;
+import static dev.muster.manager.image.registry.LoginCluster.password;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.SigningKeys;
 import dev.muster.api.TrustedKey;
-import dev.muster.manager.registry.FakeRegistries;
-import dev.muster.manager.registry.LoginCluster;
+import dev.muster.manager.image.registry.FakeRegistries;
+import dev.muster.manager.image.registry.LoginCluster;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.muster.manager.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.User;
+import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.dashboard.session.Sessions;
-import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.rpc.UserRole;
 import java.time.Duration;

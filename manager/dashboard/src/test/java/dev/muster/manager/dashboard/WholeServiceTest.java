@@ -13,7 +13,7 @@ import dev.muster.api.FieldChange;
 import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
-import dev.muster.manager.difference.Differences;
+import dev.muster.manager.text.difference.Differences;
 import dev.muster.rpc.UserRole;
 import java.util.HashMap;
 import java.util.List;

@@ -14,7 +14,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
-import dev.muster.manager.write.CurrentActor;
+import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.rpc.Conversation;
 import java.io.IOException;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.GitSource;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackVariables;
-import dev.muster.manager.git.Checkout;
+import dev.muster.manager.control.git.Checkout;
 import dev.muster.stack.StackFiles;
 import dev.muster.stack.StackResult;
 import dev.muster.stack.StackTexts;

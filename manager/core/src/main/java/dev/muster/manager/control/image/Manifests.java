@@ -13,7 +13,7 @@ import dev.muster.api.Digests;
 import dev.muster.api.ShareImageRequest;
 import dev.muster.api.SharedImage;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.images.Uploads;
+import dev.muster.manager.image.shared.Uploads;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -6,7 +6,7 @@ import dev.muster.api.SharedImage;
 import dev.muster.api.TrustRule;
 import dev.muster.api.TrustRules;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.registry.Signatures;
+import dev.muster.manager.image.registry.Signatures;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.TrustedImages;
 import java.util.Optional;

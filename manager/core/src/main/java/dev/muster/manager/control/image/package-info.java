@@ -1,5 +1,5 @@
 /**
- * The calls about shared images. Their files are in {@link dev.muster.manager.images}. Start reading at
+ * The calls about shared images. Their files are in {@link dev.muster.manager.image.shared}. Start reading at
  * {@link dev.muster.manager.control.image.ImageShares}.
  */
 @NullMarked

@@ -6,7 +6,7 @@ import dev.muster.api.Durations;
 import dev.muster.api.Subnet;
 import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.settings.ClusterSettings;
+import dev.muster.manager.state.settings.ClusterSettings;
 import java.util.ArrayList;
 import java.util.List;
 

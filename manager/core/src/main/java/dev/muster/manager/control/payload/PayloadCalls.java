@@ -13,7 +13,7 @@ import dev.muster.manager.control.route.RouteAdmission;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.StoredObjects;
-import dev.muster.manager.write.Writer;
+import dev.muster.manager.state.write.Writer;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;

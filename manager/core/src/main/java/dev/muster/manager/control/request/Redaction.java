@@ -9,7 +9,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
-import dev.muster.manager.settings.ClusterSettings;
+import dev.muster.manager.state.settings.ClusterSettings;
 
 /** Objects as they may be shown: without secrets' data, registry credentials, keys and the label for an image's id. Pure. */
 public final class Redaction {

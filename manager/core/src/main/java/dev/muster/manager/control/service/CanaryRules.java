@@ -5,7 +5,7 @@ import dev.muster.api.PromoteServiceRequest;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.revision.CanaryTrial;
+import dev.muster.manager.service.revision.CanaryTrial;
 import dev.muster.stack.label.RouteLabels;
 import java.time.Instant;
 import java.util.HashSet;

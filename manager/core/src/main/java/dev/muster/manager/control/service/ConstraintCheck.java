@@ -3,8 +3,8 @@ package dev.muster.manager.control.service;
 import dev.muster.api.Placement;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.check.ConstraintSyntax;
-import dev.muster.manager.placement.Constraints;
-import dev.muster.manager.placement.Platforms;
+import dev.muster.manager.service.placement.Constraints;
+import dev.muster.manager.service.placement.Platforms;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package dev.muster.manager.control.service;
 
 import dev.muster.api.Platform;
 import dev.muster.api.TrustRule;
-import dev.muster.manager.registry.RegistryAccess;
-import dev.muster.manager.registry.Signatures;
+import dev.muster.manager.image.registry.RegistryAccess;
+import dev.muster.manager.image.registry.Signatures;
 import java.util.List;
 import java.util.Optional;
 

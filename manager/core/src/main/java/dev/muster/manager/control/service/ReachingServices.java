@@ -3,7 +3,7 @@ package dev.muster.manager.control.service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.control.request.Lookup;
-import dev.muster.manager.placement.HostReach;
+import dev.muster.manager.service.placement.HostReach;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
 

@@ -9,7 +9,7 @@ import dev.muster.api.Stopped;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.schedule.ScheduledJobs;
+import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;

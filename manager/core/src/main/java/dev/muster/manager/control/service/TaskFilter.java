@@ -6,7 +6,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
-import dev.muster.manager.revision.Dirtiness;
+import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
 import java.util.Comparator;

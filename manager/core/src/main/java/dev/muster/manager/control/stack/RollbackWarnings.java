@@ -10,7 +10,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeLabels;
-import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,9 +11,9 @@ import dev.muster.api.ListServicesResponse;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
-import dev.muster.manager.health.DeployHealth;
-import dev.muster.manager.health.HealthCache;
-import dev.muster.manager.revision.Rejections;
+import dev.muster.manager.monitoring.health.DeployHealth;
+import dev.muster.manager.monitoring.health.HealthCache;
+import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 

@@ -15,13 +15,13 @@ import dev.muster.api.RemoveClusterVolumeRequest;
 import dev.muster.api.UpdateClusterVolumeRequest;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
-import dev.muster.manager.placement.NodeEligibility;
-import dev.muster.manager.placement.VolumeUsers;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.placement.VolumeUsers;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.SlotNames;
-import dev.muster.manager.write.Writer;
+import dev.muster.manager.state.write.Writer;
 import java.util.Optional;
 import java.util.stream.Stream;
 

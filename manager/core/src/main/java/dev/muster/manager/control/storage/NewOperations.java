@@ -6,7 +6,7 @@ import dev.muster.api.StorageResponse;
 import dev.muster.api.Volume;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
-import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.CopyGap;

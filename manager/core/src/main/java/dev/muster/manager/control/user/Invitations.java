@@ -9,7 +9,7 @@ import dev.muster.api.User;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.write.CurrentActor;
+import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.rpc.RpcCode;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

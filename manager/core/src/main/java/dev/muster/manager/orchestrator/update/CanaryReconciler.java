@@ -10,7 +10,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.PassLimit;
-import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
 import java.time.Instant;

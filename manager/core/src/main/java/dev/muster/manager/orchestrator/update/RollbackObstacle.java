@@ -2,7 +2,7 @@ package dev.muster.manager.orchestrator.update;
 
 import dev.muster.api.Network;
 import dev.muster.api.Service;
-import dev.muster.manager.dependency.DependencyCycles;
+import dev.muster.manager.service.dependency.DependencyCycles;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
 

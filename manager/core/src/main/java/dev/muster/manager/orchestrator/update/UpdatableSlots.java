@@ -5,7 +5,7 @@ import dev.muster.api.Service;
 import dev.muster.manager.orchestrator.slot.GlobalNodes;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
-import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Slot;
 import java.util.List;

@@ -17,7 +17,7 @@ import dev.muster.api.TargetPasswords;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
-import dev.muster.manager.write.CurrentActor;
+import dev.muster.manager.state.write.CurrentActor;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;

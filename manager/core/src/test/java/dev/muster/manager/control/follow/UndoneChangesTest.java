@@ -13,7 +13,7 @@ import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.ControlFixture;
-import dev.muster.manager.git.GitServer;
+import dev.muster.manager.control.git.GitServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

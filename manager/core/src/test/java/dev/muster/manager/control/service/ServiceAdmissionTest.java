@@ -18,7 +18,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.control.ControlFixture;
-import dev.muster.manager.revision.SpecChange;
+import dev.muster.manager.service.revision.SpecChange;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;

@@ -20,7 +20,7 @@ import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.orchestrator.reaper.RemovalReconciler;
 import dev.muster.manager.orchestrator.reaper.VersionReconciler;
 import dev.muster.manager.state.Touched;
-import dev.muster.manager.write.CurrentActor;
+import dev.muster.manager.state.write.CurrentActor;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

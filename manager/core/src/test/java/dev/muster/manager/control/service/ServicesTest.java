@@ -26,7 +26,7 @@ import dev.muster.api.UpdateStatus;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.revision.SpecChange;
+import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.rpc.RpcCode;
 import java.time.Instant;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;

@@ -16,7 +16,7 @@ import dev.muster.api.UpdateStatus;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.FeatureLevels;
-import dev.muster.manager.write.CurrentActor;
+import dev.muster.manager.state.write.CurrentActor;
 import org.junit.jupiter.api.Test;
 
 class StoppedServicesTest {

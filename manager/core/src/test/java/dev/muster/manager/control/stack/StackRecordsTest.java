@@ -14,7 +14,7 @@ import dev.muster.api.StackFile;
 import dev.muster.api.StackInputs;
 import dev.muster.api.StackSpec;
 import dev.muster.manager.control.ControlFixture;
-import dev.muster.manager.write.CurrentActor;
+import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.stack.StackTexts;
 import org.junit.jupiter.api.Test;
 

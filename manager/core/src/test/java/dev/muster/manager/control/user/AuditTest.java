@@ -25,7 +25,7 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateUserRequest;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.write.CurrentActor;
+import dev.muster.manager.state.write.CurrentActor;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;

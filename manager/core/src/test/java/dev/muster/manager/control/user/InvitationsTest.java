@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.ListedSession;
 import dev.muster.manager.control.ControlFixture;
-import dev.muster.manager.login.SignIn;
+import dev.muster.manager.security.login.SignIn;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -11,7 +11,7 @@ import dev.muster.api.RemoveUserRequest;
 import dev.muster.api.UpdateUserRequest;
 import dev.muster.api.User;
 import dev.muster.manager.control.ControlFixture;
-import dev.muster.manager.login.SignIn;
+import dev.muster.manager.security.login.SignIn;
 import org.junit.jupiter.api.Test;
 
 class UsersTest {

@@ -6,7 +6,7 @@ import dev.muster.api.KnownTable;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.UpdateTaskStatusRequest;
-import dev.muster.manager.dispatcher.DispatcherDriver;
+import dev.muster.manager.node.dispatcher.DispatcherDriver;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;

@@ -15,7 +15,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.table.KnownTables;
-import dev.muster.manager.dispatcher.DispatcherDriver;
+import dev.muster.manager.node.dispatcher.DispatcherDriver;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.HashSet;

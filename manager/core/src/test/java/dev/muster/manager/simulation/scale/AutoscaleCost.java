@@ -3,12 +3,12 @@ package dev.muster.manager.simulation.scale;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.Ids;
 import dev.muster.api.NodeUsage;
+import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.orchestrator.autoscale.Autoscaler;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.FeatureLevels;
-import dev.muster.manager.usage.UsageStore;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 

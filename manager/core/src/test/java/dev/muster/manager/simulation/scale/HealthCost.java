@@ -1,13 +1,13 @@
 package dev.muster.manager.simulation.scale;
 
 import dev.muster.api.TaskState;
-import dev.muster.manager.health.Health;
+import dev.muster.manager.monitoring.health.Health;
+import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
-import dev.muster.manager.usage.UsageView;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 

@@ -13,7 +13,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.manager.loop.LoopDriver;
-import dev.muster.manager.revision.SpecChange;
+import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;

@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard.openid;
 import dev.muster.api.ShownText;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.session.GroupRoles;
-import dev.muster.manager.login.SessionEnds;
+import dev.muster.manager.security.login.SessionEnds;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard.session;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.gate.Gate;
+import dev.muster.manager.control.gate.Gate;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.session;
 
 import dev.muster.api.ListedSession;
-import dev.muster.manager.login.SessionEnds;
+import dev.muster.manager.security.login.SessionEnds;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard.session;
 
 import dev.muster.api.User;
-import dev.muster.manager.login.SessionEnds;
-import dev.muster.manager.login.SessionLists;
+import dev.muster.manager.security.login.SessionEnds;
+import dev.muster.manager.security.login.SessionLists;
 import dev.muster.rpc.UserRole;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import dev.muster.api.ListedSession;
 import dev.muster.api.User;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
-import dev.muster.manager.login.SessionEnds;
+import dev.muster.manager.security.login.SessionEnds;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.UserRole;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import dev.muster.api.ShownText;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.placement.AddressRange;
+import dev.muster.manager.service.placement.AddressRange;
 import dev.muster.manager.state.ClusterState;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

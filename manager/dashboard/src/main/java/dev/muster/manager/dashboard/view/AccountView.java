@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.manager.dashboard.session.Reader;
 import dev.muster.manager.dashboard.session.Session;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.rpc.UserRole;
 import java.util.Map;
 

@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
 import dev.muster.api.LetterCase;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.text.Age;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.SyntaxFailure;

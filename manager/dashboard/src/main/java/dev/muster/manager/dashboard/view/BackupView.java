@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Cluster;
 import dev.muster.api.LastBackup;
 import dev.muster.api.Timestamps;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.text.Age;
 import java.time.Duration;
 

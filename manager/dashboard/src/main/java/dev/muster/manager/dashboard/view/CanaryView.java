@@ -10,7 +10,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.host.DurationText;
-import dev.muster.manager.health.UpdateTexts;
+import dev.muster.manager.monitoring.health.UpdateTexts;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
 import dev.muster.manager.text.Words;

@@ -4,7 +4,7 @@ import dev.muster.api.ClusterName;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.ExternalCa;
 import dev.muster.host.DurationText;
-import dev.muster.manager.settings.ClusterSettings;
+import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.manager.text.Words;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -2,8 +2,8 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.ClusterVolumes;
 import dev.muster.api.CsiAttachment;
-import dev.muster.manager.health.Mark;
-import dev.muster.manager.placement.VolumeUsers;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.service.placement.VolumeUsers;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.muster.api.PortConfig;
 import dev.muster.api.Timestamps;
 import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.Facts.Fact;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.DeployRecord;
 import dev.muster.api.FollowCalls;
 import dev.muster.api.ReleaseText;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.text.Age;
 import java.util.Map;
 

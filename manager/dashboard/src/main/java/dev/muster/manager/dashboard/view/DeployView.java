@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import java.util.List;
 import java.util.Optional;
 

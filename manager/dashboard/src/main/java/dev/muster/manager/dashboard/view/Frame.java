@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterName;
 import dev.muster.manager.control.user.MetricsTokens;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Age;
 import dev.muster.rpc.UserRole;

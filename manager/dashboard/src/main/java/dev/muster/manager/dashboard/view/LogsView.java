@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Task;
-import dev.muster.manager.health.Mark;
-import dev.muster.manager.health.ServiceHealth;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.text.Words;

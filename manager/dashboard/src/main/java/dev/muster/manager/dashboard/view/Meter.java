@@ -2,8 +2,8 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Node;
 import dev.muster.api.NodeUsage;
+import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.usage.UsageView;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Node;
 import dev.muster.api.Service;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.List;

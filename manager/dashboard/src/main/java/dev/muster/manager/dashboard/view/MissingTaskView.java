@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 
 /**
  * The page of a task that is not kept, or of a slot without a task. Pure.

@@ -4,7 +4,7 @@ import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.Service;
 import dev.muster.manager.dashboard.view.Facts.Fact;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NetworkUse;
 import dev.muster.manager.text.Words;

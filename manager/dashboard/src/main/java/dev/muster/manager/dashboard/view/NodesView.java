@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Architectures;
 import dev.muster.api.Availability;
 import dev.muster.api.Node;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
 import java.time.Instant;

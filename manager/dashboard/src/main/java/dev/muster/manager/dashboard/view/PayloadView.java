@@ -6,7 +6,7 @@ import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.Facts.Fact;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.text.Age;

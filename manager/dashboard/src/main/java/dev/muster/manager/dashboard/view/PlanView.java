@@ -8,7 +8,7 @@ import dev.muster.api.ShownText;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
 import dev.muster.api.TaskTurnover;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.text.Words;
 import dev.muster.stack.document.Problem;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import dev.muster.api.NodeItems;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.PrunePlan;
 import dev.muster.host.SizeText;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,8 +2,8 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.RegistryNames;
-import dev.muster.manager.health.Mark;
-import dev.muster.manager.registry.LoginUsers;
+import dev.muster.manager.image.registry.LoginUsers;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.host.SizeText;
-import dev.muster.manager.health.Mark;
-import dev.muster.manager.health.RouteHealth;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.RouteHealth;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.state.ClusterState;

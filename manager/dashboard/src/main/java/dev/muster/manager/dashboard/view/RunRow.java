@@ -5,7 +5,7 @@ import dev.muster.api.JobRuns;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.text.Age;
 import java.time.Instant;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.manager.dashboard.form.Input;
 import dev.muster.manager.dashboard.form.ServiceForm;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.UserRole;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.ServiceTraffic;
-import dev.muster.manager.health.RouteHealth;
+import dev.muster.manager.monitoring.health.RouteHealth;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
-import dev.muster.manager.health.Mark;
-import dev.muster.manager.health.ServiceHealth;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.ServiceHealth;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

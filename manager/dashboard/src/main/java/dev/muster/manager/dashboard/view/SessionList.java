@@ -5,7 +5,7 @@ import dev.muster.api.DashboardState;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ListedSession;
 import dev.muster.manager.dashboard.session.Reader;
-import dev.muster.manager.login.SessionLists;
+import dev.muster.manager.security.login.SessionLists;
 import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.text.Age;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Stack;
-import dev.muster.manager.health.Mark;
-import dev.muster.manager.health.ServiceHealth;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;

@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.text.Words;
 import java.util.List;
 

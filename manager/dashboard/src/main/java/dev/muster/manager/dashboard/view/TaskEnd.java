@@ -4,8 +4,8 @@ import dev.muster.api.LogPlace;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
-import dev.muster.manager.health.ExitTexts;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.ExitTexts;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
 

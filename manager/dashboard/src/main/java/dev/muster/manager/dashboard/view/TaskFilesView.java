@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Task;
 import dev.muster.api.TaskFile;
 import dev.muster.api.TaskFileRequest;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.SlotNames;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

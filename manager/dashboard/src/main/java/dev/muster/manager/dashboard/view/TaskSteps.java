@@ -5,7 +5,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.text.Age;
 import java.time.Duration;
 import java.time.Instant;

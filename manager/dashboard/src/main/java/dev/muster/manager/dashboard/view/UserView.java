@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.User;
 import dev.muster.manager.dashboard.session.Reader;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

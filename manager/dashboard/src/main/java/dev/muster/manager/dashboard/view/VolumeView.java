@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Volume;
-import dev.muster.manager.health.Mark;
-import dev.muster.manager.placement.NewestCopy;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.service.placement.NewestCopy;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.text.Words;

@@ -3,9 +3,9 @@ package dev.muster.manager.dashboard.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Node;
+import dev.muster.manager.node.usage.ClusterUsage.Point;
+import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.usage.ClusterUsage.Point;
-import dev.muster.manager.usage.UsageView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Listening;
 import dev.muster.api.NodeState;
-import dev.muster.manager.health.Mark;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.text.Age;
-import dev.muster.manager.usage.UsageView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

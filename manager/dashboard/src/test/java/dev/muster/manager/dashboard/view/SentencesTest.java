@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.NodeState;
 import dev.muster.api.TaskState;
+import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.usage.UsageView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.muster.manager.dashboard.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.manager.health.Cause;
-import dev.muster.manager.health.Mark;
-import dev.muster.manager.health.ServiceHealth;
+import dev.muster.manager.monitoring.health.Cause;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.ServiceHealth;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,10 +3,10 @@ package dev.muster.manager.dashboard.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.FieldChange;
+import dev.muster.manager.node.usage.ClusterUsage.TaskPoint;
+import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.usage.ClusterUsage.TaskPoint;
-import dev.muster.manager.usage.UsageView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,97 @@
+package dev.muster.manager.consensus.membership;
+
+import static java.lang.System.Logger.Level.WARNING;
+
+import dev.muster.manager.loop.LeaderTerm;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.pki.TlsContexts;
+import io.grpc.StatusRuntimeException;
+import io.netty.channel.EventLoopGroup;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * Hands leadership to another manager when this one's disk is full, so that the cluster keeps accepting changes. A
+ * follower needs space too, but the others can form a majority without it. Only a manager that reports plenty of space
+ * is chosen, so two managers with little space do not pass the leadership back and forth. A thread of the leader's
+ * term.
+ */
+public final class FullDiskHandover {
+    private static final System.Logger LOG = System.getLogger(FullDiskHandover.class.getName());
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final LeaderTerm term;
+    private final RaftGroup group;
+    private final LogDisk disk;
+    private final TlsContexts tls;
+    private final EventLoopGroup loops;
+    private String lastProblem = "";
+
+    public FullDiskHandover(LeaderTerm term, RaftGroup group, LogDisk disk, TlsContexts tls, EventLoopGroup loops) {
+        this.term = term;
+        this.group = group;
+        this.disk = disk;
+        this.tls = tls;
+        this.loops = loops;
+    }
+
+    /** Begins; ends with the term. */
+    public void begin() {
+        term.repeat("log-room", PAUSE, () -> {
+            pass();
+            return true;
+        });
+    }
+
+    private void pass() {
+        var refusal = disk.refusal();
+        if (refusal.isEmpty()) {
+            lastProblem = "";
+            return;
+        }
+        var successor = successor(term.states().current());
+        if (successor.isEmpty()) {
+            problem(refusal, "no other manager that can be reached has plenty of room: changes are refused");
+            return;
+        }
+        try {
+            problem(refusal, "manager " + successor.get().nodeId() + " has room and is to lead");
+            group.handOver(successor.get().id());
+        } catch (RuntimeException e) {
+            // After a successful handover the term ends, and this thread with it.
+            if (!term.isClosed()) {
+                problem(refusal, "the leadership could not be handed over: " + e.getMessage());
+            }
+        }
+    }
+
+    /** The member that was heard from most recently, among those with plenty of space. */
+    private Optional<RaftGroup.Member> successor(ClusterState state) {
+        return group.members().stream()
+                .filter(member -> !member.id().equals(group.self()) && member.reachable())
+                .sorted(Comparator.comparing(RaftGroup.Member::silence))
+                .filter(member -> state.node(member.nodeId())
+                        .map(node -> node.getManagerStatus().getAddress())
+                        .filter(address -> !address.isEmpty())
+                        .map(address -> hasFreeSpace(member.nodeId(), address))
+                        .orElse(false))
+                .findFirst();
+    }
+
+    private boolean hasFreeSpace(String nodeId, String address) {
+        try {
+            return EpochCall.ask(address, tls.client(nodeId), loops).getPlentyOfRoom();
+        } catch (StatusRuntimeException e) {
+            return false;
+        }
+    }
+
+    /** Logs a problem once, however often it repeats in a row. */
+    private void problem(String refusal, String text) {
+        if (!text.equals(lastProblem)) {
+            lastProblem = text;
+            LOG.log(WARNING, "{0}; {1}", refusal, text);
+        }
+    }
+}

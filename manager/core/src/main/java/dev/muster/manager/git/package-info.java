@@ -1,8 +1,0 @@
-/**
- * Reads files from remote repositories with the program git. Depends on nothing else in the manager. Start at
- * {@link dev.muster.manager.git.Git}.
- */
-@NullMarked
-package dev.muster.manager.git;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,218 @@
+package dev.muster.manager.monitoring.health;
+
+import dev.muster.api.Cluster;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Kind;
+import dev.muster.api.NodeProblems;
+import dev.muster.api.NodeState;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.route.RouteStatuses;
+import dev.muster.manager.state.ChangedServices;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.PersistentMap;
+import dev.muster.manager.state.StackDeploys;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Judges again the objects that have changed since an earlier health, and keeps the rest. One thread, used once. */
+final class HealthPass {
+    private static final Duration REVIEW = Duration.ofSeconds(20);
+
+    /** After a longer pause, a problem that is found again may have ended in between. */
+    private static final Duration CONTINUOUS = Duration.ofSeconds(30);
+
+    private final Health before;
+    private final ClusterState state;
+    private final UsageView usage;
+    private final Instant now;
+    private final boolean review;
+    private PersistentMap<String, ServiceHealth> services;
+    private PersistentMap<String, Instant> expiring;
+    private PersistentMap<String, List<RouteHealth>> routes;
+    private PersistentMap<String, HealthProblem> problems;
+
+    HealthPass(Health before, ClusterState state, UsageView usage, Instant now) {
+        this.before = before;
+        this.state = state;
+        this.usage = usage;
+        this.now = now;
+        this.review = !now.isBefore(before.findings().reviewed().plus(REVIEW)) || now.isBefore(before.now());
+        this.services = before.findings().services();
+        this.expiring = before.findings().expiring();
+        this.routes = before.findings().routes();
+        this.problems = before.findings().problems();
+    }
+
+    Health.Findings run() {
+        var nodes = changed(Kind.KIND_NODE);
+        nodes.forEach(id -> put(Topic.NODE, id, state.node(id).flatMap(node -> NodeHealth.of(state, node, now))));
+        var erring = usage.traffic().entrySet().stream()
+                .filter(traffic -> RouteStatuses.mostlyFails(traffic.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toUnmodifiableSet());
+        var changed = changedServices(nodes);
+        changed.forEach(this::service);
+        stacks();
+        Stream.concat(erring.stream(), before.findings().erring().stream()).forEach(changed::add);
+        routes(changed);
+        volumes();
+        cluster(!nodes.isEmpty() || !changed.isEmpty());
+        return new Health.Findings(
+                services,
+                expiring,
+                routes,
+                erring,
+                problems,
+                review ? now : before.findings().reviewed());
+    }
+
+    private List<String> changed(Kind kind) {
+        return before.state().differingIds(state, kind);
+    }
+
+    private Set<String> changedServices(List<String> nodes) {
+        var ids = ChangedServices.between(before.state(), state);
+        expiring.forEach((id, at) -> {
+            if (!now.isBefore(at)) {
+                ids.add(id);
+            }
+        });
+        for (var id : nodes) {
+            if (!forTasks(before.state(), id).equals(forTasks(state, id))) {
+                state.tasksByNode(id).values().forEach(task -> ids.add(task.getServiceId()));
+            }
+        }
+        return ids;
+    }
+
+    /** What the health of its tasks depends on. */
+    private static Optional<List<Object>> forTasks(ClusterState state, String nodeId) {
+        return state.node(nodeId)
+                .map(node -> List.of(
+                        node.getStatus().getState() == NodeState.NODE_DOWN,
+                        node.getSpec().getAvailability(),
+                        NodeProblems.of(node)));
+    }
+
+    private void service(String id) {
+        var health = state.service(id)
+                .filter(service -> !service.getPendingDelete())
+                .map(service -> ServiceHealth.of(state, service, now));
+        services = with(services, id, health);
+        expiring = with(expiring, id, health.map(ServiceHealth::validUntil).filter(at -> at.isBefore(Instant.MAX)));
+        put(Topic.SERVICE, id, health.flatMap(one -> one.problem(state)));
+    }
+
+    private void stacks() {
+        var stacks = new HashSet<String>();
+        var updated = new HashSet<>(ChangedServices.written(before.state(), state));
+        for (var id : changed(Kind.KIND_DEPLOY)) {
+            stacks.add(StackDeploys.stackOf(id));
+            StackDeploys.withId(state, id).stream()
+                    .flatMap(deploy -> deploy.getServicesList().stream())
+                    .forEach(part -> updated.add(part.getId()));
+        }
+        for (var id : updated) {
+            put(Topic.UPDATE, id, state.service(id).flatMap(service -> DeployHealth.update(state, service)));
+            state.service(id).map(StackDeploys::stackOf).ifPresent(stacks::add);
+        }
+        stacks.forEach(stack -> put(Topic.DEPLOY, stack, DeployHealth.deploy(state, stack, now)));
+        changed(Kind.KIND_FOLLOWED_STACK).forEach(name -> put(Topic.STACK, name, DeployHealth.following(state, name)));
+    }
+
+    private void routes(Set<String> changedServices) {
+        var hosts = new TreeSet<String>();
+        if (review
+                || Stream.of(Kind.KIND_NODE, Kind.KIND_CLUSTER, Kind.KIND_CERTIFICATE, Kind.KIND_SECRET)
+                        .anyMatch(kind -> !changed(kind).isEmpty())) {
+            hosts.addAll(routes.keySet());
+            hosts.addAll(state.routes().hosts());
+        }
+        for (var id : changedServices) {
+            Stream.of(before.state(), state)
+                    .flatMap(one -> one.routes().ofService(id).stream())
+                    .forEach(route -> hosts.add(route.getHost()));
+        }
+        var found = RouteHealth.of(state, hosts, usage, services, now).stream()
+                .collect(Collectors.groupingBy(route -> route.route().getHost()));
+        for (var host : hosts) {
+            routes = with(routes, host, Optional.ofNullable(found.get(host)));
+            put(Topic.ROUTE, host, RouteHealth.problem(found.getOrDefault(host, List.of()), services));
+        }
+    }
+
+    private void volumes() {
+        var ids = new HashSet<>(changed(Kind.KIND_VOLUME));
+        if (review || StorageHealth.hasTarget(state) != StorageHealth.hasTarget(before.state())) {
+            ids.addAll(state.volumes().keySet());
+        }
+        for (var id : ids) {
+            var volume = Optional.ofNullable(state.volumes().get(id));
+            put(Topic.BACKUP, id, volume.flatMap(one -> StorageHealth.backup(state, one, now)));
+            put(Topic.STANDBY, id, volume.flatMap(one -> StorageHealth.standby(one, now)));
+        }
+    }
+
+    private void cluster(boolean nodesOrServicesChanged) {
+        var cluster = state.cluster().orElse(Cluster.getDefaultInstance());
+        var found = new ArrayList<>(StorageHealth.ofCluster(state, cluster));
+        NodeHealth.majority(state, cluster).ifPresent(found::add);
+        ReceiverHealth.of(cluster).ifPresent(found::add);
+        usage.nodes().forEach((id, node) -> {
+            if (node.hasLowDisk() && state.node(id).isPresent()) {
+                found.add(NodeHealth.disk(state, id, node.getLowDisk()));
+            }
+        });
+        replace(
+                found,
+                Topic.SAVED_STATE,
+                Topic.SENT_STATE,
+                Topic.PRUNING,
+                Topic.MANAGERS,
+                Topic.NOTIFICATIONS,
+                Topic.DISK);
+        if (nodesOrServicesChanged || !changed(Kind.KIND_SHARED_IMAGE).isEmpty()) {
+            replace(StorageHealth.images(state), Topic.SHARED_IMAGE);
+        }
+    }
+
+    private void replace(List<HealthProblem> found, Topic... topics) {
+        for (var topic : topics) {
+            for (var key : problems.subMap(topic + "/", topic + "0").keySet()) {
+                problems = problems.minus(key);
+            }
+        }
+        found.forEach(problem -> put(problem.getTopic(), problem.getId(), Optional.of(problem)));
+    }
+
+    /** The state does not tell when some problems began, so one that lasts keeps its earliest time. */
+    private void put(Topic topic, String id, Optional<HealthProblem> found) {
+        var key = Problems.key(topic, id);
+        var known = before.findings().problems().get(key);
+        problems = with(
+                problems,
+                key,
+                found.map(problem -> known != null
+                                && now.minus(CONTINUOUS).isBefore(before.now())
+                                && known.getAttempt().equals(problem.getAttempt())
+                                && known.getSeverity() == problem.getSeverity()
+                                && Timestamps.instant(known.getSince()).isBefore(Timestamps.instant(problem.getSince()))
+                        ? problem.toBuilder().setSince(known.getSince()).build()
+                        : problem));
+    }
+
+    private static <V> PersistentMap<String, V> with(PersistentMap<String, V> map, String key, Optional<V> value) {
+        return value.map(one -> map.plus(key, one)).orElseGet(() -> map.minus(key));
+    }
+}

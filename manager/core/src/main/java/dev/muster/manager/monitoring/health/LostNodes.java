@@ -1,0 +1,135 @@
+package dev.muster.manager.monitoring.health;
+
+import dev.muster.api.HealthProblem;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Node;
+import dev.muster.api.NodeState;
+import dev.muster.api.Reachability;
+import dev.muster.api.Reason.Code;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Words;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Connects the problems that a lost node has caused with that node. Pure. */
+record LostNodes(ClusterState state, List<Node> lost) {
+    /** Trouble that begins later has a cause of its own. */
+    private static final Duration EFFECTS_WITHIN = Duration.ofMinutes(2);
+
+    /** A task fails to answer before its node is missed. */
+    private static final Duration NOTICED_WITHIN = Duration.ofSeconds(30);
+
+    /** The reasons of a service whose tasks were lost, and find no other place or are still starting. */
+    private static final Set<Code> EFFECTS = Set.of(
+            Code.NONE,
+            Code.NODE_DOWN,
+            Code.VOLUME_ELSEWHERE,
+            Code.NO_NODE_AVAILABLE,
+            Code.CONSTRAINTS,
+            Code.RESOURCES,
+            Code.MAX_REPLICAS,
+            Code.PORT_IN_USE);
+
+    /** The same problems. Effects name their node, and the node's problem names its effects. */
+    static List<HealthProblem> connect(ClusterState state, Collection<HealthProblem> problems) {
+        var nodes = new LostNodes(
+                state,
+                problems.stream()
+                        .filter(problem -> problem.getTopic() == Topic.NODE)
+                        .flatMap(problem -> state.node(problem.getId()).stream())
+                        .filter(node -> !NodeHealth.isConnected(node)
+                                || node.getManagerStatus().getReachability() == Reachability.REACHABILITY_UNREACHABLE)
+                        .toList());
+        var linked = problems.stream()
+                .map(problem -> nodes.cause(problem)
+                        .map(id -> problem.toBuilder().setLostNode(id).build())
+                        .orElse(problem))
+                .toList();
+        var effects = linked.stream().collect(Collectors.groupingBy(HealthProblem::getLostNode));
+        return linked.stream()
+                .map(problem -> problem.getTopic() == Topic.NODE
+                        ? nodes.withEffects(problem, effects.getOrDefault(problem.getId(), List.of()))
+                        : problem)
+                .toList();
+    }
+
+    private Optional<String> cause(HealthProblem problem) {
+        if (lost.isEmpty()) {
+            return Optional.empty();
+        }
+        return switch (problem.getTopic()) {
+            case MANAGERS, SHARED_IMAGE ->
+                lost.stream()
+                        .filter(Node::hasManagerStatus)
+                        .filter(_ -> !Problems.isFailing(problem))
+                        .map(Node::getId)
+                        .findFirst();
+            case BACKUP, STANDBY ->
+                Optional.ofNullable(state.volumes().get(problem.getId()))
+                        .flatMap(volume -> state.node(volume.getHome()))
+                        .filter(home -> !NodeHealth.isConnected(home))
+                        .map(Node::getId);
+            case SERVICE ->
+                state.tasksByService(problem.getId()).stream()
+                        .filter(task -> EFFECTS.contains(problem.getReason().getCode()) && !TaskStates.ended(task))
+                        .flatMap(task -> state.node(task.getNodeId()).stream())
+                        .filter(node -> node.getStatus().getState() == NodeState.NODE_DOWN && follows(problem, node))
+                        .map(Node::getId)
+                        .findFirst();
+            default -> Optional.empty();
+        };
+    }
+
+    private static boolean follows(HealthProblem problem, Node node) {
+        var lostAt = Timestamps.instant(node.getStatus().getSince());
+        var since = Timestamps.instant(problem.getSince());
+        return since.isAfter(lostAt.minus(NOTICED_WITHIN)) && since.isBefore(lostAt.plus(EFFECTS_WITHIN));
+    }
+
+    private HealthProblem withEffects(HealthProblem node, List<HealthProblem> effects) {
+        var services = effects.stream()
+                .filter(effect -> effect.getTopic() == Topic.SERVICE)
+                .sorted(Problems.WORST_FIRST)
+                .toList();
+        var told = Problems.withMore(node, services.isEmpty() ? tasks(node.getId()) : services(services));
+        return effects.stream().anyMatch(effect -> effect.getTopic() == Topic.MANAGERS)
+                ? Problems.withMore(told, "The cluster cannot lose another manager.")
+                : told;
+    }
+
+    /** The node's message is the only one, so it also says where the data of a service that has stopped is. */
+    private static String services(List<HealthProblem> worstFirst) {
+        var first = worstFirst.getFirst();
+        var names = Words.few(worstFirst.stream().map(HealthProblem::getName).toList());
+        var lack = names + (worstFirst.size() == 1 ? " lacks" : " lack") + " tasks without it.";
+        return Problems.isFailing(first)
+                ? lack + " " + first.getName() + " " + first.getText() + ". " + first.getWhy()
+                : lack;
+    }
+
+    /** What has become of the tasks of a node that is down. Those of global services do not move. */
+    private String tasks(String nodeId) {
+        var left = state.tasksByNode(nodeId).values().stream()
+                .filter(_ -> NodeEligibility.unreachable(state.node(nodeId)))
+                .filter(task -> task.getSlot() > 0
+                        && task.getDesiredState() != TaskState.TASK_REMOVE
+                        && !TaskStates.ended(task))
+                .toList();
+        long waiting = left.stream()
+                .filter(task -> state.tasksBySlot(task.getServiceId(), task.getSlot()).stream()
+                        .noneMatch(other -> !other.getNodeId().equals(nodeId) && TaskStates.runs(other)))
+                .count();
+        if (waiting > 0) {
+            return Words.count(waiting, "of its tasks does", "of its tasks do") + " not run on another node yet.";
+        }
+        return left.isEmpty() ? "" : "Its tasks run on other nodes.";
+    }
+}

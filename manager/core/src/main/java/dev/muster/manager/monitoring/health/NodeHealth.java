@@ -1,0 +1,145 @@
+package dev.muster.manager.monitoring.health;
+
+import dev.muster.api.Availability;
+import dev.muster.api.Cluster;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.LowDisk;
+import dev.muster.api.Node;
+import dev.muster.api.NodeProblems;
+import dev.muster.api.NodeState;
+import dev.muster.api.Reachability;
+import dev.muster.api.ShownText;
+import dev.muster.api.Timestamps;
+import dev.muster.host.SizeText;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** What is wrong with nodes, their disks, and the managers' majority. Pure. */
+public final class NodeHealth {
+    public static final String FAILING = "cannot apply what it was given";
+
+    private NodeHealth() {}
+
+    public static boolean isConnected(Node node) {
+        return node.getStatus().getState() == NodeState.NODE_READY;
+    }
+
+    static Optional<HealthProblem> of(ClusterState state, Node node, Instant now) {
+        var name = NodeName.of(state, node.getId());
+        if (!isConnected(node)) {
+            return Optional.of(lost(node, name, now));
+        }
+        if (node.getManagerStatus().getReachability() == Reachability.REACHABILITY_UNREACHABLE) {
+            return Optional.of(warning(node, name, "does not answer as a manager")
+                    .setWhy("If its host is down, its tasks move when its heartbeats are overdue.")
+                    .setFix("Check its daemon, and that the other managers reach "
+                            + node.getManagerStatus().getRaftAddress() + ".")
+                    .build());
+        }
+        return Optional.of(reported(node))
+                .filter(why -> !why.isEmpty())
+                .map(why -> warning(node, name, FAILING)
+                        .setWhy(why)
+                        .setFix("Read the log of musterd on " + name + ".")
+                        .build());
+    }
+
+    /** What the node cannot apply, as sentences. */
+    public static String reported(Node node) {
+        return String.join(
+                " ", NodeProblems.of(node).stream().map(Words::sentence).toList());
+    }
+
+    private static HealthProblem.Builder warning(Node node, String name, String text) {
+        return Problems.of(Topic.NODE, node.getId(), Mark.WARN, node.getMeta().getUpdatedAt(), name, text);
+    }
+
+    /** A node is drained before it is switched off on purpose. */
+    private static HealthProblem lost(Node node, String name, Instant now) {
+        boolean down = node.getStatus().getState() == NodeState.NODE_DOWN;
+        boolean drained = node.getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN;
+        var removal =
+                (node.hasManagerStatus() ? "demote and remove it: muster node demote " : "remove it: muster node rm ")
+                        + node.getId();
+        return Problems.of(
+                        Topic.NODE,
+                        node.getId(),
+                        down && !drained ? Mark.BAD : Mark.WARN,
+                        node.getStatus().getSince(),
+                        name,
+                        down ? "is down" : "is not connected")
+                .setWhy(why(node, now))
+                .setFix("Check the host, its network and musterd."
+                        + (down ? " If it is lost for good, " + removal : ""))
+                .build();
+    }
+
+    /** Why a node is not connected, as a sentence. */
+    public static String why(Node node, Instant now) {
+        var status = node.getStatus();
+        return switch (status.getState()) {
+            case NODE_DOWN ->
+                "No heartbeat since " + new Age(Timestamps.instant(status.getSince()), now).minute() + " UTC.";
+            case NODE_DISCONNECTED ->
+                status.hasAwaitedUntil() ? "Its daemon was stopped." : "It has lost the connection to its manager.";
+            default -> "The leader of the managers has not heard from it yet.";
+        };
+    }
+
+    static HealthProblem disk(ClusterState state, String nodeId, LowDisk disk) {
+        var name = NodeName.of(state, nodeId);
+        boolean manager = state.managers().containsKey(nodeId);
+        return Problems.of(
+                        Topic.DISK,
+                        nodeId,
+                        disk.getFull() ? Mark.BAD : Mark.WARN,
+                        disk.getSince(),
+                        name,
+                        disk.getFull() ? "has a full disk" : "has a nearly full disk")
+                .setWhy(ShownText.line(disk.getDirectory()) + " has " + SizeText.of(disk.getFreeMib() * (1L << 20))
+                        + " left."
+                        + (disk.getFull()
+                                ? " New images, logs and data" + (manager ? ", and changes of the cluster," : "")
+                                        + " need room."
+                                : ""))
+                .setFix("Enlarge the disk, or see what uses it and what can go: muster node df " + nodeId)
+                .build();
+    }
+
+    public static long answeringManagers(ClusterState state) {
+        return state.managers().values().stream()
+                .filter(node -> node.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE)
+                .count();
+    }
+
+    /** A cluster that has never had three managers has never been able to lose one, so that is no news. */
+    static Optional<HealthProblem> majority(ClusterState state, Cluster cluster) {
+        int all = state.managers().size();
+        long answering = answeringManagers(state);
+        if (Math.max(all, cluster.getMostManagers()) < 3 || answering > all / 2 + 1) {
+            return Optional.empty();
+        }
+        var since = state.managers().values().stream()
+                .map(node -> node.getMeta().getUpdatedAt())
+                .max(Comparator.comparing(Timestamps::instant))
+                .orElse(cluster.getMeta().getUpdatedAt());
+        return Optional.of(Problems.of(
+                        Topic.MANAGERS, cluster.getId(), Mark.WARN, since, "The cluster", "cannot lose another manager")
+                .setWhy((answering < all
+                                ? answering + " of " + all + " managers " + (answering == 1 ? "answers" : "answer")
+                                : "It has " + Words.count(all, "manager", "managers") + ", and had "
+                                        + cluster.getMostManagers())
+                        + ". If one more fails, nothing can be changed until it is back.")
+                .setFix(
+                        answering < all
+                                ? "Bring the others back, or replace them."
+                                : "Promote nodes until there are three, or accept it: muster status --dismiss managers")
+                .build());
+    }
+}

@@ -1,0 +1,91 @@
+package dev.muster.manager.monitoring.health;
+
+import dev.muster.api.Cluster;
+import dev.muster.api.DeployRecord.Result;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Volume;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.StackDeploys;
+import java.util.Optional;
+
+/** Says what has become of an object that no longer has a problem. Pure. */
+public final class Recovery {
+    private static final Optional<String> REMOVED = Optional.of("was removed");
+
+    private Recovery() {}
+
+    /** The text that follows the object's name. Empty while it is not known to work, as during another attempt. */
+    public static Optional<String> of(Health health, Topic topic, String id) {
+        var state = health.state();
+        var volume = Optional.ofNullable(state.volumes().get(id))
+                .filter(one -> !one.getHome().isEmpty());
+        var target = state.cluster().orElse(Cluster.getDefaultInstance()).getBackupTarget();
+        return switch (topic) {
+            case NODE -> state.node(id).map(_ -> "is ready again").or(() -> REMOVED);
+            case DISK ->
+                state.node(id).isEmpty()
+                        ? REMOVED
+                        : state.node(id).filter(NodeHealth::isConnected).map(_ -> "has room on its disk again");
+            case MANAGERS ->
+                Optional.of(state.managers().size() < 3 ? "stays with fewer managers" : "can lose a manager again");
+            case SERVICE -> health.service(id).map(Recovery::service).orElse(REMOVED);
+            case ROUTE -> health.routes(id).isEmpty() ? REMOVED : route(health, id);
+            case DEPLOY ->
+                StackDeploys.of(state, id).isEmpty()
+                        ? REMOVED
+                        : StackDeploys.of(state, id).stream()
+                                .filter(one -> one.getDismissed() || one.getResult() == Result.SUCCEEDED)
+                                .findFirst()
+                                .map(one -> one.getDismissed()
+                                        ? "has had its rollback dismissed"
+                                        : "has succeeded with deploy " + one.getNumber());
+            case UPDATE ->
+                state.service(id)
+                        .map(_ -> "has no open problem with a rollback")
+                        .or(() -> REMOVED);
+            case BACKUP -> volume.map(Recovery::backup).orElse(Optional.of("is no longer backed up"));
+            case STANDBY ->
+                Optional.of(volume.filter(one -> one.getPolicy().hasStandby())
+                        .map(_ -> "has a recent standby copy again")
+                        .orElse("no longer has a standby copy"));
+            case SAVED_STATE ->
+                Optional.of(state.managers().containsKey(id) ? "was saved" : "is no longer saved on that node");
+            case SENT_STATE -> atTarget(state, target.hasStateSentAt(), "was sent to the backup target");
+            case PRUNING -> atTarget(state, target.hasPrunedAt(), "were pruned");
+            case SHARED_IMAGE -> Optional.of("has enough copies, or is no longer in use");
+            case STACK ->
+                Optional.of(FollowedStacks.named(state, id)
+                        .map(_ -> "follows its repository again")
+                        .orElse("is no longer followed"));
+            case NOTIFICATIONS, UNRECOGNIZED -> Optional.of("works again");
+        };
+    }
+
+    private static Optional<String> service(ServiceHealth service) {
+        return Optional.of(service.isRouteTrouble() ? "has its tasks again" : "is " + service.status())
+                .filter(_ -> service.mark() != Mark.RUN && !service.isRunningJob());
+    }
+
+    private static Optional<String> route(Health health, String host) {
+        var marks = health.routes(host).stream().map(RouteHealth::mark).toList();
+        return Optional.of(marks.contains(Mark.OK) ? "works again" : "is stopped")
+                .filter(_ -> marks.stream().allMatch(mark -> mark == Mark.OK || mark == Mark.OFF));
+    }
+
+    private static Optional<String> backup(Volume volume) {
+        if (volume.getBackupsCount() == 0) {
+            return Optional.of("is no longer backed up").filter(_ -> !volume.hasBackupDueAt());
+        }
+        return Optional.of("was last backed up at "
+                + StorageOperations.time(volume.getBackupsList().getLast().getAt()));
+    }
+
+    /** A new target has neither failed nor succeeded. */
+    private static Optional<String> atTarget(ClusterState state, boolean succeeded, String text) {
+        return StorageHealth.hasTarget(state)
+                ? Optional.of(text).filter(_ -> succeeded)
+                : Optional.of("no longer has a backup target");
+    }
+}

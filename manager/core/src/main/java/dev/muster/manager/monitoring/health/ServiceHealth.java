@@ -1,0 +1,346 @@
+package dev.muster.manager.monitoring.health;
+
+import dev.muster.api.Canaries;
+import dev.muster.api.Explained;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Hooks;
+import dev.muster.api.JobRun;
+import dev.muster.api.JobRuns;
+import dev.muster.api.Reason.Code;
+import dev.muster.api.Replicas;
+import dev.muster.api.Route;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateMessages;
+import dev.muster.api.UpdateStatus;
+import dev.muster.manager.monitoring.health.SlotHealth.Kind;
+import dev.muster.manager.orchestrator.slot.Mode;
+import dev.muster.manager.service.dependency.Dependencies;
+import dev.muster.manager.service.placement.RebalanceRule;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Counts;
+import dev.muster.manager.text.Words;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Whether a service is healthy and, if not, why and since when. Its mark is never {@link Mark#OK} while fewer tasks run
+ * than desired. Pure.
+ *
+ * @param running for a job, also the tasks that have completed
+ * @param since when the trouble began; when the service was created if there is none
+ * @param reason a sentence; empty if there is no trouble
+ * @param cause the error behind the reason; {@link Cause#NONE} if there is none
+ * @param status in a few words: {@code healthy}, {@code starting}, {@code has a paused update}
+ * @param validUntil when this changes by the passing of time alone
+ */
+public record ServiceHealth(
+        String id,
+        String name,
+        long running,
+        long desired,
+        Mark mark,
+        Instant since,
+        String reason,
+        Cause cause,
+        boolean updating,
+        String status,
+        Instant validUntil) {
+    /** How long tasks may be missing without a reason: they are created just after the service is changed. */
+    private static final Duration CREATION = Duration.ofSeconds(10);
+
+    private static final DateTimeFormatter MINUTE =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    public static final String UNMATCHED = "waiting for a matching node";
+
+    private static final String IN_PROGRESS = "in progress";
+    private static final String FAILED = "failed";
+    private static final String FAILING = "failing";
+    private static final String ROUTE_TROUBLE = "has a route in trouble";
+
+    public static ServiceHealth of(ClusterState state, Service service, Instant now) {
+        if (service.hasStopped()) {
+            return stopped(state, service);
+        }
+        return JobRuns.isIdle(service) ? betweenRuns(service) : wanted(state, service, now);
+    }
+
+    private static ServiceHealth betweenRuns(Service job) {
+        Optional<JobRun> failed = JobRuns.lastOutcome(job).filter(JobRuns::isFailure);
+        return new ServiceHealth(
+                job.getId(),
+                job.getSpec().getAnnotations().getName(),
+                0,
+                0,
+                failed.isPresent() ? Mark.BAD : Mark.OK,
+                Timestamps.instant(
+                        failed.map(JobRun::getEndedAt).orElse(job.getMeta().getCreatedAt())),
+                failed.map(run -> Words.sentence(JobRuns.describe(run))).orElse(""),
+                Cause.NONE,
+                false,
+                failed.isPresent() ? FAILED : "scheduled",
+                Instant.MAX);
+    }
+
+    private static ServiceHealth stopped(ClusterState state, Service service) {
+        long left = state.tasksByService(service.getId()).stream()
+                .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING)
+                .count();
+        Instant since = Timestamps.instant(service.getStopped().getAt());
+        String status = (left > 0 ? "being stopped by " : "stopped by ")
+                + service.getStopped().getBy() + " since " + MINUTE.format(since);
+        String name = service.getSpec().getAnnotations().getName();
+        return new ServiceHealth(
+                service.getId(), name, left, 0, Mark.OFF, since, "", Cause.NONE, false, status, Instant.MAX);
+    }
+
+    private static ServiceHealth wanted(ClusterState state, Service service, Instant now) {
+        var slots = SlotHealth.all(state, service, now);
+        var counts = Counts.of(state, service);
+        boolean job = Mode.of(service).job();
+        long running = counts.getRunning() + counts.getCompleted();
+        long ended = job ? 0 : SlotHealth.of(slots, Kind.ENDED).count();
+        long desired = Mode.of(service).perNode()
+                ? Math.max(counts.getDesired() + counts.getCompleted(), slots.size())
+                : Replicas.slots(service.getSpec());
+        var starting = SlotHealth.of(slots, Kind.STARTING).min(Comparator.comparing(SlotHealth::lateAt));
+        boolean missing = running + ended < desired;
+        boolean unexplained = missing && starting.isEmpty() && !(job && counts.getRunning() > 0);
+        // The first pre_start has time limits of its own.
+        boolean empty = running == 0 && missing && !job && (!Hooks.isUnfinished(service) || service.hasPreviousSpec());
+        var lateAt = unexplained
+                ? Timestamps.instant(service.getMeta().getUpdatedAt()).plus(CREATION)
+                : starting.filter(_ -> empty).map(SlotHealth::lateAt).orElse(Instant.MAX);
+        var trouble = ServiceTrouble.of(state, service, slots, now)
+                .or(() -> now.isBefore(lateAt)
+                        ? Optional.empty()
+                        : Optional.of(starting.map(ServiceTrouble::slowStart)
+                                .orElseGet(() -> ServiceTrouble.unexplained(state, service))));
+        var activity = activity(service)
+                .or(() -> starting.map(ServiceHealth::activity))
+                .or(() -> Optional.of(job ? IN_PROGRESS : "starting").filter(_ -> missing));
+        Mark mark;
+        String status;
+        if (trouble.isPresent()) {
+            mark = desired > 0 && serving(slots) + ended + counts.getCompleted() == 0 ? Mark.BAD : Mark.WARN;
+            status = troubleStatus(state, service, slots).orElse(trouble.get().headline());
+        } else if (activity.isPresent()) {
+            mark = Mark.RUN;
+            status = job && !Hooks.isUnfinished(service) ? IN_PROGRESS : activity.get();
+        } else if (ended > 0 || desired == 0) {
+            mark = Mark.OFF;
+            var idle = Dependencies.matchesNoNode(state, service) ? UNMATCHED : "stopped";
+            status = ended == 0 ? idle : running == 0 ? "finished" : "partly finished";
+        } else {
+            mark = Mark.OK;
+            status = !job ? "healthy" : counts.getRunning() > 0 ? IN_PROGRESS : "complete";
+        }
+        var validUntil = Stream.concat(
+                        SlotHealth.of(slots, Kind.RESTARTING).map(slot -> SlotHealth.healthyAt(slot.task())),
+                        Stream.of(now.isBefore(lateAt) ? lateAt : Instant.MAX))
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        return new ServiceHealth(
+                service.getId(),
+                service.getSpec().getAnnotations().getName(),
+                running,
+                desired,
+                status.equals(FAILED) ? Mark.BAD : mark,
+                trouble.map(ServiceTrouble::since)
+                        .orElse(Timestamps.instant(service.getMeta().getCreatedAt())),
+                trouble.map(one -> Words.sentence(one.reason())).orElse(""),
+                trouble.map(ServiceTrouble::cause).orElse(Cause.NONE),
+                isUpdating(service),
+                status,
+                validUntil);
+    }
+
+    /** A task that has started over and over, or whose port is closed, serves nobody. */
+    private static long serving(List<SlotHealth> slots) {
+        return SlotHealth.of(slots, Kind.RUNNING)
+                .filter(slot -> !Explained.of(slot.task()).is(Code.PORT_CLOSED))
+                .count();
+    }
+
+    private static boolean isUpdating(Service service) {
+        var update = service.getUpdateStatus().getState();
+        return update == UpdateStatus.State.UPDATING || update == UpdateStatus.State.ROLLBACK_STARTED;
+    }
+
+    /** What is under way, to follow "is"; empty if nothing is. */
+    private static Optional<String> activity(Service service) {
+        if (Hooks.isUnfinished(service)) {
+            return Optional.of("waiting for pre_start");
+        }
+        if (Canaries.isOpen(service)) {
+            return Optional.of(
+                    service.getCanary().getWaitsForPerson() ? "waiting for promotion" : "trying a new version");
+        }
+        if (RebalanceRule.isOpen(service)) {
+            return Optional.of("rebalancing");
+        }
+        return Optional.of(UpdateMessages.isRollback(service.getUpdateStatus()) ? "rolling back" : "updating")
+                .filter(_ -> isUpdating(service));
+    }
+
+    private static String activity(SlotHealth starting) {
+        var error = Explained.of(starting.task());
+        return error.is(Code.WAITS_FOR_SERVICE) ? "waiting for " + error.subject() : "starting";
+    }
+
+    /** A job, or a service whose end others wait for, is meant to complete, so its running tasks say nothing. */
+    private static Optional<String> troubleStatus(ClusterState state, Service service, List<SlotHealth> slots) {
+        return SlotHealth.failing(slots)
+                .filter(_ -> Mode.of(service).job() || Dependencies.isToComplete(state, service))
+                .map(slot -> TaskStates.active(slot.task()) ? FAILING : FAILED);
+    }
+
+    /**
+     * Takes on the trouble of a route, unless the service has its own. The result is valid only for this moment,
+     * because routes also depend on nodes and certificates.
+     *
+     * @param routes those of this service, the worst first
+     */
+    public ServiceHealth with(List<RouteHealth> routes) {
+        if (mark.isTrouble() || routes.isEmpty() || !routes.getFirst().mark().isTrouble()) {
+            return this;
+        }
+        RouteHealth route = routes.getFirst();
+        String text = route.address() + " " + route.predicate() + ": " + route.reason() + ".";
+        var why = Cause.of(Explained.of(Code.OTHER, text));
+        return new ServiceHealth(
+                id,
+                name,
+                running,
+                desired,
+                route.mark(),
+                route.since(),
+                text,
+                why,
+                updating,
+                ROUTE_TROUBLE,
+                validUntil);
+    }
+
+    /** Whether its mark comes from a route, and not from its tasks. */
+    public boolean isRouteTrouble() {
+        return status.equals(ROUTE_TROUBLE);
+    }
+
+    /** Whether it is meant to complete, and has failed for good. */
+    public boolean hasGivenUp() {
+        return status.equals(FAILED);
+    }
+
+    /** Whether it is meant to complete, and fails. */
+    public boolean isFailedJob() {
+        return status.equals(FAILED) || status.equals(FAILING);
+    }
+
+    /** What follows its name in a sentence: {@code has 2 of 3 running}, {@code has failed}. */
+    public String predicate() {
+        return switch (status) {
+            case FAILED -> "has failed";
+            case ROUTE_TROUBLE ->
+                mark == Mark.BAD ? "has a route that does not work" : "has a route that needs attention";
+            case FAILING -> "keeps failing";
+            default -> mark.isTrouble() && !isShort() ? status : "has " + counts();
+        };
+    }
+
+    /** Whether no task is desired: it was stopped, or scaled to 0. */
+    public boolean isStopped() {
+        return mark == Mark.OFF && desired == 0;
+    }
+
+    /** Whether fewer tasks run than desired. */
+    public boolean isShort() {
+        return running < desired;
+    }
+
+    /** {@code 2 of 3 running}. */
+    public String counts() {
+        return running + " of " + desired + " running";
+    }
+
+    /** What is wrong, in a few words. */
+    public String brief() {
+        return isRouteTrouble() || cause.is(Code.NONE, Code.ON_REQUEST) ? predicate() : cause.brief();
+    }
+
+    /** Whether it is a job whose tasks run. */
+    public boolean isRunningJob() {
+        return status.equals(IN_PROGRESS);
+    }
+
+    /** The task whose failure is the reason of the trouble; empty if it has another reason. */
+    public Optional<Task> failedTask(ClusterState state, Optional<SlotHealth> failing) {
+        long revision = state.service(id).orElseThrow().getRevision();
+        // A paused update may have left the old task running.
+        return failing.flatMap(SlotHealth::last)
+                .or(() -> state.tasksByService(id).stream()
+                        .filter(task -> task.getRevision() == revision && ExitTexts.isFailure(state, task))
+                        .filter(task -> cause.equals(Cause.NONE)
+                                || cause.stored().text().equals(task.getStatus().getErr()))
+                        .max(Comparator.comparing(
+                                task -> Timestamps.instant(task.getStatus().getTimestamp()))));
+    }
+
+    Optional<HealthProblem> problem(ClusterState state) {
+        if (!mark.isTrouble()) {
+            return Optional.empty();
+        }
+        var service = state.service(id).orElseThrow();
+        boolean paused = UpdateMessages.isPaused(service.getUpdateStatus());
+        var known = paused && cause.is(Code.NONE)
+                ? failedTask(state, Optional.empty())
+                        .map(task -> ExitTexts.cause(state, task))
+                        .orElse(cause)
+                : cause;
+        var hosts = state.routes().ofService(id).stream()
+                .map(Route::getHost)
+                .distinct()
+                .toList();
+        return Optional.of(Problems.of(Topic.SERVICE, id, mark, Timestamps.of(since), name, predicate())
+                .setWhy(reason
+                        + (known.equals(cause) ? "" : " " + Words.sentence(known.text()))
+                        + (mark == Mark.BAD && !hosts.isEmpty() ? " It does not serve " + Words.few(hosts) + "." : ""))
+                .setFix(
+                        paused && service.hasPreviousSpec()
+                                ? "Go back with `muster service rollback " + name
+                                        + "`, or continue with `muster service update " + name + "`."
+                                : wayBack(service, known)
+                                        + known.fix(name)
+                                        + (JobRuns.isIdle(service)
+                                                ? ". A run that succeeds ends this: muster service run " + name
+                                                : ""))
+                .setReason(known.stored().reason())
+                .setAttempt(paused ? service.getLatestRevision() + " paused" : "")
+                .build());
+    }
+
+    /** The ways to get a lost volume back would replace data that the old tasks still have. */
+    private String wayBack(Service service, Cause cause) {
+        boolean otherMounts = service.hasPreviousSpec()
+                && !service.getPreviousSpec()
+                        .getTask()
+                        .getContainer()
+                        .getMountsList()
+                        .equals(service.getSpec().getTask().getContainer().getMountsList());
+        return updating && running > 0 && otherMounts && cause.is(Code.VOLUME_ELSEWHERE)
+                ? "To keep the running tasks and their data, undo the update: muster service rollback " + name + ". "
+                : "";
+    }
+}

@@ -1,0 +1,142 @@
+package dev.muster.manager.monitoring.health;
+
+import com.google.protobuf.Timestamp;
+import dev.muster.api.Cluster;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.StorageFailure;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ImageHealth;
+import dev.muster.manager.storage.VolumePolicies;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What is wrong with backups, standby copies, shared images and the saved state of the cluster. Pure. */
+public final class StorageHealth {
+    private static final String SEE_TARGET = "Check the backup target: muster backup status";
+
+    private StorageHealth() {}
+
+    static List<HealthProblem> ofCluster(ClusterState state, Cluster cluster) {
+        var problems = new ArrayList<HealthProblem>();
+        cluster.getSavedStatesMap().forEach((id, saved) -> {
+            if (saved.hasFailure() && state.managers().containsKey(id)) {
+                problems.add(failed(Topic.SAVED_STATE, id, "The state", "could not be saved", saved.getFailure())
+                        .setFix("Check the disk of " + saved.getManager() + ".")
+                        .build());
+            }
+        });
+        var target = cluster.getBackupTarget();
+        if (target.hasStateFailure()) {
+            var text = "could not be sent to the backup target";
+            problems.add(failed(Topic.SENT_STATE, cluster.getId(), "The state", text, target.getStateFailure())
+                    .build());
+        }
+        if (target.hasPruneFailure()) {
+            var text = "could not be pruned";
+            problems.add(failed(Topic.PRUNING, cluster.getId(), "Old backups", text, target.getPruneFailure())
+                    .build());
+        }
+        return problems;
+    }
+
+    static Optional<HealthProblem> backup(ClusterState state, Volume volume, Instant now) {
+        if (volume.getHome().isEmpty()) {
+            return Optional.empty();
+        }
+        if (volume.hasBackupDueAt() && !hasTarget(state)) {
+            return Optional.of(problem(Topic.BACKUP, volume, volume.getPolicy().getSince(), "is not backed up")
+                    .setWhy("The cluster has no backup target.")
+                    .setFix("Set one: muster backup target ADDRESS")
+                    .build());
+        }
+        var failure = volume.hasBackupFailure() ? why(volume.getBackupFailure()) : "";
+        var fix = "Check the backup target, and try now: muster volume backup " + volume.getName();
+        if (VolumePolicies.overdue(volume, now)) {
+            var due = new Age(Timestamps.instant(volume.getBackupDueAt()), now);
+            return Optional.of(problem(Topic.BACKUP, volume, volume.getBackupDueAt(), "has an overdue backup")
+                    .setWhy(("It was due at " + due.clock() + " UTC. " + failure).strip())
+                    .setFix(fix)
+                    .build());
+        }
+        return Optional.of(volume)
+                .filter(Volume::hasBackupFailure)
+                .map(_ -> problem(
+                                Topic.BACKUP, volume, volume.getBackupFailure().getAt(), "could not be backed up")
+                        .setWhy(failure + " It is tried again every 5 minutes.")
+                        .setFix(fix)
+                        .build());
+    }
+
+    static Optional<HealthProblem> standby(Volume volume, Instant now) {
+        var fix = "See its copies: muster volume status";
+        if (volume.hasStandbyFailure()) {
+            var failure = volume.getStandbyFailure();
+            return Optional.of(problem(Topic.STANDBY, volume, failure.getAt(), "could not be copied to its standby")
+                    .setWhy(why(failure))
+                    .setFix(fix)
+                    .build());
+        }
+        var since = VolumePolicies.standbyAwaitedSince(volume);
+        return VolumePolicies.standbyLate(volume, now)
+                ? Optional.of(problem(Topic.STANDBY, volume, Timestamps.of(since), "has no recent standby copy")
+                        .setWhy("None was completed since " + new Age(since, now).clock() + " UTC.")
+                        .setFix(fix)
+                        .build())
+                : Optional.empty();
+    }
+
+    /** An image that a manager is about to get back, as after a restore, is not lost. */
+    static List<HealthProblem> images(ClusterState state) {
+        return ImageHealth.problems(state).stream()
+                .filter(one -> !one.isLost()
+                        || one.image().getAwaitedList().stream()
+                                .noneMatch(id -> state.managers().containsKey(id)))
+                .map(StorageHealth::image)
+                .toList();
+    }
+
+    private static HealthProblem image(ImageHealth image) {
+        var users = Words.few(image.entry().getServicesList());
+        return Problems.of(
+                        Topic.SHARED_IMAGE,
+                        image.image().getId(),
+                        image.isUnavailable() ? Mark.BAD : Mark.WARN,
+                        image.image().getMeta().getUpdatedAt(),
+                        "The shared image " + image.name(),
+                        image.condition())
+                .setWhy(
+                        image.isUnavailable()
+                                ? "Tasks of " + users + " start only on nodes that have it."
+                                : "It is needed by " + users + ".")
+                .setFix(Words.sentence(image.advice()))
+                .build();
+    }
+
+    public static boolean hasTarget(ClusterState state) {
+        return state.cluster().filter(Cluster::hasBackupTarget).isPresent();
+    }
+
+    private static HealthProblem.Builder problem(Topic topic, Volume volume, Timestamp since, String text) {
+        var where = volume.getId().equals(volume.getName()) ? "" : "on " + volume.getHomeName() + " ";
+        return Problems.of(topic, volume.getId(), Mark.WARN, since, volume.getName(), where + text);
+    }
+
+    private static HealthProblem.Builder failed(
+            Topic topic, String id, String name, String text, StorageFailure failure) {
+        return Problems.of(topic, id, Mark.WARN, failure.getAt(), name, text)
+                .setWhy(why(failure))
+                .setFix(SEE_TARGET);
+    }
+
+    private static String why(StorageFailure failure) {
+        return Words.sentence("the last attempt failed"
+                + (failure.getNode().isEmpty() ? "" : " on " + failure.getNode()) + ": " + failure.getMessage());
+    }
+}

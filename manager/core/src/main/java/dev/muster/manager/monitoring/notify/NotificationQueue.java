@@ -1,0 +1,48 @@
+package dev.muster.manager.monitoring.notify;
+
+import dev.muster.api.Notifications;
+import dev.muster.api.ShownText;
+
+/** The replicated queue of messages. Each method changes only its argument. */
+public final class NotificationQueue {
+    static final int MAX_MESSAGES = 200;
+    private static final int MAX_LENGTH = 600;
+
+    private NotificationQueue() {}
+
+    /** A full queue drops its oldest message. Only the first line is taken: others may be a program's output. */
+    static void add(Notifications.Builder queue, String text) {
+        var line = ShownText.line(text.lines().findFirst().orElse("")).strip();
+        boolean fits = line.codePointCount(0, line.length()) <= MAX_LENGTH;
+        queue.addQueue(fits ? line : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH)) + "…");
+        dropBefore(queue, end(queue) - MAX_MESSAGES);
+    }
+
+    /** Records that all messages before this number have been dealt with. */
+    static void delivered(Notifications.Builder queue, long end) {
+        dropBefore(queue, end);
+        queue.setDelivered(Math.max(queue.getDelivered(), end)).clearError().clearFailingSince();
+    }
+
+    /** After a change of the setting. Numbers go on, because a delivery may be under way. */
+    public static void switched(Notifications.Builder queue, boolean on) {
+        if (on) {
+            add(queue, "Muster will send its notifications here.");
+        } else {
+            delivered(queue.clearOpen(), end(queue));
+        }
+    }
+
+    private static long end(Notifications.Builder queue) {
+        return queue.getFirst() + queue.getQueueCount();
+    }
+
+    static void dropBefore(Notifications.Builder queue, long number) {
+        if (number > queue.getFirst()) {
+            var kept = queue.getQueueList().stream()
+                    .skip(number - queue.getFirst())
+                    .toList();
+            queue.clearQueue().addAllQueue(kept).setFirst(number);
+        }
+    }
+}

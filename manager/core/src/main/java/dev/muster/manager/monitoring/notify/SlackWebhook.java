@@ -1,0 +1,112 @@
+package dev.muster.manager.monitoring.notify;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.api.Secret;
+import dev.muster.dial.HttpDialer;
+import dev.muster.manager.route.RouteSecrets;
+import dev.muster.manager.route.certificates.Outbound;
+import dev.muster.stack.grammar.SyntaxFailure;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+
+/**
+ * Posts a text in the format of Slack's incoming webhooks. The URL is a password, and both exceptions and answers may
+ * quote it, so an error has words of neither. Any thread; blocks.
+ */
+public record SlackWebhook(Outbound outbound, Duration timeout) {
+    private static final int MAX_URL_LENGTH = 4096;
+
+    /** @param refusesText whether the receiver objects to the text, so that it is useless to send it again */
+    record Failure(String text, boolean refusesText) {}
+
+    /** Why the secret cannot be used. It quotes none of its content. */
+    public static Optional<String> problem(Secret secret) {
+        return url(secret).isPresent()
+                ? Optional.empty()
+                : Optional.of("the secret must hold one https:// or http:// URL, without a login or a template");
+    }
+
+    private static Optional<URI> url(Secret secret) {
+        try {
+            return Optional.of(RouteSecrets.text(secret).strip())
+                    .filter(text -> text.length() <= MAX_URL_LENGTH && text.matches("(?i)https?://.+"))
+                    .map(URI::create)
+                    .filter(url -> HttpDialer.hasHost(url) && url.getRawUserInfo() == null);
+        } catch (SyntaxFailure | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Why the receiver has not taken the text; empty if it has. */
+    Optional<Failure> post(Secret secret, String text) {
+        var url = url(secret);
+        if (url.isEmpty()) {
+            return failure(secret.hasSpec() ? problem(secret).orElseThrow() : "the secret does not exist");
+        }
+        try {
+            int status = send(url.get(), text);
+            return status / 100 == 2
+                    ? Optional.empty()
+                    : Optional.of(new Failure(
+                            "the receiver answers with status " + status,
+                            status == 400 || status == 413 || status == 422));
+        } catch (IOException | RuntimeException e) {
+            return failure(
+                    switch (e) {
+                        case UnknownHostException _ -> "the host name has no address";
+                        case HttpTimeoutException _ -> "no answer in time";
+                        case ConnectException _ -> "no connection to the receiver";
+                        case SSLException _ ->
+                            "TLS has failed: check that the managers trust the receiver's certificate";
+                        case IllegalArgumentException _ -> "the answer or the leader's proxy setting is invalid";
+                        default -> "no valid answer (" + e.getClass().getSimpleName() + ")";
+                    });
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return failure("this manager no longer leads");
+        }
+    }
+
+    private static Optional<Failure> failure(String text) {
+        return Optional.of(new Failure(text, false));
+    }
+
+    private int send(URI url, String text) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder()
+                .timeout(timeout)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json(text)));
+        try (var dialer = HttpDialer.withHostAuthorities(timeout, outbound.proxies())) {
+            var response = dialer.send(url, request, HttpResponse.BodyHandlers.ofInputStream());
+            // Not read: the timeout does not cover it.
+            response.body().close();
+            return response.statusCode();
+        }
+    }
+
+    /**
+     * Slack reads mentions and links in angle brackets (api.slack.com/docs/message-formatting). For receivers that read
+     * a bare {@code @channel}, a space of zero width breaks it.
+     */
+    private static String json(String text) {
+        var plain = text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replaceAll("(?<![A-Za-z0-9])@", "@\u200b");
+        return new JsonMapper()
+                .createObjectNode()
+                .put("text", plain)
+                .put("mrkdwn", false)
+                .put("unfurl_links", false)
+                .put("unfurl_media", false)
+                .toString();
+    }
+}

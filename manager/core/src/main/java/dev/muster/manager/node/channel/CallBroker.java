@@ -1,0 +1,145 @@
+package dev.muster.manager.node.channel;
+
+import dev.muster.api.CallAnnouncement;
+import dev.muster.api.Ids;
+import dev.muster.api.channel.ClosingConversation;
+import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.NodeName;
+import dev.muster.pki.Caller;
+import dev.muster.rpc.Conversation;
+import dev.muster.rpc.RpcCode;
+import dev.muster.rpc.RpcFailure;
+import dev.muster.wire.GrpcConversation;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Connects calls with their nodes, on the leader. Nodes accept no connections: a call is announced to its node, which
+ * then connects to accept it. Any thread; blocks.
+ *
+ * @param <S> the messages to nodes
+ * @param <H> the messages from nodes
+ */
+final class CallBroker<S, H> {
+    private static final System.Logger LOG = System.getLogger(CallBroker.class.getName());
+
+    /** An agent that has lost its connection is back by then, if it comes back soon at all. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+    /** How long a connected node may take to accept a call. */
+    private static final Duration ACCEPT_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private record Pending<S, H>(String nodeId, CompletableFuture<Conversation<S, H>> accepted) {}
+
+    private final BiPredicate<String, CallAnnouncement> announcer;
+    private final ClusterStates states;
+    private final LongSupplier nanoTime;
+    private final RandomGenerator random;
+    private final Map<String, Pending<S, H>> pending = new ConcurrentHashMap<>();
+
+    /**
+     * @param announcer sends an announcement to the node with this id; false if the node is not connected
+     * @param random unguessable and safe for any thread: an id is what lets a node accept a call
+     */
+    CallBroker(
+            BiPredicate<String, CallAnnouncement> announcer,
+            ClusterStates states,
+            LongSupplier nanoTime,
+            RandomGenerator random) {
+        this.announcer = announcer;
+        this.states = states;
+        this.nanoTime = nanoTime;
+        this.random = random;
+    }
+
+    /**
+     * Waits for the node to accept the call, and sends it the first message.
+     *
+     * @throws RpcFailure if the node does not accept it
+     */
+    Conversation<S, H> open(String nodeId, S first) {
+        var announcement =
+                CallAnnouncement.newBuilder().setId(Ids.create(random)).build();
+        var cancel = announcement.toBuilder().setCancel(true).build();
+        var call = new Pending<S, H>(nodeId, new CompletableFuture<>());
+        pending.put(announcement.getId(), call);
+        try {
+            announce(nodeId, announcement);
+            var node = call.accepted().get(ACCEPT_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+            node.send(first);
+            return new ClosingConversation<>(node, () -> {
+                var _ = announcer.test(nodeId, cancel);
+            });
+        } catch (TimeoutException e) {
+            throw giveUp(call, "does not answer");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw giveUp(call, "was not waited for");
+        } catch (IOException | ExecutionException e) {
+            throw giveUp(call, "broke off: " + e.getMessage());
+        } finally {
+            pending.remove(announcement.getId());
+        }
+    }
+
+    private void announce(String nodeId, CallAnnouncement announcement) {
+        long start = nanoTime.getAsLong();
+        while (!announcer.test(nodeId, announcement)) {
+            if (nanoTime.getAsLong() - start >= CONNECT_TIMEOUT.toNanos()
+                    || Thread.currentThread().isInterrupted()) {
+                throw unavailable(nodeId, "is not available");
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    /** A node that connects later finds no call; one that has just connected is sent away. */
+    private RpcFailure giveUp(Pending<S, H> call, String why) {
+        if (!call.accepted().cancel(false)) {
+            call.accepted().join().close();
+        }
+        return unavailable(call.nodeId(), why);
+    }
+
+    private RpcFailure unavailable(String nodeId, String why) {
+        return new RpcFailure(RpcCode.UNAVAILABLE, "node " + NodeName.of(states.current(), nodeId) + " " + why);
+    }
+
+    /**
+     * Serves the gRPC call with which a node accepts a call. It is closed if there is no such call for this node.
+     *
+     * @param id reads the call's id from the node's first message
+     */
+    StreamObserver<H> accept(StreamObserver<S> responses, Function<H, String> id) {
+        var nodeId = Caller.current().node().nodeId();
+        var node = GrpcConversation.<S, H>serve(responses);
+        Thread.ofVirtual().name("call-accept").start(() -> {
+            try {
+                var call = node.next()
+                        .map(id)
+                        .map(pending::get)
+                        .filter(found -> found.nodeId().equals(nodeId));
+                if (call.isEmpty() || !call.get().accepted().complete(node)) {
+                    node.close();
+                }
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.DEBUG, "a node disconnected before it got its call: {0}", e.getMessage());
+            }
+        });
+        return node.requests();
+    }
+}

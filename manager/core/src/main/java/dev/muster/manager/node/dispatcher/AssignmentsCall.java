@@ -1,0 +1,133 @@
+package dev.muster.manager.node.dispatcher;
+
+import static java.lang.System.Logger.Level.ERROR;
+
+import dev.muster.api.AssignmentsMessage;
+import dev.muster.api.AssignmentsRequest;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One agent's stream of assignments. The first request names the session, says what the agent already has, and opens
+ * the feed. A virtual thread of this call sends the feed's messages as fast as the connection takes them. Each later
+ * request is an acknowledgement. Requests come one at a time.
+ */
+final class AssignmentsCall implements StreamObserver<AssignmentsRequest> {
+    private static final System.Logger LOG = System.getLogger(AssignmentsCall.class.getName());
+
+    private final ServerCallStreamObserver<AssignmentsMessage> stream;
+    private final String nodeId;
+    private final Supplier<Dispatcher> dispatchers;
+    private volatile @Nullable AssignmentFeed feed;
+    private @Nullable Dispatcher dispatcher;
+
+    private AssignmentsCall(
+            ServerCallStreamObserver<AssignmentsMessage> stream, String nodeId, Supplier<Dispatcher> dispatchers) {
+        this.stream = stream;
+        this.nodeId = nodeId;
+        this.dispatchers = dispatchers;
+    }
+
+    /** To be called in the call's own thread, before the method that serves the call returns. */
+    static AssignmentsCall serve(
+            ServerCallStreamObserver<AssignmentsMessage> stream, String nodeId, Supplier<Dispatcher> dispatchers) {
+        var call = new AssignmentsCall(stream, nodeId, dispatchers);
+        stream.setOnReadyHandler(call::signal);
+        stream.setOnCancelHandler(call::leave);
+        return call;
+    }
+
+    private void signal() {
+        var open = feed;
+        if (open != null) {
+            open.signal();
+        }
+    }
+
+    @Override
+    public void onNext(AssignmentsRequest request) {
+        var open = feed;
+        if (open != null && dispatcher != null) {
+            if (request.hasApplied()) {
+                dispatcher.acknowledge(open, request.getApplied());
+            }
+            return;
+        }
+        try {
+            begin(dispatchers.get(), request);
+        } catch (StatusRuntimeException e) {
+            stream.onError(e);
+        }
+    }
+
+    @Override
+    public void onError(Throwable cause) {
+        leave();
+    }
+
+    @Override
+    public void onCompleted() {
+        if (feed == null) {
+            stream.onError(DispatcherStatus.invalid("the first message of an assignments stream names its session"));
+        } else {
+            leave();
+        }
+    }
+
+    private void begin(Dispatcher owner, AssignmentsRequest first) {
+        var session = owner.session(nodeId, first.getSessionId());
+        var opened = owner.openFeed(session, first.getKnownList());
+        dispatcher = owner;
+        feed = opened;
+        Thread.ofVirtual().name("assignments-" + nodeId).start(() -> {
+            try {
+                send(owner, opened);
+                end(session.endOfStream());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (RuntimeException e) {
+                opened.close();
+                LOG.log(ERROR, "sending assignments to node " + nodeId + " failed", e);
+                end(DispatcherEndpoint.internal("Assignments", e));
+            }
+        });
+    }
+
+    private void send(Dispatcher owner, AssignmentFeed opened) throws InterruptedException {
+        for (var next = opened.await(stream::isReady); next.isPresent(); next = opened.await(stream::isReady)) {
+            if (!send(next.get(), opened)) {
+                return;
+            }
+            // A change that makes no difference to this agent counts as confirmed.
+            owner.releaseStops();
+        }
+    }
+
+    private boolean send(List<AssignmentsMessage> messages, AssignmentFeed opened) throws InterruptedException {
+        for (var message : messages) {
+            if (!opened.awaitReady(stream::isReady)) {
+                return false;
+            }
+            stream.onNext(message);
+        }
+        return true;
+    }
+
+    private void end(StatusRuntimeException status) {
+        if (!stream.isCancelled()) {
+            stream.onError(status);
+        }
+    }
+
+    /** The agent has disconnected: nothing waits for its confirmations any more. */
+    private void leave() {
+        var open = feed;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

@@ -1,0 +1,240 @@
+package dev.muster.manager.node.dispatcher;
+
+import static java.lang.System.Logger.Level.ERROR;
+
+import dev.muster.api.AnnounceRestartRequest;
+import dev.muster.api.AnnounceRestartResponse;
+import dev.muster.api.AssignmentsMessage;
+import dev.muster.api.AssignmentsRequest;
+import dev.muster.api.AttachContainersRequest;
+import dev.muster.api.AttachContainersResponse;
+import dev.muster.api.DispatcherGrpc;
+import dev.muster.api.Durations;
+import dev.muster.api.FindSourceRequest;
+import dev.muster.api.FindSourceResponse;
+import dev.muster.api.HeartbeatRequest;
+import dev.muster.api.HeartbeatResponse;
+import dev.muster.api.ReportCsiWorkRequest;
+import dev.muster.api.ReportLayersRequest;
+import dev.muster.api.ReportLayersResponse;
+import dev.muster.api.ReportStorageWorkRequest;
+import dev.muster.api.ReportStorageWorkResponse;
+import dev.muster.api.SessionMessage;
+import dev.muster.api.SessionRequest;
+import dev.muster.api.UpdateNodeDescriptionRequest;
+import dev.muster.api.UpdateNodeDescriptionResponse;
+import dev.muster.api.UpdateTaskStatusRequest;
+import dev.muster.api.UpdateTaskStatusResponse;
+import dev.muster.manager.loop.LeaderTerm;
+import dev.muster.pki.Caller;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The gRPC service that agents talk to. Its server identifies the caller ({@link Caller#current}) and has checked
+ * the caller's role; calls block, so give the server an executor of virtual threads. Answers only while this manager
+ * leads. Any thread.
+ */
+public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase {
+    private static final System.Logger LOG = System.getLogger(DispatcherEndpoint.class.getName());
+
+    private final InstantSource clock;
+    private final LongSupplier nanoTime;
+    private final RandomGenerator.SplittableGenerator random;
+    private final Supplier<Optional<String>> leader;
+    private final HeartbeatListener listener;
+    private final AtomicReference<@Nullable Dispatcher> current = new AtomicReference<>();
+
+    /**
+     * @param random for session ids and jitter; a session id is no secret, as its node's certificate goes with it
+     * @param leader HOST:PORT of the leading manager's gRPC endpoint, if it is known
+     * @param listener told of the heartbeats that count
+     */
+    public DispatcherEndpoint(
+            InstantSource clock,
+            LongSupplier nanoTime,
+            RandomGenerator.SplittableGenerator random,
+            Supplier<Optional<String>> leader,
+            HeartbeatListener listener) {
+        this.clock = clock;
+        this.nanoTime = nanoTime;
+        this.random = random;
+        this.leader = leader;
+        this.listener = listener;
+    }
+
+    /** Serves agents as long as this leadership lasts. Call it while the term's work is registered. */
+    public void begin(LeaderTerm term) {
+        var dispatcher =
+                new Dispatcher(term.states(), term.proposer(), term.term(), clock, nanoTime, random.split(), leader);
+        term.own(() -> {
+            current.compareAndSet(dispatcher, null);
+            dispatcher.close();
+        });
+        term.fork("dispatcher-updates", dispatcher::runUpdates);
+        term.fork("dispatcher-heartbeats", dispatcher::runHeartbeats);
+        current.set(dispatcher);
+    }
+
+    /** Whether this manager is the one that agents talk to. */
+    public boolean serves() {
+        return current.get() != null;
+    }
+
+    /** Agents that are connected to this manager. */
+    public int sessions() {
+        var dispatcher = current.get();
+        return dispatcher == null ? 0 : dispatcher.sessionIds().size();
+    }
+
+    /** Whether the node's agent is registered under this session; used by other services for agents. */
+    public boolean isCurrent(String nodeId, String sessionId) {
+        var dispatcher = current.get();
+        try {
+            return dispatcher != null
+                    && dispatcher.session(nodeId, sessionId).id().equals(sessionId);
+        } catch (StatusRuntimeException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void session(SessionRequest request, StreamObserver<SessionMessage> observer) {
+        var stream = (ServerCallStreamObserver<SessionMessage>) observer;
+        var messageStream = LatestOnlyStream.to(stream);
+        var caller = Caller.current();
+        try {
+            dispatcher().register(caller.node().nodeId(), caller.address(), request, messageStream);
+        } catch (StatusRuntimeException e) {
+            messageStream.end(e);
+        } catch (RuntimeException e) {
+            messageStream.end(internal("Session", e));
+        }
+    }
+
+    @Override
+    public void heartbeat(HeartbeatRequest request, StreamObserver<HeartbeatResponse> observer) {
+        answer("Heartbeat", observer, (dispatcher, nodeId) -> {
+            var period = dispatcher.heartbeat(nodeId, request.getSessionId());
+            listener.heard(nodeId, request, period);
+            return HeartbeatResponse.newBuilder()
+                    .setPeriod(Durations.of(period))
+                    .build();
+        });
+    }
+
+    @Override
+    public void announceRestart(AnnounceRestartRequest request, StreamObserver<AnnounceRestartResponse> observer) {
+        answer("AnnounceRestart", observer, (dispatcher, nodeId) -> {
+            dispatcher.announceRestart(nodeId);
+            return AnnounceRestartResponse.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void attachContainers(AttachContainersRequest request, StreamObserver<AttachContainersResponse> observer) {
+        answer(
+                "AttachContainers",
+                observer,
+                (dispatcher, nodeId) -> dispatcher.attach(nodeId, request.getSessionId(), request.getWantedList()));
+    }
+
+    @Override
+    public void reportStorageWork(
+            ReportStorageWorkRequest request, StreamObserver<ReportStorageWorkResponse> observer) {
+        answer("ReportStorageWork", observer, (dispatcher, nodeId) -> {
+            dispatcher.reportWork(nodeId, request.getSessionId(), request.getReport());
+            return ReportStorageWorkResponse.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void reportCsiWork(ReportCsiWorkRequest request, StreamObserver<ReportStorageWorkResponse> observer) {
+        answer("ReportCsiWork", observer, (dispatcher, nodeId) -> {
+            dispatcher.reportWork(nodeId, request.getSessionId(), request.getReport());
+            return ReportStorageWorkResponse.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void findSource(FindSourceRequest request, StreamObserver<FindSourceResponse> observer) {
+        answer(
+                "FindSource",
+                observer,
+                (dispatcher, nodeId) ->
+                        dispatcher.layers(nodeId, request.getSessionId()).find(nodeId, request, LayerSources.MAX_WAIT));
+    }
+
+    @Override
+    public void reportLayers(ReportLayersRequest request, StreamObserver<ReportLayersResponse> observer) {
+        answer("ReportLayers", observer, (dispatcher, nodeId) -> {
+            dispatcher.layers(nodeId, request.getSessionId()).report(nodeId, request.getLayersList());
+            return ReportLayersResponse.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void updateTaskStatus(UpdateTaskStatusRequest request, StreamObserver<UpdateTaskStatusResponse> observer) {
+        answer("UpdateTaskStatus", observer, (dispatcher, nodeId) -> {
+            dispatcher.updateTasks(nodeId, request.getSessionId(), request.getUpdatesList());
+            return UpdateTaskStatusResponse.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void updateNodeDescription(
+            UpdateNodeDescriptionRequest request, StreamObserver<UpdateNodeDescriptionResponse> observer) {
+        answer("UpdateNodeDescription", observer, (dispatcher, nodeId) -> {
+            dispatcher.updateDescription(nodeId, request.getSessionId(), request.getDescription());
+            return UpdateNodeDescriptionResponse.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public StreamObserver<AssignmentsRequest> assignments(StreamObserver<AssignmentsMessage> observer) {
+        return AssignmentsCall.serve(
+                (ServerCallStreamObserver<AssignmentsMessage>) observer,
+                Caller.current().node().nodeId(),
+                this::dispatcher);
+    }
+
+    private Dispatcher dispatcher() {
+        var dispatcher = current.get();
+        if (dispatcher == null) {
+            throw DispatcherStatus.notLeader(leader.get());
+        }
+        return dispatcher;
+    }
+
+    private interface Call<T> {
+        T on(Dispatcher dispatcher, String nodeId);
+    }
+
+    private <T> void answer(String method, StreamObserver<T> observer, Call<T> call) {
+        try {
+            var response = call.on(dispatcher(), Caller.current().node().nodeId());
+            observer.onNext(response);
+            observer.onCompleted();
+        } catch (StatusRuntimeException e) {
+            observer.onError(e);
+        } catch (RuntimeException e) {
+            observer.onError(internal(method, e));
+        }
+    }
+
+    static StatusRuntimeException internal(String method, RuntimeException e) {
+        LOG.log(ERROR, "Dispatcher." + method + " failed", e);
+        return Status.INTERNAL
+                .withDescription("the manager failed; its log says why")
+                .asRuntimeException();
+    }
+}

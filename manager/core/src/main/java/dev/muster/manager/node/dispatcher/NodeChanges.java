@@ -1,0 +1,138 @@
+package dev.muster.manager.node.dispatcher;
+
+import dev.muster.api.Cluster;
+import dev.muster.api.Kind;
+import dev.muster.api.Node;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.SharedImages;
+import dev.muster.manager.storage.loop.CsiWorks;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Which {@link NodeItems} may differ after one step of the state. Most reports of agents change none. Immutable.
+ *
+ * @param tasks by node, the tasks that may differ or need other items
+ * @param own the nodes whose networks or work may differ
+ */
+record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
+    static NodeChanges of(ClusterStates.Update update) {
+        var before = update.before();
+        var after = update.after();
+        var changes = new NodeChanges(new HashMap<>(), new HashSet<>());
+        for (var key : update.touched().keys()) {
+            var id = key.id();
+            switch (key.kind()) {
+                case KIND_TASK -> changes.compare(before.task(id), after.task(id));
+                case KIND_SECRET, KIND_CONFIG -> tasksUsing(after, key).forEach(changes::add);
+                case KIND_REGISTRY -> {
+                    if (!NodeItems.login(before, id).equals(NodeItems.login(after, id))) {
+                        tasksUsing(after, key).forEach(changes::add);
+                    }
+                }
+                case KIND_SHARED_IMAGE -> {
+                    if (before.object(key).isEmpty()) {
+                        tasksPinnedTo(after, id).forEach(changes::add);
+                    }
+                }
+                case KIND_NODE -> {
+                    if (!before.node(id)
+                                    .map(Node::getAttachmentsList)
+                                    .equals(after.node(id).map(Node::getAttachmentsList))
+                            || before.selections().servesPorts(id)
+                                    != after.selections().servesPorts(id)) {
+                        changes.own.add(id);
+                    }
+                }
+                case KIND_NETWORK -> {
+                    if (!before.network(id)
+                            .map(NodeItems::forAgents)
+                            .equals(after.network(id).map(NodeItems::forAgents))) {
+                        changes.own.addAll(after.nodesIn(id).keySet());
+                    }
+                }
+                case KIND_CLUSTER_VOLUME ->
+                    Stream.of(before, after)
+                            .flatMap(state ->
+                                    Stream.ofNullable(state.clusterVolumes().get(id)))
+                            .flatMap(CsiWorks::nodes)
+                            .forEach(changes.own::add);
+                case KIND_OPERATION ->
+                    Stream.of(before, after)
+                            .flatMap(state ->
+                                    Stream.ofNullable(state.operations().get(id)))
+                            .forEach(changes::add);
+                case KIND_CLUSTER -> {
+                    if (!before.cluster()
+                            .map(Cluster::getBackupTarget)
+                            .equals(after.cluster().map(Cluster::getBackupTarget))) {
+                        after.operations().values().forEach(changes::add);
+                    }
+                }
+                default -> {}
+            }
+        }
+        if (update.touched().touches(Kind.KIND_SECRET)) {
+            after.clusterVolumes().values().stream()
+                    .filter(volume -> volume.getSpec().getSecretsCount() > 0)
+                    .flatMap(CsiWorks::nodes)
+                    .forEach(changes.own::add);
+        }
+        return changes;
+    }
+
+    private void compare(Optional<Task> before, Optional<Task> after) {
+        var was = before.filter(NodeItems::visible);
+        var is = after.filter(NodeItems::visible);
+        if (was.isEmpty()
+                || is.isEmpty()
+                || TaskStates.ended(was.get()) != TaskStates.ended(is.get())
+                || !NodeItems.same(was.get(), is.get())) {
+            was.ifPresent(this::add);
+            is.ifPresent(this::add);
+        }
+    }
+
+    private void add(Task task) {
+        if (!task.getNodeId().isEmpty()) {
+            tasks.computeIfAbsent(task.getNodeId(), _ -> new HashSet<>()).add(task.getId());
+        }
+    }
+
+    private void add(StorageOperation operation) {
+        Stream.of(operation.getFrom(), operation.getTo())
+                .filter(id -> !id.isEmpty())
+                .forEach(own::add);
+    }
+
+    private static Stream<Task> tasksUsing(ClusterState state, ObjectKey used) {
+        return tasksOf(state, state.revisionsUsing(used).values().stream());
+    }
+
+    private static Stream<Task> tasksPinnedTo(ClusterState state, String digest) {
+        return tasksOf(
+                state,
+                state.revisions().values().stream()
+                        .filter(revision -> SharedImages.usedBy(
+                                        state, revision.getTask().getContainer())
+                                .stream()
+                                .anyMatch(image -> image.getId().equals(digest))));
+    }
+
+    private static Stream<Task> tasksOf(ClusterState state, Stream<ServiceRevision> revisions) {
+        return revisions
+                .map(ServiceRevision::getServiceId)
+                .distinct()
+                .flatMap(serviceId -> state.tasksByService(serviceId).stream());
+    }
+}

@@ -1,0 +1,192 @@
+package dev.muster.manager.node.dispatcher;
+
+import static java.lang.System.Logger.Level.INFO;
+
+import dev.muster.api.NodeState;
+import dev.muster.manager.state.ClusterState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Tracks which nodes are present during one leadership, and writes that into the state: a node is unknown until its
+ * agent has registered, disconnected while it has no session, and down when it was silent for too long. Only a node
+ * that is down loses its tasks. A daemon that has announced a restart may be silent for longer, also under the next
+ * leader, because the announcement is in the state. Any thread; methods that write block.
+ */
+final class NodePresence {
+    private static final System.Logger LOG = System.getLogger(NodePresence.class.getName());
+
+    /** A node is down after this many periods without a heartbeat. */
+    private static final int PERIODS_TO_LIVE = 3;
+
+    /**
+     * Multiplies the time to live of a node that a new leader has not heard from yet: its agent has to find that leader
+     * first.
+     */
+    private static final int GRACE_FACTOR = 2;
+
+    /**
+     * No node is called down until none of those that are awaited has come back for this many periods. Hundreds of nodes
+     * take longer than their time to live to get through their handshakes, and those that wait are not to blame.
+     */
+    private static final int PERIODS_AFTER_RETURN = 2;
+
+    /** If so many nodes are without a connection, a leader that answered too late is the likely cause. */
+    static final int CROWD = 20;
+
+    /** The delay before a failed write is retried: an outcome may be unknown, or the log may be full. */
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    static final String UNKNOWN_MESSAGE = "Node moved to \"unknown\" state due to leadership change in cluster";
+    static final String ABSENT_MESSAGE = "node is currently trying to find new manager";
+    static final String SILENT_MESSAGE = "heartbeat failure";
+    static final String NEVER_HEARD_MESSAGE = "heartbeat failure for node in \"unknown\" state";
+    static final String NOT_BACK_MESSAGE = "its daemon was stopped and has not come back";
+
+    /** How often a node that has announced a restart is checked: it may be drained meanwhile. */
+    private static final Duration RESTART_CHECK = Duration.ofSeconds(5);
+
+    private final NodeReports reports;
+    private final Heartbeats heartbeats;
+    private final AgentConnections connections;
+
+    /** The awaited nodes: those of the last leadership or of a crowd, until they register or are called down. */
+    private final Set<String> returning = ConcurrentHashMap.newKeySet();
+
+    /** All that have been in the present crowd. Each is awaited once, so an unsteady node hides no dead one for ever. */
+    private final Set<String> crowd = ConcurrentHashMap.newKeySet();
+
+    /** Begins a leadership with the nodes in the state, none of which has been heard from. */
+    NodePresence(ClusterState state, NodeReports reports, LongSupplier nanoTime) {
+        this.reports = reports;
+        this.heartbeats = new Heartbeats(nanoTime);
+        this.connections = new AgentConnections(nanoTime);
+        for (var node : state.nodes().values()) {
+            if (node.getStatus().getState() != NodeState.NODE_DOWN) {
+                heartbeats.expect(node.getId(), timeToLive(state).multipliedBy(GRACE_FACTOR));
+                returning.add(node.getId());
+            }
+        }
+    }
+
+    /**
+     * Notes that the node's agent registers. Call it before the node is stored as ready, so that a write in progress
+     * cannot mark the node as down afterwards.
+     *
+     * @return the number of its connection
+     */
+    long connected(String nodeId, ClusterState state) {
+        long connection = connections.begin(nodeId);
+        lives(nodeId, state);
+        if (returning.remove(nodeId)) {
+            heartbeats.postpone(SessionMessages.period(state).multipliedBy(PERIODS_AFTER_RETURN));
+        }
+        return connection;
+    }
+
+    void lives(String nodeId, ClusterState state) {
+        heartbeats.beat(nodeId, timeToLive(state));
+    }
+
+    /** Notes that the agent has ended this connection; it may come back immediately. */
+    void disconnected(String nodeId, long connection) {
+        connections.end(nodeId, connection);
+    }
+
+    /** The node was removed. */
+    void forget(String nodeId) {
+        connections.forget(nodeId);
+        heartbeats.forget(nodeId);
+    }
+
+    /** Marks each node of the state as not heard from, unless it has registered. */
+    void markUnknown(ClusterState state) {
+        var unheard = state.nodes().keySet().stream()
+                .filter(nodeId -> heartbeats.alive(nodeId) && !heartbeats.registered(nodeId))
+                .toList();
+        reports.move(
+                unheard,
+                NodeState.NODE_UNKNOWN,
+                UNKNOWN_MESSAGE,
+                node -> node.getStatus().getState() != NodeState.NODE_DOWN
+                        && !heartbeats.registered(node.getId())
+                        && !reports.announced(node.getId()));
+    }
+
+    /**
+     * Checks all nodes once.
+     *
+     * @param silent called for each node just before it is marked as down
+     */
+    void pass(Consumer<String> silent) {
+        markDown(silent);
+        var missed = connections.missed();
+        awaitCrowd(missed);
+        reports.move(
+                missed,
+                NodeState.NODE_DISCONNECTED,
+                ABSENT_MESSAGE,
+                node -> node.getStatus().getState() == NodeState.NODE_READY && connections.over(node.getId()));
+        heartbeats.beginSleep();
+    }
+
+    private void awaitCrowd(List<String> missed) {
+        if (missed.size() < CROWD) {
+            crowd.clear();
+            return;
+        }
+        for (var nodeId : missed) {
+            if (crowd.add(nodeId)) {
+                returning.add(nodeId);
+            }
+        }
+    }
+
+    private void markDown(Consumer<String> silent) {
+        var nodes = new TreeMap<String, List<String>>();
+        for (var node : heartbeats.takeSilent()) {
+            returning.remove(node.nodeId());
+            var grace = reports.graceLeft(node.nodeId());
+            if (grace.isPresent()) {
+                heartbeats.expectIfSilent(node.nodeId(), Collections.min(List.of(grace.get(), RESTART_CHECK)));
+                continue;
+            }
+            nodes.computeIfAbsent(message(node), _ -> new ArrayList<>()).add(node.nodeId());
+            connections.forget(node.nodeId());
+            silent.accept(node.nodeId());
+            LOG.log(INFO, "node {0} is silent", node.nodeId());
+        }
+        nodes.forEach((message, nodeIds) -> {
+            var failed = reports.move(nodeIds, NodeState.NODE_DOWN, message, node -> !heartbeats.alive(node.getId()));
+            failed.stream()
+                    .filter(nodeId -> !heartbeats.alive(nodeId))
+                    .forEach(nodeId -> heartbeats.expect(nodeId, RETRY));
+        });
+    }
+
+    private String message(Heartbeats.Silent node) {
+        if (reports.announced(node.nodeId())) {
+            return NOT_BACK_MESSAGE;
+        }
+        return node.registered() ? SILENT_MESSAGE : NEVER_HEARD_MESSAGE;
+    }
+
+    /** How long to sleep after a pass: until the next node's deadline, but never for long. */
+    Duration untilNextPass() {
+        return heartbeats
+                .untilNextDeadline()
+                .filter(wait -> wait.compareTo(Heartbeats.MAX_SLEEP) < 0)
+                .orElse(Heartbeats.MAX_SLEEP);
+    }
+
+    private static Duration timeToLive(ClusterState state) {
+        return SessionMessages.period(state).multipliedBy(PERIODS_TO_LIVE);
+    }
+}

@@ -1,0 +1,230 @@
+package dev.muster.manager.node.dispatcher;
+
+import static java.lang.System.Logger.Level.DEBUG;
+
+import com.google.protobuf.Message;
+import dev.muster.api.ChangeSet;
+import dev.muster.api.ContainerAttachment;
+import dev.muster.api.CsiReport;
+import dev.muster.api.Node;
+import dev.muster.api.NodeDescription;
+import dev.muster.api.NodeState;
+import dev.muster.api.NodeStatus;
+import dev.muster.api.StorageReport;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.ProposalResult;
+import dev.muster.manager.state.Proposer;
+import dev.muster.manager.storage.Works;
+import dev.muster.manager.storage.loop.CsiWorks;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** Writes what is learned about nodes into the state. Blocks until it is committed. Any thread. */
+final class NodeReports {
+    private static final System.Logger LOG = System.getLogger(NodeReports.class.getName());
+
+    /** Others write a node too (allocator, users), but each only now and then. */
+    private static final int MAX_TRIES = 10;
+
+    /**
+     * How long the tasks of a daemon that has stopped in order stay. An upgrade on a busy host takes under a minute. A
+     * host that is switched off afterwards delays the replacement of its tasks by this much.
+     */
+    static final Duration RESTART_GRACE = Duration.ofMinutes(2);
+
+    static final String RESTART_MESSAGE = "its daemon was stopped, and its containers keep running";
+
+    private final ClusterStates states;
+    private final Proposer proposer;
+    private final InstantSource clock;
+
+    NodeReports(ClusterStates states, Proposer proposer, InstantSource clock) {
+        this.states = states;
+        this.proposer = proposer;
+        this.clock = clock;
+    }
+
+    /**
+     * The node has registered. Empty if there is no such node. The node is written even if nothing is new, so that a
+     * pending change that marks it as down is rejected.
+     */
+    Optional<ProposalResult> ready(String nodeId, NodeDescription description, String address) {
+        return write(
+                nodeId,
+                true,
+                node -> node.toBuilder()
+                        .setDescription(NodeClaims.description(states.current(), node, description))
+                        .setStatus(status(node, NodeState.NODE_READY, "").setAddress(address))
+                        .build());
+    }
+
+    /** The node describes itself. Empty if there is no such node. */
+    Optional<ProposalResult> describe(String nodeId, NodeDescription description) {
+        return write(
+                nodeId,
+                false,
+                node -> node.toBuilder()
+                        .setDescription(NodeClaims.description(states.current(), node, description))
+                        .build());
+    }
+
+    /** The node says which network attachments its stand-alone containers need. Empty if there is no such node. */
+    Optional<ProposalResult> attach(String nodeId, List<ContainerAttachment> wanted) {
+        return write(nodeId, false, node -> ContainerClaims.granted(states.current(), node, wanted));
+    }
+
+    /**
+     * The node's daemon stops and leaves its containers running. A node that is down stays down, and a repeated call
+     * does not extend the time. Empty if there is no such node.
+     */
+    Optional<ProposalResult> restarts(String nodeId) {
+        var until = Timestamps.of(clock.instant().plus(RESTART_GRACE));
+        return write(
+                nodeId,
+                false,
+                node -> node.getStatus().getState() == NodeState.NODE_DOWN || announced(node)
+                        ? node
+                        : node.toBuilder()
+                                .setStatus(status(node, NodeState.NODE_DISCONNECTED, RESTART_MESSAGE)
+                                        .setAwaitedUntil(until))
+                                .build());
+    }
+
+    /** The node has finished work on volumes. Empty if there is nothing to record. */
+    Optional<ProposalResult> worked(String nodeId, StorageReport report) {
+        return record(state -> Works.reported(state, nodeId, report));
+    }
+
+    Optional<ProposalResult> worked(String nodeId, CsiReport report) {
+        return record(state -> CsiWorks.reported(state, nodeId, report, clock.instant()));
+    }
+
+    private Optional<ProposalResult> record(Function<ClusterState, Optional<? extends Message>> change) {
+        for (int tries = 1; ; tries++) {
+            var result = change.apply(states.current()).map(object -> proposer.propose(changeSet(object)));
+            if (tries == MAX_TRIES
+                    || result.filter(ProposalResult.Rejected.class::isInstance).isEmpty()) {
+                return result;
+            }
+        }
+    }
+
+    /** Whether the node's daemon has said that it stops, and has not registered since. */
+    boolean announced(String nodeId) {
+        return states.current().node(nodeId).filter(NodeReports::announced).isPresent();
+    }
+
+    private static boolean announced(Node node) {
+        // A leader of an earlier version leaves the time in place when the node registers.
+        return node.getStatus().hasAwaitedUntil() && node.getStatus().getState() != NodeState.NODE_READY;
+    }
+
+    /** How much longer a node that has announced a restart may be silent; empty if it has nothing to keep. */
+    Optional<Duration> graceLeft(String nodeId) {
+        var state = states.current();
+        return state.node(nodeId)
+                .filter(node -> announced(node) && hasWork(state, node))
+                .map(node -> Duration.between(
+                        clock.instant(), Timestamps.instant(node.getStatus().getAwaitedUntil())))
+                // A time that is far away comes from a wrong clock.
+                .filter(left -> left.isPositive() && left.compareTo(RESTART_GRACE.multipliedBy(2)) <= 0);
+    }
+
+    private static boolean hasWork(ClusterState state, Node node) {
+        return node.getContainersCount() > 0
+                || state.tasksByNode(node.getId()).values().stream()
+                        .anyMatch(task -> !TaskStates.ended(task) && !TaskStates.stopRequested(task));
+    }
+
+    /**
+     * Moves nodes to a state, as long as the condition holds.
+     *
+     * @param applies checked again before each attempt: a node may come back while it is being marked as down
+     * @return the nodes that could not be written and for which the condition still holds
+     */
+    List<String> move(Collection<String> nodeIds, NodeState to, String message, Predicate<Node> applies) {
+        var open = List.copyOf(nodeIds);
+        for (int tries = 0; tries < MAX_TRIES && !open.isEmpty(); tries++) {
+            var proposed = new ArrayList<String>();
+            var changeSets = new ArrayList<ChangeSet>();
+            for (var nodeId : open) {
+                var node = states.current().node(nodeId).filter(applies);
+                if (node.isPresent() && node.get().getStatus().getState() != to) {
+                    proposed.add(nodeId);
+                    changeSets.add(changeSet(node.get().toBuilder()
+                            .setStatus(status(node.get(), to, message))
+                            .build()));
+                }
+            }
+            if (changeSets.isEmpty()) {
+                return List.of();
+            }
+            var results = proposer.propose(changeSets);
+            var failed = new ArrayList<String>();
+            for (int i = 0; i < results.size(); i++) {
+                if (!results.get(i).accepted()) {
+                    LOG.log(
+                            DEBUG,
+                            "node {0} not moved to {1}: {2}",
+                            proposed.get(i),
+                            to,
+                            results.get(i).message());
+                    failed.add(proposed.get(i));
+                }
+            }
+            if (results.stream()
+                    .anyMatch(result ->
+                            result instanceof ProposalResult.Refused || result instanceof ProposalResult.NotLeader)) {
+                return failed;
+            }
+            open = failed;
+        }
+        return open;
+    }
+
+    private Optional<ProposalResult> write(String nodeId, boolean always, UnaryOperator<Node> change) {
+        ProposalResult result = new ProposalResult.Refused("node " + nodeId + " has too many concurrent updates");
+        for (int tries = 0; tries < MAX_TRIES; tries++) {
+            var node = states.current().node(nodeId);
+            if (node.isEmpty()) {
+                return Optional.empty();
+            }
+            var changed = change.apply(node.get());
+            if (!always && changed.equals(node.get())) {
+                return Optional.of(
+                        new ProposalResult.Accepted(node.get().getMeta().getVersion()));
+            }
+            result = proposer.propose(changeSet(changed));
+            if (!(result instanceof ProposalResult.Rejected)) {
+                return Optional.of(result);
+            }
+        }
+        return Optional.of(result);
+    }
+
+    private ChangeSet changeSet(Message object) {
+        return new ChangeSetBuilder(clock.instant(), "dispatcher")
+                .update(object)
+                .build();
+    }
+
+    private NodeStatus.Builder status(Node node, NodeState state, String message) {
+        var status =
+                node.getStatus().toBuilder().setState(state).setMessage(message).clearAwaitedUntil();
+        if (node.getStatus().getState() != state || !node.getStatus().hasSince()) {
+            status.setSince(Timestamps.of(clock.instant()));
+        }
+        return status;
+    }
+}

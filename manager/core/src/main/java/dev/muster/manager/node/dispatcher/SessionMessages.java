@@ -1,0 +1,65 @@
+package dev.muster.manager.node.dispatcher;
+
+import dev.muster.api.ClusterSpec;
+import dev.muster.api.Durations;
+import dev.muster.api.Kind;
+import dev.muster.api.Node;
+import dev.muster.api.Peer;
+import dev.muster.api.SessionMessage;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.settings.ClusterSettings;
+import java.time.Duration;
+
+/** The messages that tell an agent about itself and about the cluster as a whole. Pure. */
+final class SessionMessages {
+    private SessionMessages() {}
+
+    /** The part that is the same for all agents. */
+    static SessionMessage forAll(ClusterState state) {
+        var message = SessionMessage.newBuilder().setHeartbeatPeriod(Durations.of(period(state)));
+        for (var node : state.managers().values()) {
+            if (!node.getManagerStatus().getAddress().isEmpty()) {
+                message.addManagers(Peer.newBuilder()
+                        .setNodeId(node.getId())
+                        .setAddress(node.getManagerStatus().getAddress())
+                        .addAllClosedToContainers(node.getDescription().getClosedToContainersList()));
+            }
+        }
+        state.cluster().ifPresent(cluster -> {
+            message.setRootCaPem(cluster.getRootCa().getCertificatePem());
+            message.setDataPathPort(ClusterSettings.dataPathPort(cluster));
+            message.addAllTrustRules(cluster.getTrustRulesList());
+            if (cluster.getSpec().hasLogDriver()) {
+                message.setDefaultLogDriver(cluster.getSpec().getLogDriver());
+            }
+        });
+        return message.build();
+    }
+
+    /** One agent's message: the common part, made from the same state, and the agent's own part. */
+    static SessionMessage of(SessionMessage forAll, ClusterState state, String nodeId, String sessionId) {
+        var message = forAll.toBuilder().setSessionId(sessionId);
+        // Leaves out fields that change often. If the agent needs them, it gets them another way.
+        state.node(nodeId)
+                .ifPresent(node -> message.setNode(
+                        node.toBuilder().clearMeta().clearAttachments().build()));
+        return message.build();
+    }
+
+    /** Whether the update may change what all agents are told, and not only what the touched nodes are told. */
+    static boolean concernsAll(ClusterStates.Update update) {
+        return update.touched().touches(Kind.KIND_CLUSTER)
+                || update.touched().ids(Kind.KIND_NODE).stream()
+                        .anyMatch(id -> isManager(update.before(), id) || isManager(update.after(), id));
+    }
+
+    static Duration period(ClusterState state) {
+        return ClusterSettings.heartbeatPeriod(
+                state.cluster().map(cluster -> cluster.getSpec()).orElse(ClusterSpec.getDefaultInstance()));
+    }
+
+    private static boolean isManager(ClusterState state, String nodeId) {
+        return state.node(nodeId).filter(Node::hasManagerStatus).isPresent();
+    }
+}

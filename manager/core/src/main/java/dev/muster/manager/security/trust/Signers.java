@@ -1,0 +1,134 @@
+package dev.muster.manager.security.trust;
+
+import com.google.protobuf.ByteString;
+import dev.muster.api.Cluster;
+import dev.muster.api.ClusterSpec;
+import dev.muster.api.ExternalCa;
+import dev.muster.manager.state.settings.ClusterSettings;
+import dev.muster.pki.CertificateAuthority;
+import dev.muster.pki.CertificateRequests;
+import dev.muster.pki.PeerIdentity;
+import dev.muster.pki.Pem;
+import dev.muster.pki.TrustRoots;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Signs nodes' certificates with the root that the cluster has, or is moving to. External CAs come first if the cluster
+ * has any for that root, because their operators want to see everything that is signed. Any thread; blocks.
+ */
+public final class Signers {
+    private final ExternalAuthority outside;
+    private final SecureRandom random;
+    private final InstantSource clock;
+
+    public Signers(ExternalAuthority outside, SecureRandom random, InstantSource clock) {
+        this.outside = outside;
+        this.random = random;
+        this.clock = clock;
+    }
+
+    /**
+     * The chain for the key in the request, leaf first, without the root. It includes each former root's
+     * cross-signature of the next root, back to the oldest root that a node may still know. During a rotation that is
+     * the root before the current one: a node that was away when the last rotation ended does not know the current root
+     * yet. It learns of it with the certificate that this rotation waits for, so there are never more than two
+     * cross-signatures.
+     *
+     * @throws TrustFailure if no authority signs now
+     */
+    public List<X509Certificate> issue(Cluster cluster, byte[] request, PeerIdentity subject) {
+        var root = cluster.getRootCa();
+        var rotation = root.getRotation();
+        var chain = root.hasRotation()
+                ? issue(cluster.getSpec(), rotation.getCertificatePem(), rotation.getKeyPem(), request, subject)
+                : issue(cluster.getSpec(), root.getCertificatePem(), root.getKeyPem(), request, subject);
+        var whole = new ArrayList<>(chain);
+        for (var crossed : List.of(rotation.getCrossSignedPem(), root.getCrossSignedPem())) {
+            if (!crossed.isEmpty()) {
+                whole.addAll(Pem.readCertificates(crossed.toByteArray()));
+            }
+        }
+        return List.copyOf(whole);
+    }
+
+    /**
+     * The same for a cluster that is about to be created.
+     *
+     * @param keyPem empty if an external CA has the root's key
+     */
+    public List<X509Certificate> issue(
+            ClusterSpec spec, ByteString certificatePem, ByteString keyPem, byte[] request, PeerIdentity subject) {
+        var root = certificate(certificatePem);
+        var authorities = authorities(spec, root);
+        if (!authorities.isEmpty()) {
+            return outside(authorities, root, request, subject);
+        }
+        if (keyPem.isEmpty()) {
+            throw TrustFailure.temporary("no external CA is known that has the key of the cluster's root certificate:"
+                    + " name one with `muster swarm update --external-ca`");
+        }
+        return CertificateAuthority.read(certificatePem.toByteArray(), keyPem.toByteArray(), random)
+                .issue(
+                        CertificateRequests.read(request),
+                        subject,
+                        clock.instant(),
+                        ClusterSettings.certificateLifetime(spec));
+    }
+
+    /** The chain from the first external CA that signs. If none does, the failure lists their answers. */
+    private List<X509Certificate> outside(
+            List<ExternalCa> authorities, X509Certificate root, byte[] request, PeerIdentity subject) {
+        var refusals = new ArrayList<String>();
+        for (var authority : authorities) {
+            try {
+                var chain = outside.sign(authority, root, request, subject);
+                check(authority, chain, root, request, subject);
+                return chain;
+            } catch (TrustFailure e) {
+                refusals.add(e.getMessage());
+            }
+        }
+        throw TrustFailure.temporary(String.join("; ", refusals));
+    }
+
+    private void check(
+            ExternalCa authority,
+            List<X509Certificate> chain,
+            X509Certificate root,
+            byte[] request,
+            PeerIdentity subject) {
+        var leaf = chain.getFirst();
+        String problem;
+        if (!leaf.getPublicKey().equals(CertificateRequests.read(request))) {
+            problem = "for another key";
+        } else if (PeerIdentity.of(leaf).filter(subject::equals).isEmpty()) {
+            problem = "for " + leaf.getSubjectX500Principal() + " instead of " + subject;
+        } else if (!new TrustRoots(List.of(root)).accepts(chain, clock.instant())) {
+            problem = "that is not valid under the root certificate " + root.getSubjectX500Principal();
+        } else {
+            return;
+        }
+        throw TrustFailure.temporary("the external CA at " + authority.getUrl() + " signed a certificate " + problem);
+    }
+
+    /** The external CAs that have the key of this root. */
+    static List<ExternalCa> authorities(ClusterSpec spec, X509Certificate root) {
+        return spec.getExternalCasList().stream()
+                .filter(authority -> isOf(authority, root))
+                .toList();
+    }
+
+    /** Whether an authority, as stored, has the key of this root. */
+    static boolean isOf(ExternalCa authority, X509Certificate root) {
+        return certificate(ByteString.copyFromUtf8(authority.getCaCertificatePem()))
+                .equals(root);
+    }
+
+    static X509Certificate certificate(ByteString pem) {
+        return Pem.readCertificates(pem.toByteArray()).getFirst();
+    }
+}

@@ -1,0 +1,111 @@
+package dev.muster.manager.service.placement;
+
+import dev.muster.api.Availability;
+import dev.muster.api.Explained;
+import dev.muster.api.Node;
+import dev.muster.api.NodeState;
+import dev.muster.api.Reason.Code;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
+import dev.muster.manager.state.NodeName;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the tasks of a node that is down which can run nowhere else, because of their volumes or their constraints. Only
+ * the node's daemon may be away, and a replacement could only wait, so they are not given up. Caches its results; one
+ * thread, one state.
+ */
+public final class BoundTasks {
+    private static final String KEPT = "; the task may still run there, and is kept until the node returns";
+
+    private final ClusterState state;
+    private final Map<List<Object>, Boolean> pinned = new HashMap<>();
+
+    public BoundTasks(ClusterState state) {
+        this.state = state;
+    }
+
+    public boolean keeps(Task task) {
+        return reason(task).isPresent();
+    }
+
+    /** Why the task is kept, for users. Empty if it is not, or its node is not down. */
+    public Optional<Explained> reason(Task task) {
+        var node = state.node(task.getNodeId())
+                .filter(found -> found.getStatus().getState() == NodeState.NODE_DOWN
+                        && found.getSpec().getAvailability() != Availability.AVAILABILITY_DRAIN);
+        if (node.isEmpty() || state.featureLevel() < FeatureLevels.SAFE_DATA || !isWanted(task)) {
+            return Optional.empty();
+        }
+        var service = state.service(task.getServiceId()).orElseThrow();
+        var down = NodeName.of(state, task.getNodeId()) + ", which is down";
+        var volumes = volumes(service, task);
+        return volumes.stream()
+                .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
+                .map(volume -> NewestCopy.of(state, volume))
+                .flatMap(copies -> copies
+                        .advice()
+                        .map(advice -> Explained.of(
+                                Code.VOLUME_ELSEWHERE,
+                                copies.volume().getName(),
+                                copies.rejoined().isPresent() ? advice : advice + KEPT))
+                        .stream())
+                .findFirst()
+                .or(() -> volumes.stream()
+                        .findFirst()
+                        .map(name -> Explained.of(
+                                Code.VOLUME_ELSEWHERE,
+                                name,
+                                "volume " + name + " is on " + down
+                                        + RejoinedHosts.advice(state, volumes, task.getNodeId())
+                                                .or(() -> HomeVolumes.startEmptyAdvice(state, volumes)
+                                                        .map(advice -> advice + KEPT))
+                                                .map(advice -> "; " + advice)
+                                                .orElse(KEPT))))
+                .or(() -> Optional.of(Explained.of(
+                                Code.NODE_DOWN, task.getNodeId(), "its constraints allow only " + down + KEPT))
+                        .filter(_ -> isPinned(service, node.get())));
+    }
+
+    /** A task that has not started serves nobody, so nothing is lost by replacing it. */
+    private static boolean isWanted(Task task) {
+        return TaskStates.active(task)
+                && !TaskStates.extra(task)
+                && !task.getReplaceRequested()
+                && !TaskStates.before(task.getStatus().getState(), TaskState.TASK_STARTING);
+    }
+
+    /** Those on its node for which a replacement would wait. */
+    private List<String> volumes(Service service, Task task) {
+        var current = state.revision(service.getId(), service.getRevision()).orElseThrow();
+        var own = HomeVolumes.of(state.revision(task), task.getSlot());
+        return HomeVolumes.exclusive(service.getSpec(), current, task.getSlot()).stream()
+                .filter(own::contains)
+                .filter(name -> VolumeRecords.on(state, name, task.getNodeId()).isPresent()
+                        || (state.nodesWithVolume(name).contains(task.getNodeId())
+                                && Stream.ofNullable(state.volumes().get(name))
+                                        .allMatch(volume -> volume.getHome().isEmpty())))
+                .toList();
+    }
+
+    private boolean isPinned(Service service, Node node) {
+        var expressions = service.getSpec().getTask().getPlacement().getConstraintsList();
+        return !expressions.isEmpty()
+                && !service.getSpec().hasGlobalJob()
+                && pinned.computeIfAbsent(List.of(expressions, node.getId()), _ -> {
+                    var constraints = Constraints.of(expressions);
+                    return constraints.matches(node)
+                            && state.nodes().values().stream()
+                                    .noneMatch(
+                                            other -> !other.getId().equals(node.getId()) && constraints.matches(other));
+                });
+    }
+}

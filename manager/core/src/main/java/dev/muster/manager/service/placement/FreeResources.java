@@ -1,0 +1,87 @@
+package dev.muster.manager.service.placement;
+
+import dev.muster.api.GenericResource;
+import dev.muster.api.Node;
+import dev.muster.api.Resources;
+import java.util.List;
+import java.util.Optional;
+
+/** A node's resources minus its tasks' reservations. Mutable, one thread. */
+public final class FreeResources {
+    private long nanoCpus;
+    private long memoryBytes;
+    private final GenericPool generic;
+
+    private FreeResources(long nanoCpus, long memoryBytes, GenericPool generic) {
+        this.nanoCpus = nanoCpus;
+        this.memoryBytes = memoryBytes;
+        this.generic = generic;
+    }
+
+    /** All that the node has. */
+    public static FreeResources of(Node node) {
+        var total = node.getDescription().getResources();
+        return new FreeResources(total.getNanoCpus(), total.getMemoryBytes(), new GenericPool(total.getGenericList()));
+    }
+
+    /** Takes out cpus and memory that are reserved already. May go below zero: a node can shrink. */
+    public void take(long reservedNanoCpus, long reservedMemoryBytes) {
+        nanoCpus -= reservedNanoCpus;
+        memoryBytes -= reservedMemoryBytes;
+    }
+
+    /** Takes out generic resources that a task holds. */
+    public void takeGeneric(List<GenericResource> held) {
+        generic.take(held);
+    }
+
+    /** Whether the reservation fits. A resource that it does not reserve is ignored, however little is left of it. */
+    public boolean covers(Resources reserved) {
+        return (reserved.getNanoCpus() <= 0 || reserved.getNanoCpus() <= nanoCpus)
+                && (reserved.getMemoryBytes() <= 0 || reserved.getMemoryBytes() <= memoryBytes)
+                && generic.covers(reserved.getGenericList());
+    }
+
+    /** Reserves, and returns the generic resources that the task gets; empty, and nothing taken, if it does not fit. */
+    public Optional<List<GenericResource>> claim(Resources reserved) {
+        if (!covers(reserved)) {
+            return Optional.empty();
+        }
+        take(reserved.getNanoCpus(), reserved.getMemoryBytes());
+        return generic.claim(reserved.getGenericList());
+    }
+
+    /**
+     * The resources that would be free without a task that has this reservation and holds these generic resources. This
+     * object is not changed.
+     */
+    public FreeResources without(Resources reserved, List<GenericResource> held) {
+        var all = new FreeResources(
+                nanoCpus + reserved.getNanoCpus(), memoryBytes + reserved.getMemoryBytes(), generic.copy());
+        all.generic.add(held);
+        return all;
+    }
+
+    /**
+     * Keeps only what is free in both. If one task starts when another has ended, only the greater of their
+     * reservations counts.
+     */
+    public void keepCommon(FreeResources other) {
+        nanoCpus = Math.min(nanoCpus, other.nanoCpus);
+        memoryBytes = Math.min(memoryBytes, other.memoryBytes);
+        generic.keepCommon(other.generic);
+    }
+
+    public long nanoCpus() {
+        return nanoCpus;
+    }
+
+    public long memoryBytes() {
+        return memoryBytes;
+    }
+
+    /** How many of a generic kind are free. */
+    public long generic(String kind) {
+        return generic.available(kind);
+    }
+}

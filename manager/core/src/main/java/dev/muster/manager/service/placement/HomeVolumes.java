@@ -1,0 +1,119 @@
+package dev.muster.manager.service.placement;
+
+import dev.muster.api.Mount;
+import dev.muster.api.Replicas;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.TaskSpec;
+import dev.muster.api.Volume;
+import dev.muster.api.VolumeLabels;
+import dev.muster.api.container.MountRules;
+import dev.muster.api.gotemplate.TemplateFailure;
+import dev.muster.api.template.Expansion;
+import dev.muster.api.template.Placeholders;
+import dev.muster.manager.state.ClusterState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Volumes whose content stays on the host that a task ran on: later tasks of its slot are placed on that host again.
+ * Pure.
+ */
+public final class HomeVolumes {
+
+    private HomeVolumes() {}
+
+    /** How a service starts without these volumes. Nobody wants that for data that is worth a backup or a standby copy. */
+    public static Optional<String> startEmptyAdvice(ClusterState state, List<String> volumes) {
+        return Optional.of("the volume label " + VolumeLabels.MAY_START_EMPTY
+                        + "=true lets the service start elsewhere without the data")
+                .filter(_ -> volumes.stream()
+                        .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
+                        .map(Volume::getPolicy)
+                        .noneMatch(policy ->
+                                policy.hasStandby() || !policy.getSchedule().isEmpty()));
+    }
+
+    /** The names of these volumes for the tasks of one slot. */
+    public static List<String> of(ServiceRevision revision, long slot) {
+        return sources(revision)
+                .flatMap(source -> name(revision, source, slot).stream())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Those that no other task of the service uses: all if it has one task at a time, else those that are named after
+     * the slot. The task waits for their node rather than begin with empty ones.
+     */
+    public static List<String> exclusive(ServiceSpec spec, ServiceRevision revision, long slot) {
+        if (spec.hasGlobal() || spec.hasGlobalJob()) {
+            return List.of();
+        }
+        var volumes = of(revision, slot);
+        if (volumes.isEmpty() || hasOneTaskOnNode(spec)) {
+            return volumes;
+        }
+        var ofNext = of(revision, slot + 1);
+        return volumes.stream().filter(volume -> !ofNext.contains(volume)).toList();
+    }
+
+    /** Whether the service has one task at a time, or one on each node. */
+    public static boolean hasOneTaskOnNode(ServiceSpec spec) {
+        return spec.hasGlobal()
+                || spec.hasGlobalJob()
+                || (spec.hasReplicatedJob() ? Replicas.maxConcurrent(spec.getReplicatedJob()) : Replicas.of(spec)) <= 1;
+    }
+
+    /** The names of these volumes as the spec has them, with their placeholders. */
+    public static Stream<String> sources(ServiceRevision revision) {
+        return revision.getTask().getContainer().getMountsList().stream()
+                .filter(HomeVolumes::staysWhereItIs)
+                .map(Mount::getSource);
+    }
+
+    /** The name that a mount's source has in a slot. Empty if it also depends on the node or on the task's id. */
+    public static Optional<String> name(ServiceRevision revision, String source, long slot) {
+        if (!source.contains("{{")) {
+            return Optional.of(source);
+        }
+        try {
+            var name = expand(revision, source, slot, "a");
+            return name.equals(expand(revision, source, slot, "b")) ? Optional.of(name) : Optional.empty();
+        } catch (TemplateFailure _) {
+            // The node will reject the task, and say why.
+            return Optional.empty();
+        }
+    }
+
+    /** @param unknown stands for all that is not known before the task is placed */
+    private static String expand(ServiceRevision revision, String source, long slot, String unknown) {
+        return Expansion.text(
+                source,
+                Placeholders.of(
+                        new Placeholders.ServiceFacts(
+                                revision.getServiceId(), revision.getServiceName(), revision.getServiceLabelsMap()),
+                        new Placeholders.HostFacts(unknown, unknown, unknown, unknown),
+                        new Placeholders.TaskFacts(
+                                unknown, unknown, slot == 0 ? unknown : Long.toUnsignedString(slot))));
+    }
+
+    /** Whether the mount is a local volume that may not start empty. */
+    public static boolean staysWhereItIs(Mount mount) {
+        return isLocal(mount)
+                && !Boolean.parseBoolean(mount.getVolume().getLabelsOrDefault(VolumeLabels.MAY_START_EMPTY, ""));
+    }
+
+    /** Whether the mount is a named volume whose content is on the disk of its node. */
+    public static boolean isLocal(Mount mount) {
+        var driver = mount.getVolume().getDriver();
+        return mount.getType() == Mount.Type.VOLUME
+                && !mount.getSource().isEmpty()
+                && MountRules.isOnNodeDisk(driver.getName(), driver.getOptionsMap());
+    }
+
+    public static boolean hasLocal(TaskSpec task) {
+        return task.getContainer().getMountsList().stream().anyMatch(HomeVolumes::isLocal);
+    }
+}

@@ -1,0 +1,43 @@
+package dev.muster.manager.service.placement;
+
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.SlotNames;
+import java.util.Optional;
+
+/** Which tasks a user can have replaced. Pure. */
+public final class ReplaceRule {
+    private ReplaceRule() {}
+
+    /** Why the task cannot be replaced, to follow its name; empty if it can. */
+    public static Optional<String> refusal(ClusterState state, Task task) {
+        var service = state.service(task.getServiceId()).filter(found -> !found.getPendingDelete());
+        if (service.isEmpty()) {
+            return Optional.of("belongs to a service that is removed");
+        }
+        if (service.get().getSpec().hasReplicatedJob()
+                || service.get().getSpec().hasGlobalJob()) {
+            return Optional.of("belongs to a job: run the job again with muster service run " + task.getServiceName());
+        }
+        if (TaskStates.ended(task)) {
+            return Optional.of("has ended: only a task that runs or starts can be replaced");
+        }
+        if (TaskStates.stopRequested(task)) {
+            return Optional.of("is stopping already");
+        }
+        if (!TaskStates.holds(task)) {
+            return Optional.of("is waiting for a node: a new task would wait for the same reason");
+        }
+        if (NodeEligibility.unreachable(state.node(task.getNodeId()))) {
+            return Optional.of("is on a node that is down");
+        }
+        boolean shared = SlotNames.tasksAround(state, task).stream()
+                        .filter(TaskStates::active)
+                        .count()
+                > 1;
+        return task.getReplaceRequested() || shared
+                ? Optional.of("is in a slot whose task is being replaced already: wait until that is done")
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,78 @@
+package dev.muster.manager.service.placement;
+
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
+import dev.muster.api.Replicas;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.state.ClusterState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A task that is leaving, and holds a volume until it has ended: no task that writes to it starts before that. Volumes
+ * that all replicas of both services write to are meant for several writers, and are not held. Pure.
+ */
+public record VolumeHolder(Task task, String volume) {
+
+    /** What keeps the task from starting on the node. */
+    public static Optional<VolumeHolder> against(ClusterState state, Task starting, String nodeId) {
+        var wanted = written(state.revision(starting), starting.getSlot());
+        if (wanted.isEmpty()) {
+            return Optional.empty();
+        }
+        return state.tasksByNode(nodeId).values().stream()
+                .filter(other -> TaskStates.holds(other) && !other.getId().equals(starting.getId()))
+                .flatMap(other -> written(state.revision(other), other.getSlot()).stream()
+                        .filter(volume -> wanted.contains(volume)
+                                && isLeaving(state, other, volume)
+                                && (isOnlyWriter(state, other, volume) || isOnlyWriter(state, starting, volume)))
+                        .map(volume -> new VolumeHolder(other, volume)))
+                .findFirst();
+    }
+
+    /** Whether a later task would have to wait for this one. */
+    public static boolean holdsAny(ClusterState state, Task task) {
+        return written(state.revision(task), task.getSlot()).stream()
+                .anyMatch(volume -> isOnlyWriter(state, task, volume));
+    }
+
+    /** Why a task waits. */
+    public Explained reason() {
+        return Explained.of(
+                Code.VOLUME_HELD,
+                volume,
+                "volume " + volume + " is held for task " + task.getId() + " of " + task.getServiceName()
+                        + " until it has ended");
+    }
+
+    private static List<String> written(ServiceRevision revision, long slot) {
+        return revision.getTask().getContainer().getMountsList().stream()
+                .filter(mount -> HomeVolumes.isLocal(mount) && !mount.getReadOnly())
+                .flatMap(mount -> HomeVolumes.name(revision, mount.getSource(), slot).stream())
+                .toList();
+    }
+
+    /** The service decides too: its tasks are told to stop a moment after it has changed. */
+    private static boolean isLeaving(ClusterState state, Task task, String volume) {
+        var service = state.service(task.getServiceId()).orElseThrow();
+        return TaskStates.stopRequested(task)
+                || service.getPendingDelete()
+                || service.hasStopped()
+                || (Replicas.isReplicated(service.getSpec()) && Replicas.of(service.getSpec()) == 0)
+                || (!TaskStates.extra(task)
+                        && task.getJobIteration() != service.getJobStatus().getIteration())
+                || !written(
+                                state.revision(service.getId(), service.getRevision())
+                                        .orElseThrow(),
+                                task.getSlot())
+                        .contains(volume);
+    }
+
+    private static boolean isOnlyWriter(ClusterState state, Task task, String volume) {
+        return HomeVolumes.hasOneTaskOnNode(
+                        state.service(task.getServiceId()).orElseThrow().getSpec())
+                || !written(state.revision(task), task.getSlot() + 1).contains(volume);
+    }
+}

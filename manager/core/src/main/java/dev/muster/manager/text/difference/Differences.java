@@ -1,0 +1,116 @@
+package dev.muster.manager.text.difference;
+
+import com.google.protobuf.Message;
+import dev.muster.api.FieldChange;
+import dev.muster.api.ImageBuilds;
+import dev.muster.api.Replicas;
+import dev.muster.api.ServiceSpec;
+import dev.muster.manager.text.difference.SpecFields.Value;
+import dev.muster.stack.grammar.ShellWords;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/**
+ * Lists the differences between two specs of the same kind. Contents of secrets and credentials are never shown.
+ *
+ * @param networkNames the name of a network, by its id
+ * @param showsConfidential whether to show values that may be passwords: environment variables and driver options
+ */
+public record Differences(UnaryOperator<String> networkNames, boolean showsConfidential) {
+    /** Stands for a value that is not shown. */
+    public static final String HIDDEN = "(hidden)";
+
+    /** Labels that repeat what other fields say. */
+    private static final List<String> REPETITIONS =
+            List.of("labels.com.docker.stack.namespace", "labels.com.docker.stack.image");
+
+    private static final String IMAGE = "image";
+
+    private static final List<String> COMMANDS = List.of("entrypoint", "command", "healthcheck.test");
+
+    /** Derived from the image, as its registry reports it. */
+    private static final String PLATFORMS = "deploy.placement.platforms";
+
+    /** The changed fields: first the image, then the others by name. */
+    public List<FieldChange> between(Message before, Message after) {
+        var old = values(before);
+        var now = values(after);
+        var names = new TreeSet<>(
+                Comparator.comparing((String name) -> !name.equals(IMAGE)).thenComparing(Comparator.naturalOrder()));
+        names.addAll(now.keySet());
+        names.addAll(old.keySet());
+        var changes = new ArrayList<FieldChange>();
+        for (var name : names) {
+            var was = Optional.ofNullable(old.get(name));
+            var is = Optional.ofNullable(now.get(name));
+            if (!isRepetition(name) && !was.map(Value::exact).equals(is.map(Value::exact))) {
+                changes.add(change(name, was, is));
+            }
+        }
+        if (changes.stream().anyMatch(change -> change.getField().equals(IMAGE))) {
+            changes.removeIf(change -> change.getField().startsWith(PLATFORMS));
+        }
+        return changes;
+    }
+
+    private static FieldChange change(String name, Optional<Value> before, Optional<Value> after) {
+        boolean alike = before.map(Value::text).equals(after.map(Value::text));
+        boolean hidden = alike || before.or(() -> after).orElseThrow().hidden();
+        var change = FieldChange.newBuilder().setField(name).setHidden(hidden);
+        before.ifPresent(value -> change.setBefore(hidden ? "" : value.text()));
+        after.ifPresent(value -> change.setAfter(hidden ? "" : value.text()));
+        return change.setEmptied(hidden
+                        && before.isPresent()
+                        && after.filter(value -> value.exact().equals("")).isPresent())
+                .build();
+    }
+
+    private static boolean isRepetition(String name) {
+        return REPETITIONS.stream().anyMatch(name::endsWith);
+    }
+
+    /** The text of each field that is set, by its name. */
+    public Map<String, String> fields(Message spec) {
+        var texts = new LinkedHashMap<String, String>();
+        values(spec).forEach((name, value) -> texts.put(name, text(name, value)));
+        return texts;
+    }
+
+    private static String text(String name, Value value) {
+        if (value.exact() instanceof List<?> list) {
+            var words = list.stream().map(String::valueOf).toList();
+            return COMMANDS.contains(name) || name.endsWith(".command")
+                    ? ShellWords.join(words)
+                    : String.join("\n", words);
+        }
+        return value.hidden() ? HIDDEN : value.text();
+    }
+
+    private Map<String, Value> values(Message spec) {
+        return new SpecFields(networkNames, showsConfidential)
+                .of(spec instanceof ServiceSpec service ? complete(service) : spec);
+    }
+
+    /** The spec with defaults filled in, so that writing a default explicitly is not a difference. */
+    private static ServiceSpec complete(ServiceSpec spec) {
+        var complete = ImageBuilds.withIdInField(spec).toBuilder();
+        if (!spec.hasUpdate()) {
+            complete.getUpdateBuilder().setParallelism(1);
+        }
+        if (!spec.hasRollback()) {
+            complete.getRollbackBuilder().setParallelism(1);
+        }
+        if (Replicas.isReplicated(spec)) {
+            complete.getReplicatedBuilder().setReplicas(Replicas.of(spec));
+        }
+        complete.getEndpointBuilder();
+        complete.getTaskBuilder().getRestartBuilder();
+        return complete.build();
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests of exec in containers, over real gRPC. */
-@NullMarked
-package dev.muster.manager.channel;
-
-import org.jspecify.annotations.NullMarked;

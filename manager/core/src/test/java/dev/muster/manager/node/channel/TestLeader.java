@@ -1,0 +1,112 @@
+package dev.muster.manager.node.channel;
+
+import com.google.protobuf.MessageLite;
+import dev.muster.api.ExecGrpc;
+import dev.muster.api.ExecInput;
+import dev.muster.api.ExecOutput;
+import dev.muster.api.Node;
+import dev.muster.api.NodeDescription;
+import dev.muster.api.NodeRole;
+import dev.muster.api.SubscriptionMessage;
+import dev.muster.api.channel.NodeCall;
+import dev.muster.api.channel.NodeChannel;
+import dev.muster.manager.state.ClusterStateBuilder;
+import dev.muster.manager.state.ClusterStates;
+import dev.muster.pki.Caller;
+import dev.muster.pki.PeerIdentity;
+import dev.muster.rpc.Conversation;
+import dev.muster.wire.GrpcConversation;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/** A leader's endpoints behind real gRPC on loopback. Only node1 has a stream of log subscriptions. */
+final class TestLeader implements AutoCloseable {
+    final BlockingQueue<SubscriptionMessage> subscriptions = new LinkedBlockingQueue<>();
+    final ManagedChannel channel;
+
+    /** The channel of another manager. */
+    final NodeChannel follower;
+
+    /** The node whose certificate the next gRPC calls have. */
+    volatile String caller = "node1";
+
+    /** Whether the leader gives up waiting for a node to connect. */
+    volatile boolean timePasses;
+
+    private final AtomicLong nanos = new AtomicLong();
+    private final Server server;
+
+    /** @param hasChannel false for a leader that has only the legacy service */
+    TestLeader(boolean hasChannel) throws IOException {
+        LongSupplier clock = () -> nanos.addAndGet(timePasses ? 1_000_000_000 : 0);
+        var states = new ClusterStates(new ClusterStateBuilder()
+                .put(Node.newBuilder()
+                        .setId("node2")
+                        .setDescription(NodeDescription.newBuilder().setHostname("host2"))
+                        .build())
+                .build());
+        var legacy = new LegacyExecEndpoint(
+                (nodeId, message) -> nodeId.equals("node1") && subscriptions.add(message),
+                states,
+                clock,
+                new SplittableRandom(8));
+        var endpoint = new ChannelEndpoint(
+                (_, session) -> session.equals("s1"), legacy, states, clock, new SplittableRandom(9));
+        var builder = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(legacy)
+                .intercept(new ServerInterceptor() {
+                    @Override
+                    public <Q, R> ServerCall.Listener<Q> interceptCall(
+                            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+                        var who = new Caller(
+                                Optional.of(new PeerIdentity(caller, NodeRole.ROLE_WORKER, "c")), "10.1.1.1");
+                        return Contexts.interceptCall(who.within(Context.current()), call, headers, next);
+                    }
+                })
+                .executor(Executors.newVirtualThreadPerTaskExecutor());
+        server = (hasChannel ? builder.addService(endpoint) : builder).build().start();
+        channel = NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
+                .usePlaintext()
+                .build();
+        follower = new CallRouter(() -> Optional.of(channel), endpoint);
+    }
+
+    /** Opens a call through another manager, without waiting for the node. */
+    <Q extends MessageLite, I extends MessageLite, O extends MessageLite> Future<Conversation<I, O>> call(
+            NodeCall<Q, I, O> call, Q request) {
+        return CompletableFuture.supplyAsync(() -> follower.open("node1", call, request), Thread::startVirtualThread);
+    }
+
+    /** Accepts a call as a node without the channel does. */
+    Conversation<ExecOutput, ExecInput> serve(String id) throws IOException {
+        var node = GrpcConversation.<ExecOutput, ExecInput>open(ExecGrpc.newStub(channel)::serve);
+        node.send(ExecOutput.newBuilder().setId(id).build());
+        return node;
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+        server.shutdownNow();
+    }
+}

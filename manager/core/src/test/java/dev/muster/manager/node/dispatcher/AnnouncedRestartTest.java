@@ -1,0 +1,78 @@
+package dev.muster.manager.node.dispatcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.NodeState;
+import dev.muster.api.NodeStatus;
+import dev.muster.api.TaskState;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The tasks of a daemon that has stopped in order stay for a limited time. */
+class AnnouncedRestartTest {
+    private static final long GRACE_SECONDS = NodeReports.RESTART_GRACE.toSeconds();
+
+    private final DispatcherFixture fixture = new DispatcherFixture();
+    private Dispatcher leader = fixture.dispatcher;
+
+    @BeforeEach
+    void stopTheDaemon() {
+        fixture.agent("node1").stream.onCancel.run();
+        leader.announceRestart("node1");
+    }
+
+    private NodeStatus after(long seconds) {
+        for (long second = 0; second < seconds; second++) {
+            fixture.clockSeconds.incrementAndGet();
+            fixture.pass(leader, Duration.ofSeconds(1));
+        }
+        return fixture.cluster.state().node("node1").orElseThrow().getStatus();
+    }
+
+    @Test
+    void theNodeIsDisconnectedAtOnceAndDownWhenTheTimeIsOver() {
+        assertThat(after(0).getState()).isEqualTo(NodeState.NODE_DISCONNECTED);
+        assertThat(after(GRACE_SECONDS - 1).getMessage()).isEqualTo(NodeReports.RESTART_MESSAGE);
+        leader.announceRestart("node1");
+        assertThat(after(1).getState()).isEqualTo(NodeState.NODE_DOWN);
+        assertThat(after(0).getMessage()).isEqualTo(NodePresence.NOT_BACK_MESSAGE);
+
+        leader.announceRestart("node1");
+        assertThat(after(0).getState()).isEqualTo(NodeState.NODE_DOWN);
+    }
+
+    @Test
+    void aNewLeaderWaitsForTheRestOfTheTime() {
+        after(20);
+        leader.close();
+        leader = fixture.dispatcher(fixture.cluster.log);
+        leader.markUnknown();
+
+        assertThat(after(GRACE_SECONDS - 21).getState()).isEqualTo(NodeState.NODE_DISCONNECTED);
+        assertThat(after(1).getState()).isEqualTo(NodeState.NODE_DOWN);
+    }
+
+    @Test
+    void aNodeThatIsBackHasTheUsualTimeAgain() {
+        after(40);
+        fixture.agent("node1");
+        assertThat(after(14).getState()).isEqualTo(NodeState.NODE_READY);
+        assertThat(after(1).getMessage()).isEqualTo(NodePresence.SILENT_MESSAGE);
+    }
+
+    @Test
+    void aNodeWhoseTasksHaveMovedIsNotWaitedFor() {
+        after(20);
+        for (String task : fixture.cluster.state().tasksByNode("node1").keySet()) {
+            fixture.cluster.task(task, moved -> moved.setDesiredState(TaskState.TASK_SHUTDOWN));
+        }
+        assertThat(after(5).getState()).isEqualTo(NodeState.NODE_DOWN);
+    }
+
+    @Test
+    void aClockThatIsSetBackDoesNotKeepTheNode() {
+        fixture.clockSeconds.addAndGet(-3600);
+        assertThat(after(15).getState()).isEqualTo(NodeState.NODE_DOWN);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.muster.manager.node.dispatcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.muster.api.NodeDescription;
+import dev.muster.api.NodeState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class NodeClaimsTest {
+    private final Cluster3 cluster = new Cluster3();
+
+    private String renamed(String nodeId, String hostname) {
+        var said = NodeDescription.newBuilder().setHostname(hostname).build();
+        var node = cluster.state().node(nodeId).orElseThrow();
+        return NodeClaims.description(cluster.state(), node, said).getHostname();
+    }
+
+    @Test
+    void aNodeMayBeRenamedButNotToWhatAnotherIsCalled() {
+        cluster.node("node1", node -> node.getDescriptionBuilder().setHostname("web-1"));
+        cluster.node("node2", node -> node.getDescriptionBuilder().setHostname("db-1"));
+
+        assertThat(renamed("node1", "web-2")).isEqualTo("web-2");
+        assertThat(renamed("node1", "DB-1")).isEqualTo("web-1");
+        cluster.node("node2", node -> node.getDescriptionBuilder().setHostname("disk-1"));
+        assertThat(List.of(renamed("node1", "d\u0131sk-1"), renamed("node1", "di\u017fk-1")))
+                .as("letters that count as i and s where constraints are compared")
+                .containsOnly("web-1");
+        cluster.node("node1", node -> node.clearDescription());
+        assertThat(renamed("node1", "disk-1")).as("a host that joins anew").isEqualTo("disk-1");
+    }
+
+    @Test
+    void aDescriptionHasALimit() {
+        assertThatCode(() -> NodeClaims.requireSizeLimit(
+                        "node1",
+                        NodeDescription.newBuilder().putEngineLabels("a", "b").build()))
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() -> NodeClaims.requireSizeLimit(
+                        "node1",
+                        NodeDescription.newBuilder()
+                                .putEngineLabels("a", "b".repeat(70_000))
+                                .build()))
+                .hasMessageContaining("at most 65536 are taken");
+    }
+
+    @Test
+    void theDataPathAddressIsAnAddressAndNotAnothersNodes() {
+        cluster.node(
+                "node2",
+                node -> node.getStatusBuilder().setState(NodeState.NODE_READY).setAddress("192.0.2.2"));
+
+        assertThat(address("", "192.0.2.1")).isEqualTo("192.0.2.1");
+        assertThat(address("198.51.100.1", "192.0.2.1")).isEqualTo("198.51.100.1");
+        assertThat(address("192.0.2.2", "192.0.2.2"))
+                .as("whose connection comes from there")
+                .isEqualTo("192.0.2.2");
+        assertThatThrownBy(() -> address("a text", "192.0.2.1")).hasMessageContaining("is not an IP address");
+        assertThatThrownBy(() -> address("192.0.2.2", "192.0.2.1")).hasMessageContaining("is that of node node2");
+    }
+
+    private String address(String said, String seen) {
+        return NodeClaims.dataPathAddress(cluster.state(), "node1", said, seen);
+    }
+
+    @Test
+    void aContainersReportedNameIsNeverAServices() {
+        var state = cluster.state();
+        var service = state.services()
+                .values()
+                .iterator()
+                .next()
+                .getSpec()
+                .getAnnotations()
+                .getName();
+
+        assertThat(NodeClaims.isContainersName(state, "0123456789ab", false)).isTrue();
+        assertThat(NodeClaims.isContainersName(state, "anything", false)).isFalse();
+        assertThat(NodeClaims.isContainersName(state, "made-of-a-template", true))
+                .isTrue();
+        assertThat(NodeClaims.isContainersName(state, "no\nname", true)).isFalse();
+        assertThat(NodeClaims.isContainersName(state, service, true)).isFalse();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.muster.manager.node.logs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.LogOptions;
+import dev.muster.api.LogPlace;
+import dev.muster.api.LogSelector;
+import dev.muster.api.Timestamps;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Searches, and resuming after a given line, with nodes of two versions. */
+class LogSearchTest {
+    private static final LogSelector WEB =
+            LogSelector.newBuilder().addServiceIds("0web").build();
+    private static final LogOptions ALL =
+            LogOptions.newBuilder().setStdout(true).setStderr(true).build();
+    private static final LogOptions SEARCH =
+            ALL.toBuilder().setPattern("error").setTail(10).build();
+
+    private final LogBrokerFixture fixture = new LogBrokerFixture();
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        fixture.stop();
+    }
+
+    private static LogPlace place(String taskId, int second, long position) {
+        return LogPlace.newBuilder()
+                .setTime(Timestamps.of(LogBrokerFixture.NOW.plusSeconds(second)))
+                .setTaskId(taskId)
+                .setPosition(position)
+                .build();
+    }
+
+    /** Such a node would send every line, because it ignores the fields that it does not know. */
+    @Test
+    void aNodeThatCannotSearchIsNamedAndNotAsked() throws InterruptedException {
+        fixture.upgrade("node1");
+        var one = fixture.connect("node1");
+        var old = fixture.connect("node2");
+        var reader = fixture.read(WEB, SEARCH);
+        assertThat(one.asked().getOptions()).isEqualTo(SEARCH);
+        one.done();
+        reader.awaitEnd();
+
+        assertThat(old.told).isEmpty();
+        assertThat(reader.warnings)
+                .containsExactly("node host2 runs an earlier version of Muster, which cannot search logs");
+    }
+
+    @Test
+    void eachTaskOfANodeThatBrokeOffGoesOnAfterItsOwnLastLine() {
+        fixture.upgrade("node1");
+        var one = fixture.connect("node1");
+        var reader = fixture.read(WEB, SEARCH);
+        one.line("web1", 9, 70);
+        one.line("slow", 3, 20);
+        LogBrokerFixture.await("both lines", () -> reader.lines.size() == 2);
+        one.breakOff();
+        LogBrokerFixture.await("the node to be asked again", () -> one.told.size() == 2);
+
+        assertThat(one.asked().getOptions())
+                .isEqualTo(SEARCH.toBuilder()
+                        .addAllAfter(List.of(place("slow", 3, 20), place("web1", 9, 70)))
+                        .build());
+    }
+
+    @Test
+    void aNodeHearsOnlyOfItsOwnTasksWhereToGoOn() {
+        fixture.upgrade("node1");
+        var one = fixture.connect("node1");
+        var old = fixture.connect("node2");
+        fixture.read(
+                WEB,
+                ALL.toBuilder()
+                        .addAfter(place("web1", 5, 7))
+                        .addAfter(place("web2", 6, 0))
+                        .build());
+
+        assertThat(one.asked().getOptions().getAfterList()).containsExactly(place("web1", 5, 7));
+        assertThat(old.asked().getOptions())
+                .isEqualTo(ALL.toBuilder()
+                        .setSince(Timestamps.of(
+                                LogBrokerFixture.NOW.plusSeconds(6).plusNanos(1)))
+                        .build());
+    }
+
+    @Test
+    void nodesNarrowAService() {
+        var one = fixture.connect("node1");
+        var two = fixture.connect("node2");
+        var reader = fixture.read(WEB.toBuilder().addNodeIds("node2").build(), ALL);
+        assertThat(two.asked().getSelector()).isEqualTo(WEB);
+        two.line("b", 1);
+        LogBrokerFixture.await("its line", () -> reader.texts().equals(List.of("b")));
+        assertThat(one.told).isEmpty();
+    }
+}

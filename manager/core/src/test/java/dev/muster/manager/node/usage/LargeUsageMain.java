@@ -1,0 +1,112 @@
+package dev.muster.manager.node.usage;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.muster.api.HeartbeatRequest;
+import dev.muster.api.LatestUsageRequest;
+import dev.muster.api.LatestUsageResponse;
+import dev.muster.api.NodeUsage;
+import dev.muster.api.TaskUsageHistoryRequest;
+import dev.muster.api.TaskUsageHistoryResponse;
+import dev.muster.api.UsageHistoryResponse;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/** For {@code deploy/bench.sh}: what the usage of a large cluster costs its managers. Arguments: nodes, tasks. */
+public final class LargeUsageMain implements LeaderUsage {
+    private static final int ROUNDS = 5;
+
+    private long now;
+    private final UsageStore leader = new UsageStore(() -> now);
+    private final UsageStore follower = new UsageStore(() -> now);
+    private long largestBytes;
+    private long leaderNanos;
+
+    private LargeUsageMain() {}
+
+    public static void main(String[] arguments) {
+        int nodes = Integer.parseInt(arguments[0]);
+        new LargeUsageMain().measure(nodes, Integer.parseInt(arguments[1]) / nodes);
+    }
+
+    private void measure(int nodes, int tasksOfEach) {
+        long before = heapBytes();
+
+        long copyNanos = 0;
+        try (var copier = new UsageCopier(follower, this)) {
+            for (int round = 0; round < ROUNDS; round++) {
+                now += Duration.ofSeconds(TaskRecord.STEP_SECONDS).toNanos();
+                report(nodes, tasksOfEach);
+                leaderNanos = 0;
+                long begun = cpuNanos();
+                copier.copy();
+                copyNanos = cpuNanos() - begun;
+            }
+        }
+        print("copy.leader", leaderNanos / 1e6, "ms", "a round of one follower");
+        print("copy.follower", (copyNanos - leaderNanos) / 1e6, "ms", "a round that adds a step to each history");
+        var usage = new ClusterUsage(follower, this, () -> Instant.EPOCH, () -> now);
+        long begun = cpuNanos();
+        int shown = usage.latest().nodes().size();
+        print("latest", (cpuNanos() - begun) / 1e6, "ms", shown + " nodes, for a follower's dashboard");
+        print("largest-answer", largestBytes / 1e3, "KB", "of the leader");
+        print(
+                "heap",
+                (heapBytes() - before) / 2e6,
+                "MB",
+                "of each manager, with " + Math.min(leader.size(), follower.size()) + " nodes");
+    }
+
+    private void report(int nodes, int tasksOfEach) {
+        var random = new SplittableRandom(1);
+        for (int node = 0; node < nodes; node++) {
+            var usage = NodeUsage.newBuilder().setCpuPercent(400).setMemoryKib(1 << 25);
+            for (int task = 0; task < tasksOfEach; task++) {
+                usage.addTasks(random.nextLong())
+                        .addTaskCpuPercent(random.nextInt(100))
+                        .addTaskMemoryKib(random.nextInt(1, 1 << 20));
+            }
+            var heartbeat = HeartbeatRequest.newBuilder().setUsage(usage).setWholeUsage(true);
+            leader.report("%025d".formatted(node), heartbeat.build(), Duration.ofSeconds(5));
+        }
+    }
+
+    @Override
+    public Optional<LatestUsageResponse> latest(LatestUsageRequest request) {
+        long begun = cpuNanos();
+        byte[] answer = leader.latest(request).toByteArray();
+        leaderNanos += cpuNanos() - begun;
+        largestBytes = Math.max(largestBytes, answer.length);
+        try {
+            return Optional.of(LatestUsageResponse.parseFrom(answer));
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public Optional<UsageHistoryResponse> history(String nodeId) {
+        return Optional.of(leader.history(nodeId));
+    }
+
+    @Override
+    public Optional<TaskUsageHistoryResponse> history(TaskUsageHistoryRequest request) {
+        return Optional.of(leader.history(request));
+    }
+
+    private static long cpuNanos() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    }
+
+    private static long heapBytes() {
+        ManagementFactory.getMemoryMXBean().gc();
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    }
+
+    private static void print(String name, double value, String unit, String context) {
+        System.out.printf(Locale.ROOT, "large-api.usage.%s\t%.1f\t%s\t%s%n", name, value, unit, context);
+    }
+}
