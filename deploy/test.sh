@@ -48,7 +48,7 @@ build_images() { "$tree/integration-tests/images/build.sh"; }
 
 of_simulation='manager[.]simulation[.].*'
 # Only these get the optimizing compiler. They seal hundreds of MB, at 16 MB/s without it.
-sealing_much='manager[.](raft[.](SlowFollower|FullDisk)|assembly[.]FullDiskManagers)Test'
+sealing_much='manager[.](consensus[.]raft[.](SlowFollower|FullDisk)|assembly[.]FullDiskManagers)Test'
 test_manager() {
     junit manager manager/core "$without_cluster" "(?!$of_simulation|$sealing_much).*"
     junit_if_any manager-sealing manager/core "$without_cluster" "$sealing_much"
@@ -84,7 +84,7 @@ of_programs='.*[.]ContainerdImagesRealTest|worker[.](route|backup|storage|build)
 test_trixie() { with_programs trixie junit trixie worker kernel "$of_programs|.*[.]CrunRealTest"; }
 test_sid() {
     with_programs sid junit sid worker kernel "$of_programs|.*[.]RuncRealTest"
-    with_programs sid junit sid-lego manager/core kernel 'manager[.]certificates[.].*'
+    with_programs sid junit sid-lego manager/core kernel 'manager[.]route[.]certificates[.].*'
 }
 
 # clusters NAME PATTERN: there may be none in this run's group.

@@ -1,5 +1,7 @@
 package dev.muster.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -8,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -15,8 +18,12 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.ReplicatedMode;
+import dev.muster.manager.loop.ControlLoop;
+import dev.muster.manager.loop.LeaderTerm;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -120,7 +127,9 @@ class ArchitectureTest {
     void frontEndsMakeCallsOnlyThroughTheGate() {
         var call = DescribedPredicate.<JavaAccess<?>>describe(
                 "a call of the control API",
-                access -> access.getTargetOwner().getPackageName().startsWith("dev.muster.manager.control.")
+                access -> access.getTargetOwner()
+                                .getPackageName()
+                                .matches("dev[.]muster[.]manager[.]control[.](?!gate).*")
                         && access.getTarget() instanceof AccessTarget.CodeUnitAccessTarget method
                         && method.getRawParameterTypes().stream()
                                 .limit(1)
@@ -212,32 +221,53 @@ class ArchitectureTest {
 
     @Test
     void stateIsBelowEverythingInTheManager() {
-        forbid(
-                "dev.muster.manager.state..",
-                "dev.muster.manager.loop..",
-                "dev.muster.manager.consensus.raft..",
-                "dev.muster.manager.orchestrator..",
-                "dev.muster.manager.allocator..",
-                "dev.muster.manager.scheduler..",
-                "dev.muster.manager.node.dispatcher..",
-                "dev.muster.manager.control..",
-                "dev.muster.manager.security.ca..",
-                "dev.muster.manager.node.logs..",
-                "dev.muster.manager.control.gate..");
+        noClasses()
+                .that()
+                .resideInAPackage("dev.muster.manager.state..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("dev.muster.manager..")
+                        .and(resideOutsideOfPackages("dev.muster.manager.state..", "dev.muster.manager.text..")))
+                .check(classes);
+    }
+
+    /** A loop is a {@link ControlLoop}, or a class that works during a {@link LeaderTerm}. */
+    @Test
+    void loopsMeetOnlyInTheState() {
+        var loops = classes.stream()
+                .filter(type -> type.isAssignableTo(ControlLoop.class)
+                        || type.getDirectDependenciesFromSelf().stream()
+                                .anyMatch(use -> use.getTargetClass().isEquivalentTo(LeaderTerm.class)))
+                .map(JavaClass::getPackageName)
+                .filter(name -> !name.matches("dev[.]muster[.]manager[.](loop|assembly)"))
+                .collect(Collectors.toSet());
+
+        assertThat(loops)
+                .contains(
+                        "dev.muster.manager.scheduler",
+                        "dev.muster.manager.node.dispatcher",
+                        "dev.muster.manager.control.loop");
+        var crossings = classes.stream()
+                // The assembly and the orchestrators' own package list the loops, and the daemon serves the metrics.
+                .filter(type ->
+                        !type.getPackageName().matches("dev[.]muster[.](manager[.](assembly.*|orchestrator)|node.*)"))
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use -> {
+                    var from = use.getOriginClass().getPackageName();
+                    var to = use.getTargetClass().getPackageName();
+                    var control = "dev.muster.manager.control";
+                    return (loops.contains(to) && !to.equals(from))
+                            || (loops.contains(from) && to.startsWith(control) && !from.startsWith(control));
+                });
+        assertThat(crossings).isEmpty();
     }
 
     @Test
-    void theManagersSiblingsMeetOnlyInTheState() {
-        List<String> siblings =
-                List.of("orchestrator", "allocator", "scheduler", "dispatcher", "control", "ca", "membership", "peer");
-        for (String one : siblings) {
-            for (String other : siblings) {
-                if (!one.equals(other)) {
-                    forbid("dev.muster.manager." + one + "..", "dev.muster.manager." + other + "..");
-                }
-            }
-            forbid("dev.muster.manager." + one + "..", "dev.muster.manager.consensus.raft..", "org.apache.ratis..");
-        }
+    void noTwoClassesOfAModuleShareAName() {
+        var names = SourceTree.files().stream()
+                .map(Path::toString)
+                .filter(file -> file.contains("/src/main/") && !file.endsWith("package-info.java"))
+                .map(file -> file.replaceFirst("/src/main/.*/", ": "));
+        assertThat(names).doesNotHaveDuplicates();
     }
 
     @Test
@@ -254,13 +284,10 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        "dev.muster.manager",
-                        "dev.muster.manager.assembly..",
-                        "dev.muster.manager.assembly.recovery..",
-                        "dev.muster.manager.consensus.raft..")
+                        "dev.muster.manager", "dev.muster.manager.assembly..", "dev.muster.manager.consensus.raft..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("dev.muster.manager.consensus.raft..")
+                .resideInAnyPackage("dev.muster.manager.consensus.raft..", "org.apache.ratis..")
                 .check(classes);
     }
 

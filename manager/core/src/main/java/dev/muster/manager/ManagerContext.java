@@ -1,9 +1,9 @@
 package dev.muster.manager;
 
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.dial.Outbound;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
-import dev.muster.manager.route.certificates.Outbound;
 import io.grpc.BindableService;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.EventLoopGroup;

@@ -8,6 +8,6 @@ public final class BackupCommands {
     private BackupCommands() {}
 
     public static List<Command> commands() {
-        return List.of(BackupList.command(), StatusCommand.command(), TargetCommand.command());
+        return List.of(BackupList.command(), BackupStatusCommand.command(), TargetCommand.command());
     }
 }

@@ -1,6 +1,7 @@
 package dev.muster.node.member;
 
 import dev.muster.api.ClusterSpec;
+import dev.muster.dial.Outbound;
 import dev.muster.host.DurationText;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
@@ -12,7 +13,6 @@ import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.assembly.NewCluster;
 import dev.muster.manager.assembly.recovery.ManagerBackup;
 import dev.muster.manager.assembly.recovery.ManagerRecovery;
-import dev.muster.manager.route.certificates.Outbound;
 import dev.muster.node.backup.ResticRepositories;
 import dev.muster.node.backup.StateSaver;
 import dev.muster.node.host.Host;

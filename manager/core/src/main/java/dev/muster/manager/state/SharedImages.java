@@ -8,6 +8,7 @@ import dev.muster.api.Reachability;
 import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
 import dev.muster.api.TaskStates;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,9 @@ import java.util.stream.Stream;
 
 /** Finds the images that the cluster stores itself, and their names. Pure. */
 public final class SharedImages {
+    /** How long an image is kept after its last use. */
+    public static final Duration UNUSED_KEPT = Duration.ofDays(1);
+
     private SharedImages() {}
 
     /** The id of a {@link SharedName}, which is the same for all spellings of the name. */

@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Copies that a node sets aside in a directory which the managers name, so that they can be promoted for a day. Pure. */
-final class OldCopies {
+public final class OldCopies {
     /** The node deletes the directory a day after the time in its name, by its own clock. */
     private static final Duration USABLE = Duration.ofDays(1).minusMinutes(5);
 
     private OldCopies() {}
 
     /** The copy, once it is set aside now. Empty if its node is of an earlier version, which chooses the directory itself. */
-    static Optional<StandbyCopy> of(ClusterState state, StandbyCopy copy, Instant now, RandomGenerator random) {
+    public static Optional<StandbyCopy> of(ClusterState state, StandbyCopy copy, Instant now, RandomGenerator random) {
         return state.node(copy.getNodeId())
                 .filter(node -> Math.min(node.getDescription().getFeatureLevel(), state.featureLevel())
                         >= FeatureLevels.SAFE_DATA)
@@ -28,7 +28,7 @@ final class OldCopies {
                         .build());
     }
 
-    static Instant usableUntil(StandbyCopy copy) {
+    public static Instant usableUntil(StandbyCopy copy) {
         return Timestamps.instant(copy.getUnwantedSince()).plus(USABLE);
     }
 }

@@ -65,7 +65,7 @@ public final class OperationStep {
     }
 
     /** @param awaited the operation for which this one has to wait before it begins */
-    void advance(Optional<StorageOperation> awaited) {
+    public void advance(Optional<StorageOperation> awaited) {
         var report = operation.getReport();
         var obstacle = obstacle();
         if (operation.getType() == StorageOperation.Type.STANDBY && isOvertaken()) {

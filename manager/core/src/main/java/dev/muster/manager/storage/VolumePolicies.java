@@ -73,7 +73,7 @@ public final class VolumePolicies {
     }
 
     /** Whether a volume of the service has one of the labels. */
-    static boolean anyIn(ServiceSpec spec) {
+    public static boolean anyIn(ServiceSpec spec) {
         return labelled(spec.getTask()).findAny().isPresent();
     }
 
@@ -103,7 +103,7 @@ public final class VolumePolicies {
     }
 
     /** The policies of a slot's volumes, by name. Earlier versions took any label: one that is wrong asks for nothing. */
-    static Map<String, VolumePolicy> of(ServiceRevision revision, long slot) {
+    public static Map<String, VolumePolicy> of(ServiceRevision revision, long slot) {
         var policies = new TreeMap<String, VolumePolicy>();
         var mounts = revision.getTask().getContainer().getMountsList();
         mounts.stream()

@@ -1,9 +1,9 @@
 /**
- * Decides what happens to the data in local volumes: backups, moves, restores and standby copies. Three pure loops keep
- * the records, begin operations on schedule, and take operations from step to step. Nodes do the copying.
+ * Pure rules for the data in volumes: backups, moves, restores, standby copies, and the work of CSI drivers. The loops
+ * in {@code loop} apply them, and nodes do the copying.
  *
- * <p>May depend on state, loop, placement, dependency, settings and schedule. Start reading at
- * {@link dev.muster.manager.storage.OperationStep}.
+ * <p>May depend on {@code state} and {@code service}. Start reading at {@link
+ * dev.muster.manager.storage.OperationStep}.
  */
 @NullMarked
 package dev.muster.manager.storage;

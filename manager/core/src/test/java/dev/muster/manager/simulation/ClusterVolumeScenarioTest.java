@@ -22,7 +22,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateClusterVolumeRequest;
 import dev.muster.manager.control.storage.ClusterVolumeRequests;
 import dev.muster.manager.service.placement.NodeEligibility;
-import dev.muster.manager.storage.loop.CsiWorks;
+import dev.muster.manager.storage.CsiWorks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

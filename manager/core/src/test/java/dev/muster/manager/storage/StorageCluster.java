@@ -25,14 +25,14 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /** Three simulated nodes whose work on volumes ends when a test says so. */
-final class StorageCluster {
-    final Simulation simulation;
-    final VolumeOperations calls;
+public final class StorageCluster {
+    public final Simulation simulation;
+    public final VolumeOperations calls;
 
     /** What nodes find that keeps tasks from starting. */
     String cannotStart = "";
 
-    StorageCluster(long seed) {
+    public StorageCluster(long seed) {
         this(new Simulation(seed), seed);
     }
 
@@ -48,11 +48,11 @@ final class StorageCluster {
         simulation.replace(cluster.build());
     }
 
-    ClusterState state() {
+    public ClusterState state() {
         return simulation.state();
     }
 
-    static ServiceSpec.Builder mounting(ServiceSpec.Builder spec, String volume, Map<String, String> labels) {
+    public static ServiceSpec.Builder mounting(ServiceSpec.Builder spec, String volume, Map<String, String> labels) {
         spec.getTaskBuilder()
                 .getContainerBuilder()
                 .addMountsBuilder()
@@ -64,13 +64,13 @@ final class StorageCluster {
         return spec;
     }
 
-    void deploy(ServiceSpec.Builder spec) {
+    public void deploy(ServiceSpec.Builder spec) {
         simulation.create(spec);
         run(Duration.ofSeconds(5));
     }
 
     /** Afterwards nodes report the volumes that their tasks have filled. */
-    void run(Duration duration) {
+    public void run(Duration duration) {
         simulation.run(duration);
         for (var task : state().tasks().values()) {
             if (task.getStatus().getState() == TaskState.TASK_RUNNING && TaskStates.active(task)) {
@@ -81,7 +81,7 @@ final class StorageCluster {
         simulation.settle();
     }
 
-    void report(String nodeId, String volume, boolean there) {
+    public void report(String nodeId, String volume, boolean there) {
         var names = new TreeSet<>(
                 state().node(nodeId).orElseThrow().getDescription().getVolumesList());
         if (there ? names.add(volume) : names.remove(volume)) {
@@ -92,18 +92,18 @@ final class StorageCluster {
         }
     }
 
-    Volume volume(String id) {
+    public Volume volume(String id) {
         return state().volumes().get(id);
     }
 
-    Task task(String service) {
+    public Task task(String service) {
         return simulation.tasks(service).stream()
                 .filter(TaskStates::active)
                 .toList()
                 .getLast();
     }
 
-    String other(String... nodeIds) {
+    public String other(String... nodeIds) {
         return state().nodes().keySet().stream()
                 .filter(id -> !List.of(nodeIds).contains(id))
                 .findFirst()
@@ -139,7 +139,7 @@ final class StorageCluster {
     }
 
     /** Lets the work of all nodes that are up succeed, for twelve seconds. */
-    void succeed() {
+    public void succeed() {
         for (int second = 0; second < 12; second++) {
             simulation.settle();
             state().nodes().values().stream()

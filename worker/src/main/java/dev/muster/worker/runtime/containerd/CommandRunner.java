@@ -38,13 +38,13 @@ final class CommandRunner {
     final CommandStarts commandStarts = new CommandStarts();
 
     private final ContainerdClient client;
-    private final ExitWatch exits;
+    private final ExitEvents exits;
     private final Path pipes;
     private final LongSupplier nanos;
     private final Random random;
     private final CpuLimiter starts;
 
-    CommandRunner(ContainerdClient client, ExitWatch exits, Path pipes, LongSupplier nanos, Random random) {
+    CommandRunner(ContainerdClient client, ExitEvents exits, Path pipes, LongSupplier nanos, Random random) {
         this.client = client;
         this.exits = exits;
         this.pipes = pipes;
@@ -75,7 +75,7 @@ final class CommandRunner {
         var starting = commandStarts.enter(containerId);
         try (CpuLimiter.Permit permit = starts.acquire();
                 NamedPipe pipe = NamedPipe.open(pipes.resolve(execId), plan.outputLimitBytes());
-                ExitWatch.Waiter waiter = exits.register(containerId, execId)) {
+                ExitEvents.Waiter waiter = exits.register(containerId, execId)) {
             String path = pipe.path().toString();
             command.prepare(process, new ExecProcess.Streams("", path, path, false));
             try {
@@ -100,7 +100,7 @@ final class CommandRunner {
         return "exec-" + HexFormat.of().toHexDigits(random.nextLong());
     }
 
-    private static ExecResult follow(ExecProcess command, ExecPlan plan, NamedPipe pipe, ExitWatch.Waiter waiter)
+    private static ExecResult follow(ExecProcess command, ExecPlan plan, NamedPipe pipe, ExitEvents.Waiter waiter)
             throws InterruptedException {
         Optional<Integer> code = command.awaitEnd(plan.timeout(), waiter);
         if (code.isEmpty()) {

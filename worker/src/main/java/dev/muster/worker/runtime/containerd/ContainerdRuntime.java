@@ -53,7 +53,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
     private final ContainerRecords records;
     private final ContainerCgroups cgroups;
     private final ContainerTasks tasks;
-    private final ExitWatch exits;
+    private final ExitEvents exits;
     private final HostFeatures host;
     private final RuncOptions runcOptions;
     private final Optional<SeccompFilters> seccompFilters;
@@ -85,7 +85,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
         this.records = new ContainerRecords(client);
         this.cgroups = new ContainerCgroups(records, host);
         this.tasks = new ContainerTasks(client);
-        this.exits = new ExitWatch(client, tasks, nanos);
+        this.exits = new ExitEvents(client, tasks, nanos);
         this.roots = new ImageRoots(config.runDir().resolve("image-roots"));
         this.commands = new CommandRunner(client, exits, config.runDir().resolve("exec"), nanos, random);
         this.pauses = new Pauses(tasks, commands.commandStarts, config);
@@ -192,7 +192,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
     @Override
     public Optional<ContainerExit> await(String containerId, Duration atMost) throws InterruptedException {
         long end = nanos.getAsLong() + atMost.toNanos();
-        try (ExitWatch.Waiter waiter = exits.register(containerId, "")) {
+        try (ExitEvents.Waiter waiter = exits.register(containerId, "")) {
             boolean runs = exits.runs(containerId);
             while (true) {
                 Optional<ContainerExit> exit = runs ? Optional.empty() : exitIfKnown(containerId);

@@ -84,7 +84,7 @@ final class ExecProcess {
     }
 
     /** Waits for the exit code; empty after the timeout. When a container ends, its commands end too. */
-    Optional<Integer> awaitEnd(Duration atMost, ExitWatch.Waiter waiter) throws InterruptedException {
+    Optional<Integer> awaitEnd(Duration atMost, ExitEvents.Waiter waiter) throws InterruptedException {
         long end = nanos.getAsLong() + atMost.toNanos();
         while (true) {
             Process process = client.call(

@@ -23,13 +23,13 @@ final class StreamedCommand implements RunningCommand {
 
     private final ExecProcess process;
     private final CommandPipes pipes;
-    private final ExitWatch.Waiter waiter;
+    private final ExitEvents.Waiter waiter;
     private final LongSupplier nanos;
     private final int pid;
     private volatile Optional<Integer> code = Optional.empty();
 
     private StreamedCommand(
-            ExecProcess process, CommandPipes pipes, ExitWatch.Waiter waiter, LongSupplier nanos, int pid) {
+            ExecProcess process, CommandPipes pipes, ExitEvents.Waiter waiter, LongSupplier nanos, int pid) {
         this.process = process;
         this.pipes = pipes;
         this.waiter = waiter;
@@ -43,7 +43,7 @@ final class StreamedCommand implements RunningCommand {
             byte[] spec,
             String program,
             CommandPipes pipes,
-            ExitWatch.Waiter waiter,
+            ExitEvents.Waiter waiter,
             LongSupplier nanos) {
         boolean prepared = false;
         try {

@@ -358,8 +358,8 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
                 plan(ContainerSpec.getDefaultInstance(), ResourceRequirements.getDefaultInstance(), List.of());
         runtime.create(plan);
         try (ContainerdClient client = containerd.daemon().connect();
-                ExitWatch exits =
-                        new ExitWatch(client, new ContainerTasks(client), System::nanoTime, Duration.ofDays(1))) {
+                ExitEvents exits =
+                        new ExitEvents(client, new ContainerTasks(client), System::nanoTime, Duration.ofDays(1))) {
             TaskLab.await("a subscription that lasts", () -> {
                 exits.starting(plan.id());
                 return exits.runs(plan.id());

@@ -165,7 +165,9 @@ final class ClusterStateMachine extends BaseStateMachine {
 
     private boolean aFollowerNeeds(long index) {
         try {
-            return Follower.all(getServer().join().getDivision(getGroupId()).getInfo()).stream()
+            return FollowerProgress.all(
+                            getServer().join().getDivision(getGroupId()).getInfo())
+                    .stream()
                     .anyMatch(one -> one.matchIndex() < index && one.silence().compareTo(followerTimeout) < 0);
         } catch (IOException e) {
             // The group is about to be closed, or not there yet.

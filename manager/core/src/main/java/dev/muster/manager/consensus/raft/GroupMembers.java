@@ -61,7 +61,7 @@ public final class GroupMembers {
     public Map<MemberId, Long> lags() {
         var lags = new HashMap<MemberId, Long>();
         long committed = division.getRaftLog().getLastCommittedIndex();
-        for (var follower : Follower.all(division.getInfo())) {
+        for (var follower : FollowerProgress.all(division.getInfo())) {
             lags.put(follower.id(), Math.max(0, committed - follower.matchIndex()));
         }
         return lags;

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * Deploys the commits of followed stacks. A commit is recorded in the change set of its deploy, so no leader repeats it.
  * Blocks; any thread.
  */
-record CommitDeploys(Transactions transactions, Stacks stacks, Git git, InstantSource clock) {
+public record CommitDeploys(Transactions transactions, Stacks stacks, Git git, InstantSource clock) {
     private static final System.Logger LOG = System.getLogger(CommitDeploys.class.getName());
 
     /** A refused commit may lack only an image that is still being built. Each attempt asks the registries again. */
@@ -45,7 +45,7 @@ record CommitDeploys(Transactions transactions, Stacks stacks, Git git, InstantS
     private static final int MAX_MESSAGE_LENGTH = 2000;
 
     /** Deploys the branch's commit if it is new, and stores a failure. */
-    void check(String name) {
+    public void check(String name) {
         transactions
                 .commit(
                         "CheckRepository",

@@ -13,7 +13,7 @@ import dev.muster.api.Service;
 import dev.muster.api.StackAction;
 import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.request.StackCheck;
-import dev.muster.manager.monitoring.loop.DeployResults;
+import dev.muster.manager.monitoring.health.DeployResults;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;

@@ -5,6 +5,7 @@ import dev.muster.api.DeployRecord;
 import dev.muster.api.Kind;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
+import dev.muster.manager.monitoring.health.DeployResults;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.StackDeploys;

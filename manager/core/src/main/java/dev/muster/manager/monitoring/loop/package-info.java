@@ -1,7 +1,6 @@
 /**
- * Finds out and records how the deploys of stacks have ended.
- *
- * <p>May depend on the state, loop and health. Start reading at {@link dev.muster.manager.monitoring.loop.DeployResults}.
+ * The leader's work for monitoring: {@link dev.muster.manager.monitoring.loop.DeployReconciler} records how deploys
+ * have ended, and {@link dev.muster.manager.monitoring.loop.Notifier} reports problems and recoveries.
  */
 @NullMarked
 package dev.muster.manager.monitoring.loop;

@@ -5,13 +5,13 @@ import dev.muster.api.ShownText;
 
 /** The replicated queue of messages. Each method changes only its argument. */
 public final class NotificationQueue {
-    static final int MAX_MESSAGES = 200;
+    public static final int MAX_MESSAGES = 200;
     private static final int MAX_LENGTH = 600;
 
     private NotificationQueue() {}
 
     /** A full queue drops its oldest message. Only the first line is taken: others may be a program's output. */
-    static void add(Notifications.Builder queue, String text) {
+    public static void add(Notifications.Builder queue, String text) {
         var line = ShownText.line(text.lines().findFirst().orElse("")).strip();
         boolean fits = line.codePointCount(0, line.length()) <= MAX_LENGTH;
         queue.addQueue(fits ? line : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH)) + "…");
@@ -19,7 +19,7 @@ public final class NotificationQueue {
     }
 
     /** Records that all messages before this number have been dealt with. */
-    static void delivered(Notifications.Builder queue, long end) {
+    public static void delivered(Notifications.Builder queue, long end) {
         dropBefore(queue, end);
         queue.setDelivered(Math.max(queue.getDelivered(), end)).clearError().clearFailingSince();
     }
@@ -37,7 +37,7 @@ public final class NotificationQueue {
         return queue.getFirst() + queue.getQueueCount();
     }
 
-    static void dropBefore(Notifications.Builder queue, long number) {
+    public static void dropBefore(Notifications.Builder queue, long number) {
         if (number > queue.getFirst()) {
             var kept = queue.getQueueList().stream()
                     .skip(number - queue.getFirst())

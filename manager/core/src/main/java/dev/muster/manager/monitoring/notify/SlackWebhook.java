@@ -3,8 +3,8 @@ package dev.muster.manager.monitoring.notify;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.Secret;
 import dev.muster.dial.HttpDialer;
+import dev.muster.dial.Outbound;
 import dev.muster.manager.route.RouteSecrets;
-import dev.muster.manager.route.certificates.Outbound;
 import dev.muster.stack.grammar.SyntaxFailure;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -25,7 +25,7 @@ public record SlackWebhook(Outbound outbound, Duration timeout) {
     private static final int MAX_URL_LENGTH = 4096;
 
     /** @param refusesText whether the receiver objects to the text, so that it is useless to send it again */
-    record Failure(String text, boolean refusesText) {}
+    public record Failure(String text, boolean refusesText) {}
 
     /** Why the secret cannot be used. It quotes none of its content. */
     public static Optional<String> problem(Secret secret) {
@@ -46,7 +46,7 @@ public record SlackWebhook(Outbound outbound, Duration timeout) {
     }
 
     /** Why the receiver has not taken the text; empty if it has. */
-    Optional<Failure> post(Secret secret, String text) {
+    public Optional<Failure> post(Secret secret, String text) {
         var url = url(secret);
         if (url.isEmpty()) {
             return failure(secret.hasSpec() ? problem(secret).orElseThrow() : "the secret does not exist");

@@ -1,7 +1,6 @@
 /**
- * Reports problems and recoveries to the URL of {@code swarm update --notify}. Messages wait in a replicated queue.
- *
- * <p>May depend on the state, loop and health. Start reading at {@link dev.muster.manager.monitoring.notify.Notifier}.
+ * The replicated queue of notifications, and the webhook of {@code swarm update --notify} that receives them. May
+ * depend on {@code state}.
  */
 @NullMarked
 package dev.muster.manager.monitoring.notify;

@@ -11,7 +11,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.SharedImages;
-import dev.muster.manager.storage.loop.CsiWorks;
+import dev.muster.manager.storage.CsiWorks;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

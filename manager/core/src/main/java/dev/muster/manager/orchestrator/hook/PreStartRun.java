@@ -16,7 +16,7 @@ import dev.muster.host.DurationText;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
-import dev.muster.manager.orchestrator.update.RollbackObstacle;
+import dev.muster.manager.orchestrator.slot.RollbackObstacle;
 import dev.muster.manager.service.dependency.Dependencies;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.PreStarts;

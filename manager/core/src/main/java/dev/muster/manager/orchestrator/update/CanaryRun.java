@@ -16,6 +16,7 @@ import dev.muster.host.DurationText;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.PassLimit;
+import dev.muster.manager.orchestrator.slot.RollbackObstacle;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.service.dependency.Dependencies;
 import dev.muster.manager.service.revision.CanaryTrial;

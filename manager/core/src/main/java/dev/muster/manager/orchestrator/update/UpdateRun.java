@@ -13,6 +13,7 @@ import dev.muster.api.UpdateProgress;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.RestartRule;
+import dev.muster.manager.orchestrator.slot.RollbackObstacle;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.update.SlotProgress.Stage;
 import dev.muster.manager.service.dependency.Dependencies;

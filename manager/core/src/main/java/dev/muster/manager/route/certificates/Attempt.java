@@ -7,6 +7,7 @@ import dev.muster.api.CertificateOrder;
 import dev.muster.api.Durations;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Timestamps;
+import dev.muster.dial.Outbound;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.pki.NodeKeys;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.api.CertificateIssuer;
 import dev.muster.dial.HostAuthorities;
+import dev.muster.dial.Outbound;
 import dev.muster.manager.route.ExternalAccount;
 import dev.muster.pki.ApiCertificates;
 import dev.muster.pki.Pem;

@@ -5,6 +5,7 @@ import dev.muster.api.Durations;
 import dev.muster.api.Kind;
 import dev.muster.api.Route;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.dial.Outbound;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.route.certificates.CertificatePlan.Action;

@@ -137,7 +137,7 @@ public final class Writer {
         return actor.isEmpty() || changeSet.hasAudit()
                 ? changeSet
                 : changeSet.toBuilder()
-                        .setAudit(Audit.of(actor.get(), changeSet, state))
+                        .setAudit(AuditEntries.of(actor.get(), changeSet, state))
                         .build();
     }
 
@@ -151,7 +151,7 @@ public final class Writer {
     public void note(AuditEntry entry) {
         var state = states.current();
         var actor = CurrentActor.current();
-        var categorized = Audit.categorized(entry, state).toBuilder();
+        var categorized = AuditEntries.categorized(entry, state).toBuilder();
         actor.ifPresent(categorized::setActor);
         boolean kept = entry.getCategory() == AuditEntry.Category.ACTION
                 ? FeatureLevels.keepsAudit(state)

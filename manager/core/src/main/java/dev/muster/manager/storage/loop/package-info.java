@@ -1,9 +1,7 @@
 /**
- * Takes cluster volumes from their creation to their deletion, and attaches them to the nodes of their tasks. Pure: nodes
- * call the drivers, and get those calls as assignments.
- *
- * <p>May depend on {@code state}, {@code loop} and {@code placement}. Start reading at
- * {@link dev.muster.manager.storage.loop.CsiReconciler}.
+ * The loops for volumes. Three keep the records of local volumes, begin operations on schedule, and take operations
+ * from step to step. {@link dev.muster.manager.storage.loop.CsiReconciler} takes cluster volumes from their creation
+ * to their deletion. All are pure.
  */
 @NullMarked
 package dev.muster.manager.storage.loop;

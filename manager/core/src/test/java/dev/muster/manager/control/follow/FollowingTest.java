@@ -27,6 +27,7 @@ import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.git.Git;
 import dev.muster.manager.control.git.GitServer;
+import dev.muster.manager.control.loop.Follower;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.loop.LeaderTerm;

@@ -13,6 +13,7 @@ import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.SigningRegistry;
 import dev.muster.manager.control.image.ImageShares;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.image.loop.ImageReconciler;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.state.Touched;

@@ -16,6 +16,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.dial.Outbound;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.state.ChangeSetBuilder;

@@ -13,6 +13,7 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.ProxyStatus;
 import dev.muster.api.Timestamps;
 import dev.muster.dial.HttpProxy;
+import dev.muster.dial.Outbound;
 import dev.muster.dial.Proxies;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ProposalResult;

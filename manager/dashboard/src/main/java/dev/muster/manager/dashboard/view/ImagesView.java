@@ -5,7 +5,6 @@ import dev.muster.api.ImageReference;
 import dev.muster.api.SharedImage;
 import dev.muster.api.Timestamps;
 import dev.muster.host.SizeText;
-import dev.muster.manager.image.shared.ImageReconciler;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ImageHealth;
 import dev.muster.manager.state.NodeName;
@@ -106,7 +105,7 @@ public record ImagesView(Summary summary, List<Problem> problems, boolean isEmpt
 
     private static String deletion(PageModel model, SharedImage image) {
         var since = image.hasUnusedSince() ? Timestamps.instant(image.getUnusedSince()) : model.now();
-        var at = since.plus(ImageReconciler.KEPT);
+        var at = since.plus(SharedImages.UNUSED_KEPT);
         return at.isAfter(model.now()) ? "in " + new Age(at, model.now()).ahead() : "soon";
     }
 

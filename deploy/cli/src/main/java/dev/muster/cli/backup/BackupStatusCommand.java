@@ -1,0 +1,77 @@
+package dev.muster.cli.backup;
+
+import dev.muster.api.CopyStatus;
+import dev.muster.api.GetBackupStatusRequest;
+import dev.muster.api.ShownText;
+import dev.muster.api.StorageCalls;
+import dev.muster.cli.command.Command;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.output.Listing;
+import dev.muster.cli.output.RelativeTime;
+import dev.muster.cli.output.Row;
+import java.time.Instant;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@code muster backup status}: what would be lost if a host, or all hosts, were lost now. */
+final class BackupStatusCommand {
+    private static final Listing LISTING = Listing.columns(
+            "Name",
+            "DATA",
+            "Services",
+            "SERVICES",
+            "Node",
+            "NODE",
+            "OtherHost",
+            "ON ANOTHER HOST",
+            "Outside",
+            "OUTSIDE THE CLUSTER",
+            "Notes",
+            "NOTES");
+
+    private BackupStatusCommand() {}
+
+    static Command command() {
+        return Command.of(
+                "status",
+                "[OPTIONS]",
+                "Show the newest copies of all data, and fail if one is late",
+                () -> new Flags().format(),
+                BackupStatusCommand::print);
+    }
+
+    private static int print(Invocation invocation) {
+        var status = invocation.call(StorageCalls.getBackupStatus(), GetBackupStatusRequest.getDefaultInstance());
+        var all = Stream.concat(Stream.of(status.getState()), status.getVolumesList().stream())
+                .toList();
+        LISTING.print(
+                invocation.console(),
+                invocation.text("format"),
+                all.stream().map(one -> row(one, invocation.now())).toList());
+        var late = all.stream()
+                .filter(one -> one.getProblemsCount() > 0)
+                .map(CopyStatus::getName)
+                .distinct()
+                .toList();
+        if (!late.isEmpty()) {
+            throw new CommandFailure(
+                    "copies that were asked for have failed, or are late or incomplete: " + String.join(", ", late));
+        }
+        return 0;
+    }
+
+    private static Row row(CopyStatus status, Instant now) {
+        var age = status.hasOtherNodeAt() ? RelativeTime.ago(status.getOtherNodeAt(), now) : "current";
+        return Row.of(
+                "Name", ShownText.line(status.getName()),
+                "Services", String.join(", ", status.getServicesList()),
+                "Node", status.getNode(),
+                "OtherHost", status.getOtherNode().isEmpty() ? "none" : status.getOtherNode() + ", " + age,
+                "Outside", status.hasOutsideAt() ? RelativeTime.ago(status.getOutsideAt(), now) : "none",
+                "Notes",
+                        ShownText.line(Stream.concat(status.getProblemsList().stream(), status.getNotesList().stream())
+                                .collect(Collectors.joining("; "))));
+    }
+}

@@ -1,0 +1,183 @@
+package dev.muster.manager.monitoring.loop;
+
+import dev.muster.api.AuditText;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Notifications;
+import dev.muster.api.Reason.Code;
+import dev.muster.api.ReportedFailure;
+import dev.muster.manager.monitoring.health.Health;
+import dev.muster.manager.monitoring.health.Problems;
+import dev.muster.manager.monitoring.health.Recovery;
+import dev.muster.manager.monitoring.notify.NotificationQueue;
+import dev.muster.manager.text.Words;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Decides which messages are due: one when a problem has lasted, one if it becomes worse, and one when it has ended. The
+ * queue records which problems have had theirs, so a new leader neither repeats nor forgets them. It only begins the
+ * delays anew. One thread, one term.
+ */
+final class NotifyPlan {
+    /** Open problems are part of the cluster object, and take about 60 bytes each. */
+    static final int MAX_OPEN = 1000;
+
+    /** Longer than the restart of a task takes. */
+    private static final Duration FAILING_DELAY = Duration.ofSeconds(15);
+
+    /** Longer than a silent node takes to count as down, so that it gets one message. */
+    private static final Duration WARNING_DELAY = Duration.ofSeconds(30);
+
+    /** For what does not end by itself. It lets the problems of one cause arrive together. */
+    private static final Duration SHORT_DELAY = Duration.ofSeconds(3);
+
+    /** A problem that comes back within this time has not ended. */
+    private static final Duration CALM = Duration.ofSeconds(15);
+
+    /** More problems of one topic at one time share a message. */
+    private static final int MAX_APART = 3;
+
+    /** When a problem was seen first, as it is now, and last. */
+    private record Seen(ReportedFailure as, Instant first, Instant last) {}
+
+    private final Map<String, Seen> seen = new HashMap<>();
+
+    void queue(Health health, Notifications.Builder queue) {
+        var now = health.now();
+        var due = new ArrayList<HealthProblem>();
+        seen.entrySet().removeIf(one -> !queue.containsOpen(one.getKey()) && isCalm(one.getValue(), now));
+        for (var problem : health.problems()) {
+            var key = Problems.key(problem);
+            if (!isNews(problem) && !queue.containsOpen(key)) {
+                continue;
+            }
+            var report = report(problem);
+            var known = seen.get(key);
+            var first = known == null || differs(known.as(), report) ? now : known.first();
+            seen.put(key, new Seen(report, first, now));
+            boolean told = queue.containsOpen(key) && !differs(queue.getOpenOrThrow(key), report);
+            if (!told && isNews(problem) && !now.isBefore(first.plus(delay(problem)))) {
+                due.add(problem);
+            }
+        }
+        resolve(health, queue);
+        open(due, queue);
+    }
+
+    private static boolean isCalm(Seen seen, Instant now) {
+        return !now.isBefore(seen.last().plus(CALM));
+    }
+
+    /** The message about a lost node stands for its effects. */
+    private static boolean isNews(HealthProblem problem) {
+        return problem.getLostNode().isEmpty()
+                && problem.getTopic() != Topic.NOTIFICATIONS
+                && problem.getReason().getCode() != Code.ON_REQUEST;
+    }
+
+    private static boolean differs(ReportedFailure before, ReportedFailure now) {
+        return !before.getAttempt().equals(now.getAttempt()) || (before.getWarning() && !now.getWarning());
+    }
+
+    private static Duration delay(HealthProblem problem) {
+        return switch (problem.getTopic()) {
+            case NODE, SERVICE, SHARED_IMAGE, MANAGERS -> Problems.isFailing(problem) ? FAILING_DELAY : WARNING_DELAY;
+            // The requests of a route are already those of a whole minute.
+            case ROUTE -> problem.getReason().getCode() == Code.REQUESTS_FAIL ? SHORT_DELAY : WARNING_DELAY;
+            default -> SHORT_DELAY;
+        };
+    }
+
+    private static ReportedFailure report(HealthProblem problem) {
+        return ReportedFailure.newBuilder()
+                .setSubject(AuditText.shortened(subject(problem)))
+                .setAttempt(problem.getAttempt())
+                .setWarning(!Problems.isFailing(problem))
+                .build();
+    }
+
+    private static String subject(HealthProblem problem) {
+        return switch (problem.getTopic()) {
+                    case NODE, DISK -> "Node ";
+                    case SERVICE, UPDATE -> "Service ";
+                    case ROUTE -> "Route ";
+                    case DEPLOY, STACK -> "Stack ";
+                    case BACKUP, STANDBY -> "Volume ";
+                    default -> "";
+                }
+                + problem.getName();
+    }
+
+    private static void open(List<HealthProblem> due, Notifications.Builder queue) {
+        int before = queue.getOpenCount();
+        var opened = new EnumMap<Topic, List<HealthProblem>>(Topic.class);
+        for (var problem : due) {
+            if (queue.getOpenCount() < MAX_OPEN || queue.containsOpen(Problems.key(problem))) {
+                queue.putOpen(Problems.key(problem), report(problem));
+                opened.computeIfAbsent(problem.getTopic(), _ -> new ArrayList<>())
+                        .add(problem);
+            }
+        }
+        opened.values().forEach(all -> add(queue, all, NotifyPlan::message, HealthProblem::getName));
+        if (queue.getOpenCount() == MAX_OPEN && before < MAX_OPEN) {
+            NotificationQueue.add(
+                    queue, MAX_OPEN + " problems are open. Further ones are reported when some have ended.");
+        }
+    }
+
+    private static String message(HealthProblem problem) {
+        return subject(problem) + " " + problem.getText() + ". "
+                + problem.getWhy().lines().findFirst().orElse("");
+    }
+
+    private void resolve(Health health, Notifications.Builder queue) {
+        var ended = new EnumMap<Topic, List<Map.Entry<String, String>>>(Topic.class);
+        new TreeMap<>(queue.getOpenMap()).forEach((key, report) -> {
+            if (!isCalm(seen.computeIfAbsent(key, _ -> new Seen(report, health.now(), health.now())), health.now())) {
+                return;
+            }
+            var topic = topic(key);
+            if (topic.isEmpty()) {
+                queue.removeOpen(key);
+                return;
+            }
+            Recovery.of(health, topic.get(), key.substring(key.indexOf('/') + 1))
+                    .ifPresent(text -> {
+                        queue.removeOpen(key);
+                        ended.computeIfAbsent(topic.get(), _ -> new ArrayList<>())
+                                .add(Map.entry(report.getSubject(), text));
+                    });
+        });
+        ended.values()
+                .forEach(all ->
+                        add(queue, all, one -> "Resolved: " + one.getKey() + " " + one.getValue(), Map.Entry::getKey));
+    }
+
+    /** Empty for a topic that only earlier versions have. What is still wrong there is reported under today's topic. */
+    private static Optional<Topic> topic(String key) {
+        return Stream.of(Topic.values())
+                .filter(topic -> key.startsWith(topic.name() + "/"))
+                .findFirst();
+    }
+
+    private static <T> void add(
+            Notifications.Builder queue, List<T> all, Function<T, String> message, Function<T, String> name) {
+        if (all.size() <= MAX_APART) {
+            all.forEach(one -> NotificationQueue.add(queue, message.apply(one)));
+        } else {
+            var others = Words.few(all.stream().skip(1).map(name).toList());
+            NotificationQueue.add(
+                    queue, AuditText.shortened(message.apply(all.getFirst())) + " (and likewise " + others + ")");
+        }
+    }
+}

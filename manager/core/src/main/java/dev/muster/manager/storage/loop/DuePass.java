@@ -1,0 +1,277 @@
+package dev.muster.manager.storage.loop;
+
+import dev.muster.api.BackupTarget;
+import dev.muster.api.ChangeSet;
+import dev.muster.api.Cluster;
+import dev.muster.api.Durations;
+import dev.muster.api.Node;
+import dev.muster.api.NodeState;
+import dev.muster.api.StorageFailure;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.manager.loop.Decision;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.schedule.Schedule;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.Destinations;
+import dev.muster.manager.storage.OldCopies;
+import dev.muster.manager.storage.Operations;
+import dev.muster.manager.storage.VolumeGroup;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One pass of {@link DueReconciler}. One thread. */
+final class DuePass {
+    private static final Duration BACKUP_RETRY = Duration.ofMinutes(5);
+    private static final Duration PRUNE_RETRY = Duration.ofHours(1);
+    private static final Duration PRUNE_PAUSE = Duration.ofDays(1);
+    private static final Duration CHECK_PAUSE = Duration.ofDays(7);
+
+    /** A node that is down for this long gives its standby copy up to another one. */
+    private static final Duration STANDBY_AWAITED = Duration.ofMinutes(5);
+
+    /** Of each type on a node: each needs the space of a clone, and restic about 100 MB of memory. */
+    private static final int MAX_AT_ONCE = 2;
+
+    private final ClusterState state;
+    private final Instant now;
+    private final RandomGenerator random;
+    private final String origin;
+    private final List<StorageOperation> active;
+    private final List<ChangeSet> changeSets = new ArrayList<>();
+    private Optional<Instant> wakeup = Optional.empty();
+    private Optional<Map<String, List<VolumeGroup.Use>>> uses = Optional.empty();
+
+    DuePass(ClusterState state, Instant now, RandomGenerator random, String origin) {
+        this.state = state;
+        this.now = now;
+        this.random = random;
+        this.origin = origin;
+        this.active = new ArrayList<>(Operations.active(state));
+    }
+
+    Decision decide() {
+        state.cluster()
+                .filter(Cluster::hasBackupTarget)
+                .map(Cluster::getBackupTarget)
+                .ifPresent(target -> {
+                    due(StorageOperation.Type.BACKUP, DuePass::backupAt)
+                            .forEach(volumes -> begin(Operations.backup(state, volumes, random, now), volumes));
+                    prune(target);
+                });
+        due(StorageOperation.Type.STANDBY, DuePass::standbyAt).forEach(this::standby);
+        idle(StorageOperation.Type.STANDBY).filter(Volume::hasStandby).toList().forEach(this::dropStandby);
+        idle(StorageOperation.Type.STANDBY)
+                .filter(volume -> volume.hasOldCopy() && reached(OldCopies.usableUntil(volume.getOldCopy())))
+                .toList()
+                .forEach(volume -> changeSets.add(new ChangeSetBuilder(now, origin)
+                        .update(volume.toBuilder().clearOldCopy().build())
+                        .build()));
+        return new Decision(changeSets, wakeup);
+    }
+
+    /** Standby copies go on beside a move or a restore, until that holds the volume. */
+    private Stream<Volume> idle(StorageOperation.Type type) {
+        var busy = active.stream()
+                .filter(one -> one.getType() == type
+                        || (type == StorageOperation.Type.BACKUP && StorageOperations.switches(one)))
+                .flatMap(Operations::volumeIds)
+                .collect(Collectors.toSet());
+        return state.volumes().values().stream()
+                .filter(volume ->
+                        !busy.contains(volume.getId()) && volume.getHeldBy().isEmpty());
+    }
+
+    /** The volumes whose time has come, those of one task together, and those that have waited longest first. */
+    private Collection<List<Volume>> due(StorageOperation.Type type, Function<Volume, Optional<Instant>> time) {
+        return idle(type)
+                .filter(volume -> !NodeEligibility.unreachable(state.node(volume.getHome())))
+                .flatMap(volume -> time.apply(volume).filter(this::reached).map(at -> Map.entry(at, volume)).stream())
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .collect(Collectors.groupingBy(
+                        volume -> List.of(
+                                volume.getHome(),
+                                volume.getPolicy().getServiceId(),
+                                volume.getPolicy().getSlot()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values();
+    }
+
+    private boolean reached(Instant time) {
+        if (time.isAfter(now)) {
+            wakeup = wakeup.filter(time::isAfter).or(() -> Optional.of(time));
+        }
+        return !time.isAfter(now);
+    }
+
+    private static Optional<Instant> backupAt(Volume volume) {
+        if (!volume.hasBackupFailure()) {
+            return Optional.of(Timestamps.instant(volume.getBackupDueAt())).filter(_ -> volume.hasBackupDueAt());
+        }
+        var failed = Timestamps.instant(volume.getBackupFailure().getAt());
+        var schedule = volume.getPolicy().getSchedule();
+        var retry = failed.plus(BACKUP_RETRY);
+        return Optional.of(
+                schedule.isEmpty()
+                        ? retry
+                        : Collections.min(
+                                List.of(retry, Schedule.parse(schedule).next(failed))));
+    }
+
+    private static Optional<Instant> standbyAt(Volume volume) {
+        var last = Timestamps.instant(
+                volume.hasStandbyFailure()
+                        ? volume.getStandbyFailure().getAt()
+                        : volume.getStandby().getAt());
+        var pause = Durations.duration(volume.getPolicy().getStandby());
+        return Optional.of(last.plus(volume.hasStandbyFailure() ? Durations.min(pause, BACKUP_RETRY) : pause))
+                .filter(_ -> volume.getPolicy().hasStandby());
+    }
+
+    private void begin(StorageOperation.Builder operation, List<Volume> volumes) {
+        if (active.stream()
+                        .filter(other -> other.getType() == operation.getType()
+                                && other.getFrom().equals(operation.getFrom()))
+                        .count()
+                < MAX_AT_ONCE) {
+            var changes = new ChangeSetBuilder(now, origin).create(operation.build());
+            volumes.forEach(changes::require);
+            changeSets.add(changes.build());
+            active.add(operation.build());
+        }
+    }
+
+    private void standby(List<Volume> volumes) {
+        var first = volumes.getFirst();
+        uses = uses.or(() -> Optional.of(VolumeGroup.uses(state)));
+        var group = VolumeGroup.of(state, uses.orElseThrow(), first.getName(), first.getHome());
+        var names = volumes.stream().map(Volume::getName).toList();
+        var destinations = new Destinations(state, now);
+        // Where the other volumes of its tasks have their copies, or are getting them.
+        var to = Stream.concat(
+                        group.records(state).stream()
+                                .map(volume -> volume.getStandby().getNodeId()),
+                        active.stream()
+                                .filter(one -> one.getType() == StorageOperation.Type.STANDBY
+                                        && Operations.volumeIds(one).anyMatch(group.names()::contains))
+                                .map(StorageOperation::getTo))
+                .filter(id -> !id.equals(first.getHome())
+                        && state.node(id)
+                                .filter(node -> keepsCopies(node, group, destinations))
+                                .isPresent())
+                .findFirst()
+                .or(() -> destinations.choose(group, names, first.getHome()));
+        if (to.isEmpty()) {
+            var failure = StorageFailure.newBuilder()
+                    .setAt(Timestamps.of(now))
+                    .setNode(first.getHomeName())
+                    .setMessage(destinations.explain(group, names, first.getHome()));
+            volumes.forEach(volume -> changeSets.add(new ChangeSetBuilder(now, origin)
+                    .update(volume.toBuilder().setStandbyFailure(failure).build())
+                    .build()));
+            return;
+        }
+        var operation = Operations.of(StorageOperation.Type.STANDBY, volumes, random, now)
+                .setFrom(first.getHome())
+                .setTo(to.get());
+        for (int i = 0; i < volumes.size(); i++) {
+            operation
+                    .getVolumesBuilder(i)
+                    .setDirectory(1 - volumes.get(i).getStandby().getDirectory());
+        }
+        begin(operation, volumes);
+    }
+
+    /** A first copy reads all data, so a node keeps its copies through a reboot. */
+    private boolean keepsCopies(Node node, VolumeGroup group, Destinations destinations) {
+        return node.getStatus().getState() == NodeState.NODE_READY
+                ? destinations.obstacle(group, List.of(), node).isEmpty()
+                : Timestamps.instant(node.getStatus().getSince())
+                        .plus(STANDBY_AWAITED)
+                        .isAfter(now);
+    }
+
+    /**
+     * Ends a copy that nothing asks for. It may be all that is left of a volume: then it is set aside, or stays while the
+     * home is lost. A home that has died takes a while to count as down.
+     */
+    private void dropStandby(Volume volume) {
+        boolean deleted = volume.getHome().isEmpty();
+        boolean unwanted = !volume.getPolicy().hasStandby()
+                && state.node(volume.getHome())
+                        .filter(home -> home.getStatus().getState() == NodeState.NODE_READY)
+                        .isPresent()
+                && volume.getStandby().hasUnwantedSince()
+                && reached(Timestamps.instant(volume.getStandby().getUnwantedSince())
+                        .plus(STANDBY_AWAITED));
+        if ((deleted || unwanted)
+                && active.stream()
+                        .filter(StorageOperations::switches)
+                        .flatMap(Operations::volumeIds)
+                        .noneMatch(volume.getId()::equals)) {
+            var changes = new ChangeSetBuilder(now, origin);
+            var next = volume.toBuilder();
+            if (deleted) {
+                OldCopies.of(state, volume.getStandby(), now, random)
+                        .ifPresent(copy -> next.setStandby(copy).setOldCopy(copy));
+            }
+            Operations.retireStandby(state, next, deleted, changes, random);
+            changeSets.add(changes.update(next.build()).build());
+        }
+    }
+
+    /** On the node of the newest backup, which is known to have restic and to reach the target. */
+    private void prune(BackupTarget target) {
+        var saved = state.volumes().values().stream()
+                .filter(volume -> volume.getBackupsCount() > 0)
+                .toList();
+        var at = target.hasPruneFailure()
+                ? Timestamps.instant(target.getPruneFailure().getAt()).plus(PRUNE_RETRY)
+                : Timestamps.instant(target.hasPrunedAt() ? target.getPrunedAt() : target.getSetAt())
+                        .plus(PRUNE_PAUSE);
+        if (saved.isEmpty()
+                || active.stream().anyMatch(one -> one.getType() == StorageOperation.Type.PRUNE)
+                || !reached(at)) {
+            return;
+        }
+        saved.stream()
+                .filter(volume -> Operations.obstacle(state, volume.getHome()).isEmpty())
+                .max(Comparator.comparing(volume ->
+                        Timestamps.instant(volume.getBackupsList().getLast().getAt())))
+                .ifPresent(newest -> begin(
+                        Operations.of(
+                                        StorageOperation.Type.PRUNE,
+                                        saved.stream().map(this::forPruning).toList(),
+                                        random,
+                                        now)
+                                .setTo(newest.getHome())
+                                .setCheck(!Timestamps.instant(target.getCheckedAt())
+                                        .plus(CHECK_PAUSE)
+                                        .isAfter(now)),
+                        List.of()));
+    }
+
+    /** For a day after a restore or a promotion all backups stay: they may have newer data than those that follow. */
+    private Volume forPruning(Volume volume) {
+        boolean recent = volume.getGeneration() > 1
+                && Timestamps.instant(volume.getHomedAt()).plus(PRUNE_PAUSE).isAfter(now);
+        return recent ? volume.toBuilder().clearPolicy().build() : volume;
+    }
+}

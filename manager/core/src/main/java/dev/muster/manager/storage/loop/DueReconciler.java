@@ -1,0 +1,28 @@
+package dev.muster.manager.storage.loop;
+
+import dev.muster.api.Kind;
+import dev.muster.manager.loop.ControlLoop;
+import dev.muster.manager.loop.Decision;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Touched;
+import java.time.Instant;
+import java.util.random.RandomGenerator;
+
+/** Begins the backups, standby copies and prunings that are due. Missed times make one run. */
+final class DueReconciler implements ControlLoop {
+    @Override
+    public String name() {
+        return "storage-schedule";
+    }
+
+    @Override
+    public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
+        boolean relevant = touched.touches(Kind.KIND_VOLUME)
+                || touched.touches(Kind.KIND_OPERATION)
+                || touched.touches(Kind.KIND_CLUSTER)
+                || !touched.roomierNodes().isEmpty();
+        return state.volumes().isEmpty() || !relevant
+                ? Decision.NOTHING
+                : new DuePass(state, now, random, name()).decide();
+    }
+}

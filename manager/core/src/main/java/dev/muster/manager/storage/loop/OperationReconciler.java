@@ -1,0 +1,100 @@
+package dev.muster.manager.storage.loop;
+
+import dev.muster.api.ChangeSet;
+import dev.muster.api.Kind;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.loop.ControlLoop;
+import dev.muster.manager.loop.Decision;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Touched;
+import dev.muster.manager.storage.OperationStep;
+import dev.muster.manager.storage.Operations;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/** Begins waiting operations in the order of their age, and takes the others through their steps. */
+final class OperationReconciler implements ControlLoop {
+    /** How many ended operations stay for the users who asked for them. */
+    private static final int KEPT = 100;
+
+    /** Tasks that have no node yet touch none, and time alone ends this step. */
+    private static final Duration STARTING_REVIEW = Duration.ofSeconds(1);
+
+    @Override
+    public String name() {
+        return "storage-operations";
+    }
+
+    @Override
+    public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
+        if (state.operations().isEmpty()) {
+            return Decision.NOTHING;
+        }
+        boolean any = touched.touches(Kind.KIND_OPERATION)
+                || touched.touches(Kind.KIND_CLUSTER)
+                || touched.touches(Kind.KIND_VOLUME);
+        if (!any
+                && state.operations().values().stream()
+                        .noneMatch(one -> touched.nodes().contains(one.getFrom())
+                                || touched.nodes().contains(one.getTo()))) {
+            return Decision.NOTHING;
+        }
+        var changeSets = new ArrayList<ChangeSet>();
+        var active = Operations.active(state);
+        for (int i = 0; i < active.size(); i++) {
+            var changes = new ChangeSetBuilder(now, name());
+            new OperationStep(state, active.get(i), changes, random).advance(awaited(active, i));
+            changeSets.add(changes.build());
+        }
+        state.operations().values().stream()
+                .filter(StorageOperations::ended)
+                .sorted(Comparator.comparing((StorageOperation one) -> Timestamps.instant(one.getStepAt()))
+                        .reversed())
+                .skip(KEPT)
+                .forEach(old -> changeSets.add(
+                        new ChangeSetBuilder(now, name()).delete(old).build()));
+        var decision = Decision.propose(changeSets);
+        return active.stream().anyMatch(one -> one.getStep() == StorageOperation.Step.STARTING)
+                ? decision.orWakeAt(now.plus(STARTING_REVIEW))
+                : decision;
+    }
+
+    /** The operation for which a waiting one has to wait. */
+    private static Optional<StorageOperation> awaited(List<StorageOperation> active, int index) {
+        var operation = active.get(index);
+        return IntStream.range(0, operation.getStep() == StorageOperation.Step.WAITING ? active.size() : 0)
+                .filter(other -> other < index || active.get(other).getStep() != StorageOperation.Step.WAITING)
+                .mapToObj(active::get)
+                .filter(other -> other.getStep() != StorageOperation.Step.STARTING && waitsFor(operation, other))
+                .findFirst();
+    }
+
+    private static boolean waitsFor(StorageOperation one, StorageOperation other) {
+        var types = EnumSet.of(one.getType(), other.getType());
+        if (types.contains(StorageOperation.Type.PRUNE)) {
+            // Pruning locks the repository.
+            return types.contains(StorageOperation.Type.BACKUP) || types.contains(StorageOperation.Type.RESTORE);
+        }
+        if (types.contains(StorageOperation.Type.RETIRE)) {
+            // Only there: a node that is down must not delay the others.
+            return one.getTo().equals(other.getTo())
+                    && !Collections.disjoint(StorageOperations.names(one), StorageOperations.names(other));
+        }
+        // A standby copy goes on beside all others, and gives way when its volume is held.
+        return !types.contains(StorageOperation.Type.STANDBY)
+                && !Collections.disjoint(
+                        Operations.volumeIds(one).toList(),
+                        Operations.volumeIds(other).toList());
+    }
+}

@@ -1,0 +1,187 @@
+package dev.muster.manager.storage.loop;
+
+import static dev.muster.manager.simulation.Specs.replicated;
+import static dev.muster.manager.storage.StorageCluster.mounting;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.muster.api.ForgetVolumeRequest;
+import dev.muster.api.ListStorageRequest;
+import dev.muster.api.NodeState;
+import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.api.Volume;
+import dev.muster.manager.service.placement.NewestCopy;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.state.Touched;
+import dev.muster.manager.storage.BackupStatus;
+import dev.muster.manager.storage.StorageCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The home of volumes is lost, and its host joins again as a new node, with the data. */
+class RejoinedHostTest {
+    private static final Map<String, String> COPIED = Map.of("muster.backup", "@yearly", "muster.standby", "10s");
+    private static final String ADVICE =
+            "has joined again as a new node; to use its data there: muster volume forget data";
+
+    private final StorageCluster cluster = new StorageCluster(1);
+    private String home = "";
+
+    private void lose(Map<String, String> labelsOfData, Map<String, String> labelsOfFiles) {
+        cluster.deploy(mounting(mounting(replicated("db", 1), "data", labelsOfData), "files", labelsOfFiles));
+        cluster.succeed();
+        home = cluster.task("db").getNodeId();
+        cluster.simulation.nodeState(home, NodeState.NODE_DOWN);
+        cluster.run(Duration.ofSeconds(1));
+    }
+
+    private void joinAgain() {
+        joinAgain(List.of("data", "files"));
+    }
+
+    private void joinAgain(List<String> volumes) {
+        var again = Specs.node("again");
+        again.getDescriptionBuilder().setHostname(home).addAllVolumes(volumes);
+        cluster.simulation.put(again.build());
+        cluster.run(Duration.ofSeconds(1));
+    }
+
+    private void forget() {
+        cluster.calls.forget(ForgetVolumeRequest.newBuilder().setName("data").build());
+        cluster.run(Duration.ofSeconds(5));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itHasTheNewestData(boolean removed) {
+        lose(COPIED, Map.of());
+        if (removed) {
+            cluster.simulation.removeNode(home);
+        }
+        joinAgain();
+
+        assertThat(cluster.task("db").getStatus().getErr()).endsWith(ADVICE);
+        assertThat(cluster.calls
+                        .list(ListStorageRequest.getDefaultInstance())
+                        .getAdviceMap()
+                        .get("data"))
+                .endsWith(ADVICE);
+        assertThat(BackupStatus.of(cluster.state(), cluster.simulation.now())
+                        .getVolumes(0)
+                        .getNotesList())
+                .anyMatch(note -> note.endsWith(ADVICE));
+        assertThat(cluster.calls
+                        .restore(RestoreVolumeRequest.newBuilder()
+                                .setMissing(true)
+                                .build())
+                        .getRefusalsList())
+                .singleElement()
+                .asString()
+                .contains(ADVICE);
+        assertThatThrownBy(() -> cluster.calls.promote(
+                        PromoteVolumeRequest.newBuilder().setName("data").build()))
+                .hasMessageContaining(ADVICE);
+
+        forget();
+
+        assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
+        assertThat(cluster.state().volumes().keySet()).noneMatch(id -> id.contains("@"));
+        assertThat(cluster.volume("data").hasStandby()).isTrue();
+    }
+
+    /** The loops run in any order. Such a record would hide the home from the task's replacement. */
+    @Test
+    void theTaskThatIsGivenUpGetsNoRecordOfItsOwn() {
+        lose(COPIED, Map.of());
+        joinAgain();
+        cluster.calls.forget(ForgetVolumeRequest.newBuilder().setName("data").build());
+
+        var decision = new RecordReconciler()
+                .decide(cluster.state(), cluster.simulation.now(), new SplittableRandom(1), Touched.EVERYTHING);
+
+        assertThat(decision.changeSets()).map(Object::toString).noneMatch(changes -> changes.contains("data@"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aVolumeThatIsEmptyDoesNotHideTheDataThatIsUsedWithIt(boolean filesAreCopied) {
+        lose(COPIED, filesAreCopied ? COPIED : Map.of());
+        joinAgain(List.of("files"));
+        cluster.report(home, "data", false);
+        assertThatThrownBy(() -> cluster.calls.promote(
+                        PromoteVolumeRequest.newBuilder().setName("data").build()))
+                .hasMessageContaining(ADVICE);
+
+        forget();
+
+        assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
+    }
+
+    @Test
+    void aVolumeThatTheHostHasLostIsNotAdopted() {
+        lose(COPIED, Map.of());
+        joinAgain(List.of("files"));
+
+        assertThat(cluster.task("db").getStatus().getErr()).contains("muster volume promote data");
+    }
+
+    @Test
+    void aNewHostOfTheSameNameDoesNotCountBecauseOfAVolumeThatWasRestoredThere() {
+        lose(Map.of("muster.backup", "@yearly"), Map.of("muster.backup", "@yearly"));
+        cluster.simulation.removeNode(home);
+        joinAgain(List.of());
+        cluster.simulation.node(
+                "again",
+                node -> node.setDescription(node.getDescription().toBuilder()
+                        .setFeatureLevel(cluster.state().featureLevel())));
+        cluster.calls.restore(RestoreVolumeRequest.newBuilder()
+                .setName("files")
+                .setNode("again")
+                .build());
+        cluster.succeed();
+        cluster.report("again", "files", true);
+
+        assertThat(cluster.volume("files").getHome()).isEqualTo("again");
+        assertThat(NewestCopy.of(cluster.state(), cluster.volume("data")).rejoined())
+                .isEmpty();
+    }
+
+    @Test
+    void oneCommandAdoptsAllVolumesOfATask() {
+        lose(COPIED, COPIED);
+        joinAgain();
+
+        forget();
+
+        assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
+        assertThat(cluster.state().volumes()).containsOnlyKeys("data", "files");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aVolumeWithoutARecordIsAdoptedToo(boolean taskIsKept) {
+        lose(Map.of(), Map.of());
+        if (!taskIsKept) {
+            cluster.simulation.replace(
+                    cluster.task("db").toBuilder().setReplaceRequested(true).build());
+        }
+        var older = cluster.other(home);
+        cluster.report(older, "data", true);
+        cluster.report(older, "files", true);
+        joinAgain();
+        assertThat(cluster.task("db").getStatus().getErr()).endsWith(ADVICE);
+
+        forget();
+        cluster.simulation.removeNode(home);
+        cluster.run(Duration.ofSeconds(5));
+
+        assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
+        assertThat(cluster.state().volumes().values()).map(Volume::getHome).containsExactly("again", "again");
+    }
+}
