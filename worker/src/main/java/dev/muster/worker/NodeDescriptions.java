@@ -1,5 +1,6 @@
 package dev.muster.worker;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.LogSettings;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.Platform;
@@ -16,9 +17,6 @@ import java.util.Map;
 /** Builds the description that a worker sends to managers. Pure. */
 final class NodeDescriptions {
     private static final long NANO_CPUS = 1_000_000_000L;
-
-    /** Raised when managers may rely on something new in agents. 2: they search logs. 3: they open a port on one address. 4: their networks can have IPv6. 6: they prepare a task while the one that it replaces holds its host ports. 7: they have macvlan networks. */
-    private static final int FEATURE_LEVEL = 12;
 
     private static final Map<String, List<String>> PLUGINS = Map.of(
             "Volume", List.of("local"),
@@ -39,7 +37,7 @@ final class NodeDescriptions {
                         .addAllGeneric(host.genericResources()))
                 .setEngineVersion(host.engineVersion())
                 .putAllEngineLabels(host.engineLabels())
-                .setFeatureLevel(FEATURE_LEVEL)
+                .setFeatureLevel(FeatureLevel.CURRENT)
                 .setHeapBytes(host.heapBytes())
                 .setTellsVolumes(true)
                 .setAllowsPrivileged(host.allowsPrivileged())

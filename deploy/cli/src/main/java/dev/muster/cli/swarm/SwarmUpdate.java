@@ -1,6 +1,7 @@
 package dev.muster.cli.swarm;
 
 import dev.muster.api.ControlCalls;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
@@ -17,8 +18,15 @@ import java.util.Map;
 final class SwarmUpdate {
 
     /** The feature levels of the settings that an older daemon would accept and ignore. */
-    private static final Map<String, Integer> LEVELS =
-            Map.of("notify", 10, "acme-eab-secret", 12, "route-max-header-size", 12, "route-proxy-protocol", 12);
+    private static final Map<String, Integer> LEVELS = Map.of(
+            "notify",
+            FeatureLevel.V0_1_0,
+            "acme-eab-secret",
+            FeatureLevel.V0_2_0,
+            "route-max-header-size",
+            FeatureLevel.V0_2_0,
+            "route-proxy-protocol",
+            FeatureLevel.V0_2_0);
 
     private SwarmUpdate() {}
 

@@ -1,6 +1,7 @@
 package dev.muster.manager.state;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Fence;
 import dev.muster.api.LogEntry;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ public final class ClusterReducer {
      * The greatest feature level whose rules are known here. The cluster's level is raised, by a change to the cluster
      * object, only when all managers have reached it; a rule that is new in a level asks for the state's level.
      */
-    public static final int FEATURE_LEVEL = 12;
+    public static final int FEATURE_LEVEL = FeatureLevel.CURRENT;
 
     private ClusterReducer() {}
 

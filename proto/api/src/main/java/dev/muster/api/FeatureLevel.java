@@ -1,0 +1,25 @@
+package dev.muster.api;
+
+/**
+ * The feature level of each release. A cluster has the lowest level of its managers, and each agent reports its own. A
+ * new feature requires the level of the release that it comes with. The numbers are stored, so they never change.
+ */
+public final class FeatureLevel {
+    /** The first development build. */
+    public static final int DEV_BUILD_1 = 1;
+
+    /** The second development build. For its agents, use {@link #DEV_BUILD_2_AGENT}. */
+    public static final int DEV_BUILD_2 = 5;
+
+    /** What the agents of the second development build report. In all other releases, agents and managers agree. */
+    public static final int DEV_BUILD_2_AGENT = 4;
+
+    public static final int V0_1_0 = 11;
+
+    public static final int V0_2_0 = 12;
+
+    /** The level of this version. */
+    public static final int CURRENT = V0_2_0;
+
+    private FeatureLevel() {}
+}
