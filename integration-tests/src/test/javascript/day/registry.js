@@ -38,7 +38,7 @@ test("a private image is refused until a login is added", async () => {
   await page.getByLabel("User", { exact: true }).fill("muster");
   await page.getByLabel("Password or token").fill("mistyped");
   await page.getByRole("button", { name: "Add the login" }).click();
-  await page.getByText("wrong name or password").waitFor();
+  await page.getByText("wrong username or password").waitFor();
   await page.getByLabel("Password or token").fill(password);
   await page.getByLabel("Password or token").press("Enter");
   await page.getByRole("row", { name: /myregistry\.com.*muster.*private_app.*accepted/ }).waitFor();

@@ -111,7 +111,7 @@ class DockerImagesIT {
         assertThat(type("docker history --format '{{.Comment}}' files:1")).isEqualTo("first");
         assertThat(type("muster image inspect --format '{{.Config.Cmd}}' files:1"))
                 .isEqualTo("[/word]");
-        assertThat(run("echo no archive | docker load").err()).contains("this is no tar archive");
+        assertThat(run("echo no archive | docker load").err()).contains("this is not a tar archive");
     }
 
     @Test
@@ -148,7 +148,7 @@ class DockerImagesIT {
         String anonymous = "DOCKER_CONFIG=$(mktemp -d) ";
         assertThat(run("echo wrong | muster registry login -u muster --password-stdin myregistry.com")
                         .err())
-                .contains("wrong name or password");
+                .contains("wrong username or password");
         type("muster registry login -u muster --password-stdin https://myregistry.com/ <"
                 + cluster.variable("MUSTER_REGISTRY_PASSWORD_FILE"));
         assertThat(type("muster registry ls")).containsPattern("myregistry.com +muster .* ago");

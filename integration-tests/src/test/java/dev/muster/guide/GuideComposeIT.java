@@ -83,7 +83,7 @@ class GuideComposeIT {
     void servicesStartOnceThoseThatTheyDependOnAreHealthy() {
         Run run = deploy("three-tier", "database", "cache", "api", "web", "nginx");
         assertThat(run.err())
-                .contains("driver: bridge makes an overlay network here, since services run on several nodes:"
+                .contains("driver: bridge creates an overlay network here, because services run on several nodes:"
                         + " frontend, backend");
         assertThat(started("api"))
                 .hasSize(2)

@@ -110,7 +110,8 @@ class ClusterVolumesIT {
 
         soon(
                 "docker service ps --no-trunc shop_db",
-                "attached to node-2, which is down; if that host is off: muster volume detach --force shop_data");
+                "attached to node-2, which is down. If that host is powered off, run: muster volume detach"
+                        + " --force shop_data");
         assertThat(cluster.type(1, "muster volume detach shop_data").toString()).contains("then add --force");
         assertThat(type("curl -s 127.0.0.1:9323/metrics")).containsPattern("muster_cluster_volumes.*blocked.* 1");
         assertThat(disks.resolve("shop_data.img.node")).hasContent("node-2");

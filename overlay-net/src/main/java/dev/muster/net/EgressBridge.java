@@ -53,7 +53,7 @@ final class EgressBridge {
         var chosen = EgressPool.next(gateway.subnet(), members.keySet(), last)
                 .orElseThrow(
                         () -> OverlayException.temporary("all " + members.size() + " addresses of the egress subnet "
-                                + gateway + " are taken: remove containers, or choose a larger subnet"));
+                                + gateway + " are in use: remove containers, or choose a larger subnet"));
         last = Optional.of(chosen);
         return chosen;
     }

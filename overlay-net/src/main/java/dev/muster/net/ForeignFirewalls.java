@@ -175,18 +175,18 @@ final class ForeignFirewalls implements AutoCloseable {
                 "firewall",
                 "The chain " + chain.name() + " drops "
                         + (chain.forwards() ? "forwarded packets" : "packets for this host")
-                        + " that it does not know.",
+                        + " by default.",
                 remedy + (mayOpen(config) ? "" : " Or start musterd with --open-firewall."));
     }
 
     /** One rule for each link: iptables reads a rule with a set of links as "accept everything", and saves it so. */
     private static String manualRemedy(OverlayConfig config, List<String> links, ForeignChain chain) {
         return chain.forwards()
-                ? "Let it accept the packets of Muster's links: for link in "
+                ? "To allow traffic on Muster's interfaces, run: for link in "
                         + String.join(" ", links).replace("*", "\\*")
                         + "; do for way in iifname oifname; do nft insert rule " + chain.name()
                         + " $way $link accept; done; done."
-                : "Let it accept UDP port " + config.vxlanPort() + " from the other hosts, and "
+                : "Allow UDP port " + config.vxlanPort() + " from the other hosts, and "
                         + Tunnels.ports(config.vxlanPort())
                         + " for encrypted networks. Routes need TCP ports 80 and 443.";
     }
@@ -197,7 +197,7 @@ final class ForeignFirewalls implements AutoCloseable {
                 .map(port -> " --add-port=" + port + "/udp")
                 .collect(Collectors.joining());
         return """
-            Let firewalld accept Muster's links and tunnels: firewall-cmd --permanent --zone=trusted \
+            To allow Muster's interfaces and tunnels in firewalld, run: firewall-cmd --permanent --zone=trusted \
             --add-interface=%1$s; firewall-cmd --permanent%2$s; \
             firewall-cmd --reload.""".formatted(String.join(" --add-interface=", links).replace('*', '+'), ports);
     }

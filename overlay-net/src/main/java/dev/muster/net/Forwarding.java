@@ -84,7 +84,7 @@ final class Forwarding implements AutoCloseable {
         if (guarded.add(version)) {
             LOG.log(
                     System.Logger.Level.INFO,
-                    "switching on net/{0}, for containers only. If this host is to be a router, start musterd with"
+                    "enabling net/{0}, for containers only. If this host should act as a router, start musterd with"
                             + " --ip-forward-no-drop",
                     setting(version));
         }

@@ -56,7 +56,7 @@ final class Hairpins implements AutoCloseable {
                 repair(gateway, publishers);
             }
         } catch (NftablesException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the next check tries again: {0}", e.getMessage());
+            LOG.log(System.Logger.Level.DEBUG, "retrying at the next check: {0}", e.getMessage());
         }
     }
 
@@ -64,7 +64,7 @@ final class Hairpins implements AutoCloseable {
         try {
             table.remove();
         } catch (NftablesException e) {
-            LOG.log(System.Logger.Level.DEBUG, "this kernel has no tables for bridges: {0}", e.getMessage());
+            LOG.log(System.Logger.Level.DEBUG, "this kernel has no nftables support for bridges: {0}", e.getMessage());
         }
     }
 

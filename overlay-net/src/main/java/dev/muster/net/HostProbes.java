@@ -146,7 +146,7 @@ final class HostProbes implements AutoCloseable {
             changed.run();
             LOG.log(
                     System.Logger.Level.INFO,
-                    "hosts that do not answer, and get no new connections: {0}",
+                    "hosts that do not respond, and get no new connections: {0}",
                     now.isEmpty() ? "none" : now);
         }
     }

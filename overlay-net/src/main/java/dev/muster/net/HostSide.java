@@ -109,7 +109,7 @@ final class HostSide implements AutoCloseable {
         var links = HostLinks.open(host, config.prefix());
         int mtu = links.mtuOf(Ipv4.parse(config.underlayAddress()))
                 .map(found -> config.underlayAddress().equals(OverlayConfig.ALONE) ? ETHERNET_MTU : found)
-                .orElseThrow(() -> OverlayException.fatal("no link of this host has the data path address "
+                .orElseThrow(() -> OverlayException.fatal("no interface of this host has the data path address "
                         + config.underlayAddress() + ": choose an address of this host"));
         EgressSubnet.check(config, links).ifPresent(PreflightFinding::throwIfFatal);
         OffloadWarning.log(config, links);

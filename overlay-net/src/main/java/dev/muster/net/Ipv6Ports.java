@@ -85,7 +85,7 @@ final class Ipv6Ports implements AutoCloseable {
                 enforce(wanted);
             }
         } catch (KernelException | NftablesException | UncheckedIOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "ports over IPv6: the next check tries again", e);
+            LOG.log(System.Logger.Level.DEBUG, "ports over IPv6: retrying at the next check", e);
         }
     }
 

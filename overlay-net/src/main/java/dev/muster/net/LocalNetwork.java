@@ -81,8 +81,8 @@ final class LocalNetwork implements AutoCloseable {
             NetlinkSocket host,
             Shortcuts shortcuts) {
         if (tables.ipv6().isPresent() && mtu < DualStack.SMALLEST_MTU) {
-            throw OverlayException.fatal(
-                    "IPv6 needs an MTU of " + DualStack.SMALLEST_MTU + ", and this node's data path leaves " + mtu);
+            throw OverlayException.fatal("IPv6 needs an MTU of " + DualStack.SMALLEST_MTU
+                    + ", but this node's data path allows only " + mtu);
         }
         var shape = new OverlayBridge.Shape(
                 tables.network().getVni(),

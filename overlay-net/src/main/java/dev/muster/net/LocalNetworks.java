@@ -154,7 +154,7 @@ final class LocalNetworks implements AutoCloseable {
     }
 
     String whyMissing(String id) {
-        return failures.getOrDefault(id, "it is not in the tables, or could not be made");
+        return failures.getOrDefault(id, "it is not in the network tables, or could not be created");
     }
 
     /** Updates the tunnels for the encrypted networks. The tunnels are removed when no network needs them. */

@@ -121,7 +121,7 @@ public final class Overlay implements AutoCloseable {
             desiredTables = tables;
             var found = enforce().stream().map(NodeProblem::getMessage).toList();
             if (!found.isEmpty()) {
-                throw OverlayException.temporary("not all networks are in force: " + String.join("; ", found));
+                throw OverlayException.temporary("not all networks are set up: " + String.join("; ", found));
             }
         });
     }
@@ -214,7 +214,7 @@ public final class Overlay implements AutoCloseable {
     /** The periodic checks. Each one repairs its part. */
     private List<RepairLoop.Check> checks() {
         var checks = new ArrayList<>(networks.checks());
-        checks.add(new RepairLoop.Check(Part.ofHost("the host's links and rules"), host::repair));
+        checks.add(new RepairLoop.Check(Part.ofHost("the host's interfaces and rules"), host::repair));
         checks.add(new RepairLoop.Check(Part.of("bridge networks"), host.bridges()::repair));
         checks.add(new RepairLoop.Check(Part.of("host-mode ports for this node's containers"), () -> {
             host.repairHairpins();
@@ -281,9 +281,7 @@ public final class Overlay implements AutoCloseable {
                 try {
                     return sandboxes.build(spec);
                 } catch (KernelException e) {
-                    LOG.log(
-                            System.Logger.Level.WARNING,
-                            "checking the networks before trying again: " + e.getMessage());
+                    LOG.log(System.Logger.Level.WARNING, "checking the networks before retrying: " + e.getMessage());
                     check();
                     return sandboxes.build(spec);
                 }

@@ -46,9 +46,9 @@ record OverlayEndpoints(LocalNetworks networks) {
 
     private LocalNetwork network(SandboxSpec spec, NetworkAttachment attachment) {
         return networks.get(attachment.getNetworkId())
-                .orElseThrow(() -> OverlayException.temporary("sandbox " + spec.id() + " wants network "
+                .orElseThrow(() -> OverlayException.temporary("sandbox " + spec.id() + " needs network "
                         + attachment.getNetworkId()
-                        + ", which this node does not take part in: "
+                        + ", which this node has not joined: "
                         + networks.whyMissing(attachment.getNetworkId())));
     }
 

@@ -29,7 +29,7 @@ record PortProbePlan(long marker, Ipv4 own, List<Ipv4> peers, List<Integer> port
             throw invalid("data path port " + port + " must be within 1024-49151");
         }
         if (spec.getPeersCount() == 0 || spec.getPeersCount() > MAX_PEERS || spec.getEndpointsCount() > 2 * MAX_PEERS) {
-            throw invalid("a port check takes 1 to " + MAX_PEERS + " hosts, with up to two TCP ports each");
+            throw invalid("a port check needs 1 to " + MAX_PEERS + " hosts, with up to two TCP ports each");
         }
         return new PortProbePlan(
                 hash(spec.getSeed()),

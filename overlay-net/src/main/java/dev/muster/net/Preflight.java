@@ -50,7 +50,7 @@ final class Preflight {
         } catch (KernelException e) {
             fatal(
                     "privileges",
-                    "Network namespaces cannot be made: " + e.getMessage() + ".",
+                    "Network namespaces cannot be created: " + e.getMessage() + ".",
                     "Run musterd as root, with CAP_SYS_ADMIN and CAP_NET_ADMIN.");
             return;
         }
@@ -71,8 +71,8 @@ final class Preflight {
                 .servers().stream().noneMatch(server -> ipv6 || server instanceof Inet4Address)) {
             warning(
                     "dns",
-                    config.resolvConf() + " names no server" + (ipv6 ? "" : " with an IPv4 address")
-                            + ": containers will not resolve outside names.",
+                    config.resolvConf() + " lists no name server" + (ipv6 ? "" : " with an IPv4 address")
+                            + ": containers will not resolve external names.",
                     "Add a nameserver line to it; it is read again when it changes.");
         }
     }
@@ -82,7 +82,7 @@ final class Preflight {
             if (!available(kind.module(), () -> NetworkNamespace.scratch(kind::supported))) {
                 fatal(
                         kind.module(),
-                        "The kernel has no " + kind.module() + " links.",
+                        "The kernel does not support " + kind.module() + " interfaces.",
                         "Load the module (modprobe " + kind.module() + "), or boot a kernel that has it.");
             }
         }
@@ -92,7 +92,7 @@ final class Preflight {
                         () -> Sysctl.read(BRIDGE_SETTINGS).isPresent()))) {
             fatal(
                     "br_netfilter",
-                    "Bridged packets do not pass nftables: virtual addresses cannot work.",
+                    "Bridged packets do not pass through nftables: virtual IPs cannot work.",
                     "Load the module (modprobe br_netfilter), and have it loaded at boot (/etc/modules-load.d).");
         }
     }
@@ -124,9 +124,9 @@ final class Preflight {
                 .map(problem -> new PreflightFinding(
                         FATAL,
                         "nftables",
-                        "The kernel refuses the overlay's tables: " + problem,
-                        "Boot a kernel from 5.16 on with nftables, NAT, fib, numgen, masquerade, reject, timeouts and"
-                                + " zones of connections (Debian 12's has them)."))
+                        "The kernel rejects the overlay's nftables rules: " + problem,
+                        "Boot kernel 5.16 or later with nftables, NAT, fib, numgen, masquerade, reject,"
+                                + " conntrack timeouts and zones (Debian 12's has them)."))
                 .or(() -> mesh(nftables));
     }
 
@@ -146,7 +146,7 @@ final class Preflight {
         if (!host.call(() -> Sysctl.canBe("ipv4/ip_forward", 1))) {
             fatal(
                     "ip_forward",
-                    "IPv4 forwarding is off and cannot be switched on.",
+                    "IPv4 forwarding is disabled and cannot be enabled.",
                     "Set net.ipv4.ip_forward=1 (sysctl -w, and in /etc/sysctl.d).");
         }
     }
@@ -157,12 +157,12 @@ final class Preflight {
             if (mtu.isEmpty()) {
                 fatal(
                         "address",
-                        "No link of this host has the data path address " + config.underlayAddress() + ".",
+                        "No interface of this host has the data path address " + config.underlayAddress() + ".",
                         "Choose an address of this host (--data-path-addr).");
             } else if (mtu.get() - VXLAN_OVERHEAD < DualStack.SMALLEST_MTU) {
                 warning(
                         "mtu",
-                        "The data path's MTU is " + mtu.get() + ": overlay networks have "
+                        "The data path's MTU is " + mtu.get() + ": overlay networks have an MTU of "
                                 + (mtu.get() - VXLAN_OVERHEAD) + ".",
                         "Raise it to 1500 where the network allows.");
             }
@@ -204,8 +204,8 @@ final class Preflight {
             warning(
                     "iptables-legacy",
                     "iptables-legacy has a filter table, whose rules are not visible here.",
-                    "Make sure that its FORWARD chain accepts what comes from and goes to " + config.prefix()
-                            + "-egress and " + config.prefix() + "-ingress.");
+                    "Make sure that its FORWARD chain accepts traffic from and to " + config.prefix() + "-egress and "
+                            + config.prefix() + "-ingress.");
         }
     }
 

@@ -25,9 +25,9 @@ final class Problems {
         var now = all();
         now.stream()
                 .filter(problem -> !before.contains(problem))
-                .forEach(problem -> LOG.log(System.Logger.Level.WARNING, problem.getMessage() + " (trying again)"));
+                .forEach(problem -> LOG.log(System.Logger.Level.WARNING, problem.getMessage() + " (retrying)"));
         if (now.isEmpty() && !before.isEmpty()) {
-            LOG.log(System.Logger.Level.INFO, "all networks and ports are in force again");
+            LOG.log(System.Logger.Level.INFO, "all networks and ports are working again");
         }
     }
 

@@ -327,7 +327,7 @@ final class SandboxBuilder {
                 .map(endpoint -> endpoint.network().id())
                 .toList();
         KernelErrors.tolerate(
-                "the links of container " + record.spec().id(), () -> disconnect(record, local::contains));
+                "the interfaces of container " + record.spec().id(), () -> disconnect(record, local::contains));
         pins.remove(PIN_PREFIX + record.spec().id());
         unplug(record, _ -> true);
     }

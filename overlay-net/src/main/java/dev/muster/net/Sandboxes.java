@@ -159,14 +159,16 @@ final class Sandboxes {
         for (var record : reachable()) {
             var id = record.spec().id();
             checks.add(new RepairLoop.Check(
-                    part(record), () -> repair(record), why -> losses.add(id, "its network cannot be mended: " + why)));
+                    part(record),
+                    () -> repair(record),
+                    why -> losses.add(id, "its network cannot be repaired: " + why)));
         }
         return checks;
     }
 
     private static Part part(SandboxRecord record) {
         return Part.ofContainer(
-                "links of container " + record.spec().id(), record.spec().id());
+                "interfaces of container " + record.spec().id(), record.spec().id());
     }
 
     private boolean repair(SandboxRecord record) {

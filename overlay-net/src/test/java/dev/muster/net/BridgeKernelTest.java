@@ -206,7 +206,7 @@ final class BridgeKernelTest {
         var taken = network("taken", "172.19.3.1/24", NetworkDriver.BRIDGE_NAME, "eth0")
                 .build();
         assertThatThrownBy(() -> overlay().define(List.of(APP, strict, taken)))
-                .hasMessageContaining("another program has a link of that name");
+                .hasMessageContaining("another program has an interface with that name");
         assertThat(Lab.tables(host)).doesNotContain("\"eth0\"");
         assertThatThrownBy(() -> overlay().define(List.of(strict))).hasMessage("network app has active endpoints");
     }

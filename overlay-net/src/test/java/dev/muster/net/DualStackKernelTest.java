@@ -182,6 +182,6 @@ final class DualStackKernelTest {
         cluster.tables.member("front", "c", "10.0.1.4/24");
 
         assertThatThrownBy(() -> narrow.program(cluster.tables.of("c")))
-                .hasMessageContaining("IPv6 needs an MTU of 1280, and this node's data path leaves 1250");
+                .hasMessageContaining("IPv6 needs an MTU of 1280, but this node's data path allows only 1250");
     }
 }

@@ -126,7 +126,7 @@ final class PlanTest {
         assertThat(indexed.byId().get("ingress").endpoints()).isEmpty();
         assertThat(indexed.problems())
                 .containsExactlyInAnyOrder(
-                        "network front-name: \"10.0.1.2\" lacks a prefix length",
+                        "network front-name: \"10.0.1.2\" has no prefix length",
                         "network none: VXLAN identifier 0 is not within 1-16777215",
                         "endpoint of task bad: \"10.0.0.300\" is not an IPv4 address");
     }

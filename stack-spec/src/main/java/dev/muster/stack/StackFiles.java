@@ -132,8 +132,10 @@ public record StackFiles(
             merged.map(stack -> stack.without("name"))
                     .flatMap(stack -> Interpolation.readsAsTemplate(stack, options.dialect()))
                     .ifPresent(text -> context.warnings()
-                            .add(text.at() + ": the output has a single $ here, and a deployment of it would fill in"
-                                    + " a variable: write $$ there, or use --skip-interpolation"));
+                            .add(text.at()
+                                    + ": the output has a single $ here, and deploying it would"
+                                    + " substitute a variable: write $$ there, or use"
+                                    + " --skip-interpolation"));
             // Drop the conversion's warnings: keys that a deployment ignores are still in the printed text.
             var deployment = new LoadContext(
                     directory,

@@ -31,7 +31,7 @@ public final class StackTexts {
     public static List<StackFile> kept(List<StackLoader.Source> sources) {
         return bounded(sources.stream()
                 .map(source -> hasSecret(source)
-                        ? without(source.name(), "it has the content of a secret in it")
+                        ? without(source.name(), "it contains the value of a secret")
                         : StackFile.newBuilder()
                                 .setName(source.name())
                                 .setText(source.text())
@@ -47,7 +47,7 @@ public final class StackTexts {
         return bytes <= MAX_BYTES
                 ? files
                 : files.stream()
-                        .map(file -> without(file.getName(), "the files have more than " + SizeText.of(MAX_BYTES)))
+                        .map(file -> without(file.getName(), "the files are larger than " + SizeText.of(MAX_BYTES)))
                         .toList();
     }
 

@@ -98,7 +98,7 @@ class BuildsTest {
         assertThat(parsed.warnings()).isEmpty();
         assertThat(parsed.builds().read().problems().toString())
                 .contains(
-                        "excludes build.dockerfile",
+                        "cannot be combined with build.dockerfile",
                         "pull must be true or false",
                         "platforms must be a list",
                         "cannot read the secret \"s\"",

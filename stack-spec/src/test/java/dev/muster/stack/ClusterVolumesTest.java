@@ -44,7 +44,7 @@ class ClusterVolumesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        data:/d |                                  | use the long form, with type: cluster
+        data:/d |                                  | use the long syntax, with type: cluster
         /d      | access_mode: {scope: many}       | invalid scope "many": use single, multi
         /d      | access_mode: {block_volume: {}}  | block volumes are not supported
         /d      | secrets: [{key: k, secret: own}] | secret own must be external

@@ -94,11 +94,11 @@ class ComposeFilesTest {
                         .problems())
                 .isEqualTo("f1.yml:1:25: service a extends itself\nf1.yml:1:42: service b extends itself");
         assertThat(Stacks.service("extends: gone").problems())
-                .isEqualTo("f1.yml:1:41: service web extends \"gone\", which is not there");
+                .isEqualTo("f1.yml:1:41: service web extends \"gone\", which does not exist");
         assertThat(Stacks.service("extends: {file: b.yml, service: gone}")
                         .file("/stack/b.yml", "services: {}")
                         .problems())
-                .isEqualTo("f1.yml:1:41: service web extends \"gone\", which is not there in /stack/b.yml");
+                .isEqualTo("f1.yml:1:41: service web extends \"gone\", which does not exist in /stack/b.yml");
         assertThat(Stacks.service("extends: {file: b.yml, service: gone}").problems())
                 .isEqualTo("f1.yml:1:41: open /stack/b.yml: no such file or directory");
     }
@@ -294,7 +294,7 @@ class ComposeFilesTest {
             """;
         assertThat(Stacks.of(file).parsed().warnings())
                 .containsExactly(
-                        "driver: bridge makes an overlay network here, since services run on several nodes: n",
+                        "driver: bridge creates an overlay network here, because services run on several nodes: n",
                         "ipc, pid have no effect here: each container has its own",
                         "ipv4_address, mac_address have no effect here: tasks get their addresses from the network",
                         "f1.yml:1:7: the name shop has no effect: the stack is deployed as s");

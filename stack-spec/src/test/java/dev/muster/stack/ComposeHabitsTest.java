@@ -73,14 +73,14 @@ class ComposeHabitsTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", quoteCharacter = '\0', textBlock = """
-        runtime: nvidia          => nodes have one runtime for all containers: leave it out
-        gpus: all                => a stack file says this in deploy.resources.reservations.generic_resources
-        models: [a]              => run the model as a service with an image of its own
-        provider: {type: a}      => a stack runs images: name one with image:
+        runtime: nvidia          => nodes have one runtime for all containers: remove it
+        gpus: all                => in a stack file, use deploy.resources.reservations.generic_resources
+        models: [a]              => run the model as a service with its own image
+        provider: {type: a}      => a stack needs an image: specify it with image:
         pre_start: [a]           => must be a mapping
-        ports: [{target: 80, host_ip: localhost}] => name one IPv4 address
+        ports: [{target: 80, host_ip: localhost}] => specify one IPv4 address
         volumes: [data: /var/data] => write it without a space: data:/var/data
-        volumes: ["C:\\\\data:/data"] => nodes run Linux: write a path such as /srv/data
+        volumes: ["C:\\\\data:/data"] => nodes run Linux: use a path such as /srv/data
         deploy: {resources: {limits: {memory: 128Mi}}} => write 128M
         ports: -"80"             => a space is missing after -
         image:busybox            => a space is missing after image:

@@ -67,11 +67,12 @@ class ComposeNetworksTest {
         assertThat(attachments(stack)).containsExactly("s_default[a]", "s_default[b]", "s_n[c]");
         assertThat(stack.parsed().warnings())
                 .containsExactly(
-                        "f1.yml:2:25: links: db does not resolve to b: the name also means another service; use b",
+                        "f1.yml:2:25: links: db does not resolve to b: the name also refers to another service; use b",
                         "f1.yml:2:33: links: gone does not resolve: the stack has no service gone",
-                        "f1.yml:3:25: links: db does not resolve to a: the name also means another service; use a",
+                        "f1.yml:3:25: links: db does not resolve to a: the name also refers to another service; use a",
                         "f1.yml:3:33: links: c does not resolve: the services share no network",
-                        "f1.yml:4:48: container_name: a does not resolve to c: the name also means another service; use c");
+                        "f1.yml:4:48: container_name: a does not resolve to c: the name also refers to another"
+                                + " service; use c");
     }
 
     @Test
@@ -79,7 +80,7 @@ class ComposeNetworksTest {
         assertThat(Stacks.service("volumes: [//var/lib/docker/volumes:/v, /var/lib/docker-x:/x]")
                         .parsed()
                         .warnings())
-                .containsExactly(
-                        "f1.yml:1:42: //var/lib/docker/volumes is a path of Docker: use /var/lib/muster/volumes, unless the node has the package muster-docker");
+                .containsExactly("f1.yml:1:42: //var/lib/docker/volumes is one of Docker's paths: use"
+                        + " /var/lib/muster/volumes, unless the node has the package muster-docker");
     }
 }

@@ -135,8 +135,9 @@ class EnvironmentTest {
                         "TZ=Europe/Berlin",
                         "URL=db://u:abc@db");
         assertThat(stack.parsed().warnings())
-                .containsExactly("/stack/a.env:12:1: GAP's value has a variable that is not set: its place stays empty"
-                        + " (to keep a $, put single quotes around the value)");
+                .containsExactly(
+                        "/stack/a.env:12:1: GAP's value has a variable that is not set: an empty string is used"
+                                + " (to keep a $, put single quotes around the value)");
     }
 
     @Test
@@ -147,11 +148,11 @@ class EnvironmentTest {
                 .containsExactly("COLOR=#fff", "END=x ", "PW=abc", "TZ=Europe/Berlin # my zone", "URL=db://u:${PW}@db")
                 .isEqualTo(environment(raw));
         assertThat(stack.parsed().warnings())
-                .map(warning -> warning.substring(0, warning.indexOf(", unlike in Compose (write env_file")))
+                .map(warning -> warning.substring(0, warning.indexOf(", unlike in Compose (use env_file")))
                 .containsExactly(
-                        "/stack/a.env:2:1: TZ's value is all of the line after =, with the comment",
-                        "/stack/a.env:3:1: URL's value is all of the line after =, with each $ as text",
-                        "/stack/a.env:4:1: END's value is all of the line after =, with its blanks");
+                        "/stack/a.env:2:1: TZ's value is everything after =, including the comment",
+                        "/stack/a.env:3:1: URL's value is everything after =, including each $ as text",
+                        "/stack/a.env:4:1: END's value is everything after =, including its spaces");
         assertThat(raw.parsed().warnings()).isEmpty();
     }
 
@@ -162,7 +163,7 @@ class EnvironmentTest {
         assertThat(stack.parsed().warnings())
                 .singleElement()
                 .asString()
-                .startsWith("/stack/a.env:2:1: only Compose has");
+                .startsWith("/stack/a.env:2:1: only Compose accepts");
         assertThat(stack.strict().problems()).contains("variable 'export B' contains whitespaces (write B=2)");
     }
 

@@ -40,7 +40,8 @@ class GuideFilesTest {
                 .isEqualTo(TextFormat.parse(Stacks.resource("guide-three-tier.textproto"), StackSpec.class));
         assertThat(stack.parsed().warnings())
                 .containsExactly(
-                        "driver: bridge makes an overlay network here, since services run on several nodes: frontend,"
+                        "driver: bridge creates an overlay network here, because services run on several"
+                                + " nodes: frontend,"
                                 + " backend",
                         "/stack/.env sets DB_NAME, DB_PASSWORD, DB_USER, JWT_SECRET, REDIS_PASSWORD");
     }

@@ -46,7 +46,7 @@ class HooksTest {
     @CsvSource(delimiterString = "=>", textBlock = """
         pre_start: [{user: root}]                            => pre_start: it needs a command
         pre_start: [{command: a}, {command: b, x-timeout: 0s}] => pre_start step 2: its timeout must be between
-        pre_start: [{image: A B}]                            => is not the name of an image
+        pre_start: [{image: A B}]                            => is not a valid image name
         post_start: [{command: a, privileged: true}]         => cannot be privileged unless its container is
         pre_stop: [{command: a, working_dir: app}]           => absolute
         pre_stop: [{command: a}], x-pre_stop: [{command: b}] => has both pre_stop and x-pre_stop
@@ -58,7 +58,7 @@ class HooksTest {
     @Test
     void aHookThatIsSpelledLikeItsFlagGetsAWarning() {
         assertThat(Stacks.service("x-pre-start: [{command: a}]").parsed().warnings())
-                .containsExactly("x-pre-start has no effect here: the hook is x-pre_start");
+                .containsExactly("x-pre-start has no effect here: the hook is named x-pre_start");
     }
 
     @Test

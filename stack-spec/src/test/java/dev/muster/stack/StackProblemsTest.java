@@ -19,9 +19,9 @@ class StackProblemsTest {
         servces: {}                     => f1.yml:1:1: (root) Additional property servces is not allowed (did you mean "services"?)
         - a                             => f1.yml:1:1: top-level object must be a mapping (expected sections such as services: and networks:)
         services: [a]                   => f1.yml:1:11: services must be a mapping (found a list)
-        services: {a b: {image: x}}     => f1.yml:1:12: services Additional property a b is not allowed (a name has letters, digits, '.', '_' and '-')
+        services: {a b: {image: x}}     => f1.yml:1:12: services Additional property a b is not allowed (a name can contain only letters, digits, '.', '_' and '-')
         services: {a: null}             => f1.yml:1:15: services.a must be a mapping (found nothing: indent the lines that belong to it)
-        services: {a: {}}               => f1.yml:1:15: invalid image reference for service a: no image specified (a stack runs images: build them first, and name one with image:)
+        services: {a: {}}               => f1.yml:1:15: invalid image reference for service a: no image specified (a stack needs an image: build it first, and specify it with image:)
         3: x                            => f1.yml:1:1: Non-string key at top level: 3 (write "3")
         services: {a: {4: x}}           => f1.yml:1:16: Non-string key in services.a: 4 (write "4")
         version:                        => f1.yml:1:9: version must be a string (found nothing)
@@ -29,8 +29,8 @@ class StackProblemsTest {
         volumes: {x: {external: true, driver: y}} => f1.yml:1:31: conflicting parameters "external" and "driver" specified for volume "x"
         volumes: {x: {external: {name: y}, name: z}} => f1.yml:1:15: volume x: volume.external.name and volume.name conflict; only use volume.name
         secrets: {x: {file: y, driver: z}} => f1.yml:1:24: secret x: secret.driver and secret.file conflict; only use secret.driver
-        secrets: {x: {}}                => f1.yml:1:14: secret x: nothing says where its content comes from (expected file, driver or external)
-        configs: {x: {file: ./gone}}    => f1.yml:1:21: config x: open /stack/gone: no such file or directory (paths start at the first stack file's directory)
+        secrets: {x: {}}                => f1.yml:1:14: secret x: the source of its content is missing (expected file, driver or external)
+        configs: {x: {file: ./gone}}    => f1.yml:1:21: config x: open /stack/gone: no such file or directory (paths are relative to the first stack file's directory)
         networks: {x: {drivr: overlay}} => f1.yml:1:16: networks.x Additional property drivr is not allowed (did you mean "driver"?)
         """)
     void namesTheProblemOfAFile(String file, String expected) {
@@ -51,7 +51,7 @@ class StackProblemsTest {
         init: maybe         => f1.yml:1:38: services.web.init must be a boolean (found a string)
         ports: 80           => f1.yml:1:39: services.web.ports must be a list (found an integer)
         ports: [a]          => f1.yml:1:40: services.web.ports.0 Does not match format 'ports' (invalid containerPort: a (a port is a number from 1 to 65535); expected [PUBLISHED:]TARGET[/PROTOCOL] such as "8080:80/tcp")
-        ports: ["[::1]::80"] => f1.yml:1:40: service web: a port cannot be published on ::1: name one IPv4 address, such as 127.0.0.1, or one IPv6 address other than ::1 and fe80::/10
+        ports: ["[::1]::80"] => f1.yml:1:40: service web: a port cannot be published on ::1: specify one IPv4 address, such as 127.0.0.1, or one IPv6 address other than ::1 and fe80::/10
         ports: [{target: x}] => f1.yml:1:49: services.web.ports.0.target must be an integer (found a string)
         ports: [{published: 80}] => f1.yml:1:40: service web: a port needs a target
         ports: [{target: 80, mode: x}] => f1.yml:1:59: service web: unknown port mode: x (expected ingress or host)
@@ -64,7 +64,7 @@ class StackProblemsTest {
         ulimits: {nofile: {soft: 3}} => f1.yml:1:50: services.web.ulimits.nofile hard is required
         depends_on: a       => f1.yml:1:44: services.web.depends_on must be a list (expected list or mapping, found a string)
         volumes: [{target: /x}] => f1.yml:1:42: services.web.volumes.0 type is required
-        volumes: ["x:/x"]   => f1.yml:1:42: service web: undefined volume "x" (name it in the top-level volumes section, or begin a path with ./)
+        volumes: ["x:/x"]   => f1.yml:1:42: service web: undefined volume "x" (define it in the top-level volumes section, or begin a path with ./)
         volumes: ["a:b:c:d"] => f1.yml:1:42: invalid volume specification: "a:b:c:d" (expected [SOURCE:]TARGET[:OPTIONS])
         volumes: [{type: bind, target: /x}] => f1.yml:1:42: invalid mount config for type "bind": field Source must not be empty
         volumes: [{type: tmpfs, source: a, target: /x}] => f1.yml:1:42: service web: invalid tmpfs source, source must be empty
@@ -73,9 +73,9 @@ class StackProblemsTest {
         volumes: [{type: foo, target: /x}] => f1.yml:1:42: service web: volume type must be volume, bind, tmpfs, npipe, or cluster
         volumes: [{type: cluster, source: a, target: /x}] => f1.yml:1:42: service web: cluster volume "a" must be in the top-level volumes section, with x-cluster-spec or as external
         tmpfs: run          => f1.yml:1:39: service web: invalid tmpfs "run": the target must be an absolute path (expected /TARGET[:size=64m,mode=1777])
-        networks: [x]       => f1.yml:1:43: service web: undefined network "x" (name it in the top-level networks section)
-        secrets: [x]        => f1.yml:1:42: service web: undefined secret "x" (name it in the top-level secrets section)
-        configs: [{source: x}] => f1.yml:1:42: service web: undefined config "x" (name it in the top-level configs section)
+        networks: [x]       => f1.yml:1:43: service web: undefined network "x" (define it in the top-level networks section)
+        secrets: [x]        => f1.yml:1:42: service web: undefined secret "x" (define it in the top-level secrets section)
+        configs: [{source: x}] => f1.yml:1:42: service web: undefined config "x" (define it in the top-level configs section)
         env_file: gone.env  => f1.yml:1:42: open /stack/gone.env: no such file or directory
         restart: sometimes  => f1.yml:1:41: service web: invalid restart policy: unknown policy 'sometimes' (must be one of 'no', 'always', 'on-failure', or 'unless-stopped')
         restart: "always:3" => f1.yml:1:41: service web: invalid restart policy: maximum retry count can only be used with 'on-failure'
@@ -133,7 +133,7 @@ class StackProblemsTest {
     void namesTheSecondFileWhereTheProblemIsThere() {
         assertThat(Stacks.of("services: {a: {image: x}}", "services: {a: {networks: [gone]}}")
                         .problems())
-                .isEqualTo("f2.yml:1:27: service a: undefined network \"gone\" (name it in the top-level networks"
+                .isEqualTo("f2.yml:1:27: service a: undefined network \"gone\" (define it in the top-level networks"
                         + " section)");
     }
 
@@ -154,9 +154,8 @@ class StackProblemsTest {
     @Test
     void repositoriesAreInLowerCase() {
         assertThat(Stacks.of("services: {a: {image: 'Shop/Web:1.0'}}").problems())
-                .isEqualTo(
-                        "f1.yml:1:23: service a: image Shop/Web:1.0: a repository's name must be in lower case (write"
-                                + " shop/web:1.0)");
+                .isEqualTo("f1.yml:1:23: service a: image Shop/Web:1.0: a repository name must be lowercase (write"
+                        + " shop/web:1.0)");
         assertThat(Stacks.of("services: {a: {image: 'r.com:5000/web:V1@sha256:AB'}}")
                         .specs()
                         .getServicesCount())

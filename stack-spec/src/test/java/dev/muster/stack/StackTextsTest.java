@@ -35,7 +35,7 @@ class StackTextsTest {
     void aSecretThatIsInTheFileIsNotKept(String definition) {
         StackFile file = kept("secrets: {key: {" + definition + "}}");
         assertThat(file.getText()).isEmpty();
-        assertThat(file.getLeftOut()).isEqualTo("it has the content of a secret in it");
+        assertThat(file.getLeftOut()).isEqualTo("it contains the value of a secret");
     }
 
     @Test
@@ -45,7 +45,7 @@ class StackTextsTest {
                 .allMatch(file -> file.getLeftOut().isEmpty());
         assertThat(StackTexts.kept(List.of(half, half, new StackLoader.Source("one.yml", "#"))))
                 .extracting(StackFile::getName, StackFile::getText, StackFile::getLeftOut)
-                .contains(org.assertj.core.groups.Tuple.tuple("one.yml", "", "the files have more than 256 kB"));
+                .contains(org.assertj.core.groups.Tuple.tuple("one.yml", "", "the files are larger than 256 kB"));
     }
 
     @Test

@@ -11,11 +11,11 @@ class StrictSwarmTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", quoteCharacter = '\0', textBlock = """
-        include: [x]                    => f1.yml:1:1: (root) Additional property include is not allowed (give several files with -c instead)
-        version: "2"                    => f1.yml:1:10: unsupported Compose file version: 2 (versions 3.0 to 3.13 are supported; you can also leave the line out)
-        version: "3.14"                 => f1.yml:1:10: unsupported Compose file version: 3.14 (versions 3.0 to 3.13 are supported; you can also leave the line out)
+        include: [x]                    => f1.yml:1:1: (root) Additional property include is not allowed (specify several files with -c instead)
+        version: "2"                    => f1.yml:1:10: unsupported Compose file version: 2 (versions 3.0 to 3.13 are supported; you can also remove the line)
+        version: "3.14"                 => f1.yml:1:10: unsupported Compose file version: 3.14 (versions 3.0 to 3.13 are supported; you can also remove the line)
         version: 3.8                     => f1.yml:1:10: version must be a string (such as version: "3.8")
-        name: x                          => f1.yml:1:1: (root) Additional property name is not allowed (the command names the stack: leave it out)
+        name: x                          => f1.yml:1:1: (root) Additional property name is not allowed (the stack name is set on the command line: remove it)
         """)
     void refusesFiles(String file, String expected) {
         assertThat(Stacks.of(file).strict().problems()).startsWith(expected);
@@ -23,7 +23,7 @@ class StrictSwarmTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", quoteCharacter = '\0', textBlock = """
-        cpus: 3             => f1.yml:1:32: services.web Additional property cpus is not allowed (a stack file says this in deploy.resources.limits.cpus)
+        cpus: 3             => f1.yml:1:32: services.web Additional property cpus is not allowed (in a stack file, use deploy.resources.limits.cpus)
         mem_limit: 3m       => f1.yml:1:32: compose file contains unsupported options: services.web.mem_limit (use deploy.resources for limits and reservations)
         profiles: [a]       => f1.yml:1:32: services.web Additional property profiles is not allowed (stack files have no profiles)
         extends: a          => f1.yml:1:32: compose file contains unsupported options: services.web.extends
@@ -33,8 +33,8 @@ class StrictSwarmTest {
         hostname: 3         => f1.yml:1:42: services.web.hostname must be a string (found an integer: put quotes around 3)
         labels: {a: true}   => f1.yml:1:44: services.web.labels.a must be a string, number or null (found a boolean: put quotes around true)
         command: 3          => f1.yml:1:41: services.web.command must be a string
-        deploy: {replicas: "3"}         => f1.yml:1:51: services.web.deploy.replicas must be an integer (found a string: leave out the quotes)
-        tty: "true"                     => f1.yml:1:37: services.web.tty must be a boolean (found a string: leave out the quotes)
+        deploy: {replicas: "3"}         => f1.yml:1:51: services.web.deploy.replicas must be an integer (found a string: remove the quotes)
+        tty: "true"                     => f1.yml:1:37: services.web.tty must be a boolean (found a string: remove the quotes)
         volumes:                        => f1.yml:1:40: services.web.volumes must be a list (found nothing)
         env_file: [{path: a}]           => f1.yml:1:43: services.web.env_file.0 must be a string
         devices: [{source: /dev/fuse}]  => f1.yml:1:42: services.web.devices.0 must be a string
@@ -47,7 +47,7 @@ class StrictSwarmTest {
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", quoteCharacter = '\0', textBlock = """
         secrets: {a: {environment: A}}  => `printf %s "$VALUE" | muster secret create NAME -`
-        configs: {a: {content: b}}      => put the text into a file and name it with file:
+        configs: {a: {content: b}}      => put the text into a file and refer to it with file:
         networks: {a: {ipam: {config: [{gateway: 10.0.0.1}]}}} => `muster network create --gateway`
         """)
     void saysWhatToDoInstead(String file, String hint) {
@@ -78,7 +78,8 @@ class StrictSwarmTest {
                 .strict()
                 .problems();
         assertThat(problems)
-                .contains(message + " (needs version " + since + " or later, the file says " + version + ")");
+                .contains(
+                        message + " (needs version " + since + " or later, but the file has version " + version + ")");
         String younger = Stacks.of("version: \"" + since + "\"\nservices: {web: {image: nginx, " + lines + "}}")
                 .strict()
                 .problems();
@@ -145,7 +146,7 @@ class StrictSwarmTest {
                         .strict()
                         .problems())
                 .isEqualTo("f1.yml:2:24: network n: services cannot use a bridge network (they need an overlay network:"
-                        + " leave the driver line out)");
+                        + " remove the driver line)");
         assertThat(Stacks.of("services: {a: {image: x}}\nnetworks: {n: {driver: bridge}}")
                         .strict()
                         .specs()

@@ -14,7 +14,7 @@ class VariablesTest {
         assertThat(Stacks.service("environment: {A: $LEVEL, B: \"${LEVEL}\", C: \"${OTHER:-x}\"}")
                         .parsed()
                         .warnings())
-                .containsExactly("f1.yml:1:49: LEVEL is not set: its place stays empty");
+                .containsExactly("f1.yml:1:49: LEVEL is not set: an empty string is used");
     }
 
     @ParameterizedTest

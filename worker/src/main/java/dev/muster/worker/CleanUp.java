@@ -22,7 +22,7 @@ import java.util.Map;
 
 /** Removes those items of a plan that are still unused and unchanged. One use, on one thread. */
 final class CleanUp {
-    private static final String GONE = "it is gone already";
+    private static final String GONE = "it no longer exists";
     private static final String USED = "it is in use now";
 
     private final Containers containers;
@@ -71,7 +71,8 @@ final class CleanUp {
             failed(item, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new RpcFailure(RpcCode.UNAVAILABLE, "the node's daemon stops: only a part may have been removed");
+            throw new RpcFailure(
+                    RpcCode.UNAVAILABLE, "the node's daemon is stopping: some items may not have been removed");
         }
     }
 

@@ -32,7 +32,7 @@ final class DirectoryClaim implements AutoCloseable {
             if (lock(channel) == null) {
                 channel.close();
                 throw new WorkerFailure("another worker uses " + directory + ": it holds " + file
-                        + ". End it first, or choose another data directory");
+                        + ". Stop it first, or choose another data directory");
             }
             return new DirectoryClaim(channel);
         } catch (IOException e) {

@@ -62,7 +62,7 @@ final class ImageHousekeeping implements AutoCloseable {
                                 removed);
                     }
                 } catch (RuntimeFailure | ImageFailure e) {
-                    LOG.log(Level.WARNING, "could not remove unused images, trying again later: " + e.getMessage());
+                    LOG.log(Level.WARNING, "could not remove unused images, retrying later: " + e.getMessage());
                 }
             }
         } catch (InterruptedException e) {

@@ -105,7 +105,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
             // Images are mounted there, and other users may pass through the run directory.
             Files.setPosixFilePermissions(Files.createDirectories(work), PosixFilePermissions.fromString("rwx------"));
         } catch (IOException e) {
-            throw new UncheckedIOException("could not make " + work, e);
+            throw new UncheckedIOException("could not create " + work, e);
         }
         return new ContainerdImages(
                 daemon.connect(),
@@ -139,7 +139,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
             Files.createDirectories(
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx--x--x")));
         } catch (IOException e) {
-            throw new UncheckedIOException("could not make " + directory, e);
+            throw new UncheckedIOException("could not create " + directory, e);
         }
     }
 

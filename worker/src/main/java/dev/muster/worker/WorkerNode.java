@@ -219,7 +219,7 @@ public final class WorkerNode implements AutoCloseable {
             var left = agent.removeEverything();
             if (!left.isEmpty()) {
                 throw new WorkerFailure("could not remove all containers; those of these tasks remain: "
-                        + String.join(", ", left) + ". Look at the log, then try to leave again");
+                        + String.join(", ", left) + ". Check the log, then try to leave again");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -52,7 +52,7 @@ class TrustCommandsTest {
                         KEY + "-----BEGIN ENCRYPTED SIGSTORE PRIVATE KEY-----",
                         "a private key",
                         "",
-                        "no public key",
+                        "not a public key",
                         KEY.substring(0, 70),
                         "damaged")
                 .forEach((text, problem) -> assertThat(daemon.run("registry trust r.com/* --key -", text)

@@ -99,7 +99,7 @@ public final class DnsServer implements AutoCloseable {
         });
         try {
             if (!done.await(CLOSE_MILLIS, TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("the resolver's thread does not answer");
+                throw new IllegalStateException("the resolver's thread does not respond");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -23,7 +23,7 @@ final class Addresses {
 
     static NetlinkRequest add(int index, InterfaceAddress address) {
         return request(
-                        "give link " + index + " the address " + address,
+                        "assign link " + index + " the address " + address,
                         RTM_NEWADDR,
                         NLM_F_CREATE | NLM_F_EXCL,
                         index,
@@ -32,7 +32,7 @@ final class Addresses {
     }
 
     static NetlinkRequest remove(int index, InterfaceAddress address) {
-        return request("take the address " + address + " from link " + index, RTM_DELADDR, 0, index, address)
+        return request("remove the address " + address + " from link " + index, RTM_DELADDR, 0, index, address)
                 .tolerating(Errno.EADDRNOTAVAIL);
     }
 

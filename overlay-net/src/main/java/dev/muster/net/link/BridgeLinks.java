@@ -57,7 +57,8 @@ public record BridgeLinks(NetworkNamespace host, NetlinkSocket socket, String pr
         var mac = new Mac(network.gateways().getFirst().address());
         var present = links.find(name);
         if (isNameTaken(network, links)) {
-            throw new KernelException("create bridge " + name, Errno.EEXIST, "another program has a link of that name");
+            throw new KernelException(
+                    "create bridge " + name, Errno.EEXIST, "another program has an interface with that name");
         }
         if (present.isEmpty()) {
             socket.execute(Links.bridgeInGroup(name, index, mac, network.mtu().orElse(defaultMtu), group()));
@@ -140,7 +141,7 @@ public record BridgeLinks(NetworkNamespace host, NetlinkSocket socket, String pr
                 .orElseThrow(() -> new KernelException(
                         "use " + name + " as the parent of network " + network.name(),
                         Errno.ENODEV,
-                        "create that interface first, or name another one"));
+                        "create that interface first, or specify another one"));
     }
 
     /** Puts a container's port back on its bridge. False if the port is gone. */

@@ -139,7 +139,7 @@ public final class Connections {
         try {
             return InetAddress.getByAddress(octets);
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("the kernel names an address of " + octets.length + " bytes", e);
+            throw new IllegalStateException("the kernel returned an address of " + octets.length + " bytes", e);
         }
     }
 }

@@ -65,7 +65,7 @@ final class DerivedIpv6Requests {
     }
 
     private static NetlinkRequest rule(int table) {
-        return new NetlinkRequest("route IPv6 replies by table " + table, RTM_NEWRULE, NLM_F_CREATE | NLM_F_EXCL)
+        return new NetlinkRequest("route IPv6 replies via table " + table, RTM_NEWRULE, NLM_F_CREATE | NLM_F_EXCL)
                 .route(0, table, 0, 0, FR_ACT_TO_TBL)
                 .family(INET6)
                 .attribute(FRA_PRIORITY, table)

@@ -67,7 +67,7 @@ final class Ipv6Requests {
     /** Like {@link #enable}, but throws if the link cannot have IPv6. */
     static void require(String link) {
         if (!enable(link)) {
-            throw new KernelException("switch IPv6 on for " + link, Errno.EOPNOTSUPP, "this node's kernel has no IPv6");
+            throw new KernelException("enable IPv6 for " + link, Errno.EOPNOTSUPP, "this node's kernel has no IPv6");
         }
     }
 
@@ -81,7 +81,7 @@ final class Ipv6Requests {
     }
 
     private static NetlinkRequest address(int index, byte[] address, int prefixBits, int flags) {
-        return new NetlinkRequest("give link " + index + " an IPv6 address", RTM_NEWADDR, NEW)
+        return new NetlinkRequest("assign link " + index + " an IPv6 address", RTM_NEWADDR, NEW)
                 .address(prefixBits, index)
                 .family(INET6)
                 .attribute(IFA_ADDRESS, address)
@@ -90,7 +90,7 @@ final class Ipv6Requests {
     }
 
     static NetlinkRequest removeAddress(int index, byte[] address, int prefixBits) {
-        return new NetlinkRequest("take an IPv6 address from link " + index, RTM_DELADDR, 0)
+        return new NetlinkRequest("remove an IPv6 address from link " + index, RTM_DELADDR, 0)
                 .address(prefixBits, index)
                 .family(INET6)
                 .attribute(IFA_ADDRESS, address)

@@ -141,7 +141,7 @@ final class Libc {
         long number = switch (System.getProperty("os.arch", "")) {
             case "amd64" -> BPF_ON_AMD64;
             case "aarch64" -> BPF_ON_ARM64;
-            default -> throw new KernelException(what, Errno.EOPNOTSUPP, "unknown kind of processor");
+            default -> throw new KernelException(what, Errno.EOPNOTSUPP, "unknown CPU architecture");
         };
         return checked(what, (_, state) ->
                 (long) SYSCALL.invokeExact(state, number, (long) command, attributes, attributes.byteSize()));

@@ -38,7 +38,7 @@ final class Routes {
     record Route(Subnet destination, int link, boolean onLink) {}
 
     static NetlinkRequest defaultRoute(Ipv4 gateway, int index, int table) {
-        return new NetlinkRequest("add default route by " + gateway, RTM_NEWROUTE, NLM_F_CREATE | NLM_F_EXCL)
+        return new NetlinkRequest("add default route via " + gateway, RTM_NEWROUTE, NLM_F_CREATE | NLM_F_EXCL)
                 .route(0, table, RTPROT_STATIC, RT_SCOPE_UNIVERSE, RTN_UNICAST)
                 .attribute(RTA_GATEWAY, gateway.octets())
                 .attribute(RTA_OIF, index)
@@ -68,7 +68,7 @@ final class Routes {
     /** Replaces the default route with one through this link. */
     static NetlinkRequest replaceDefaultRoute(int index) {
         return new NetlinkRequest(
-                        "route everything by link " + index, RTM_NEWROUTE, NLM_F_CREATE | NetlinkRequest.NLM_F_REPLACE)
+                        "route everything via link " + index, RTM_NEWROUTE, NLM_F_CREATE | NetlinkRequest.NLM_F_REPLACE)
                 .route(0, RT_TABLE_MAIN, RTPROT_STATIC, RT_SCOPE_LINK, RTN_UNICAST)
                 .attribute(RTA_OIF, index);
     }
@@ -91,7 +91,7 @@ final class Routes {
 
     /** Packets whose mark has {@code mark} in the bits of {@code mask} follow {@code table}. */
     static NetlinkRequest markRule(int mark, int mask, int table) {
-        return new NetlinkRequest("route mark " + mark + " by table " + table, RTM_NEWRULE, NLM_F_CREATE | NLM_F_EXCL)
+        return new NetlinkRequest("route mark " + mark + " via table " + table, RTM_NEWRULE, NLM_F_CREATE | NLM_F_EXCL)
                 .route(0, table, 0, RT_SCOPE_UNIVERSE, FR_ACT_TO_TBL)
                 .attribute(FRA_FWMARK, mark)
                 .attribute(FRA_FWMASK, mask)

@@ -111,8 +111,9 @@ public final class Shortcuts implements AutoCloseable {
                 refused = true;
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "TCP on overlay networks is about a tenth slower, because the kernel refuses BPF programs on"
-                                + " links (modules sch_ingress and cls_bpf): " + e.getMessage());
+                        "TCP on overlay networks is about 10% slower, because the kernel rejects BPF programs on"
+                                + " interfaces (modules sch_ingress and cls_bpf): "
+                                + e.getMessage());
             }
             return false;
         }

@@ -18,7 +18,7 @@ public record InterfaceAddress(Ipv4 address, int prefixLength) {
     public static InterfaceAddress parse(String text) {
         int slash = text.indexOf('/');
         if (slash < 0) {
-            throw new IllegalArgumentException("\"" + text + "\" lacks a prefix length");
+            throw new IllegalArgumentException("\"" + text + "\" has no prefix length");
         }
         int length;
         try {

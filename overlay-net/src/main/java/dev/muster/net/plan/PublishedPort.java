@@ -20,7 +20,7 @@ public record PublishedPort(PortProtocol protocol, int port) implements Comparab
             case PROTOCOL_TCP -> "tcp";
             case PROTOCOL_UDP -> "udp";
             case PROTOCOL_SCTP -> "sctp";
-            case UNRECOGNIZED -> throw new IllegalStateException("a protocol that this version does not know");
+            case UNRECOGNIZED -> throw new IllegalStateException("a protocol that this version does not support");
         };
     }
 

@@ -35,7 +35,7 @@ final class AddressesTest {
         assertThat(new Subnets(List.of(subnet.subnet())).at(77)).contains(Ipv4.parse("10.0.1.77"));
         assertThat(InterfaceAddress.parse("200.0.1.5/24").contains(Ipv4.parse("200.0.1.9")))
                 .isTrue();
-        assertThatThrownBy(() -> InterfaceAddress.parse("10.0.1.5")).hasMessageContaining("lacks a prefix length");
+        assertThatThrownBy(() -> InterfaceAddress.parse("10.0.1.5")).hasMessageContaining("has no prefix length");
         assertThatThrownBy(() -> InterfaceAddress.parse("10.0.1.5/33")).isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -59,7 +59,7 @@ public final class ClusterVolumes {
                     + "\"";
         } else if (spec.getRequiredBytes() < 0
                 || (spec.getLimitBytes() != 0 && spec.getLimitBytes() < spec.getRequiredBytes())) {
-            problem = "its required bytes must be between 0 and its limit";
+            problem = "its required size must be between 0 and its limit";
         } else if (spec.getScope() == ClusterVolumeSpec.Scope.UNRECOGNIZED
                 || spec.getSharing() == ClusterVolumeSpec.Sharing.UNRECOGNIZED
                 || spec.getAvailability() == ClusterVolumeSpec.Use.UNRECOGNIZED) {
@@ -106,7 +106,8 @@ public final class ClusterVolumes {
                         volume.getAttachmentsList().stream()
                                 .map(one -> one.getLost() && mayBeMounted(one)
                                         ? "it is attached to " + one.getHostname()
-                                                + ", which is down; if that host is off: muster volume detach --force "
+                                                + ", which is down. If that host is powered off, run: muster volume"
+                                                + " detach --force "
                                                 + volume.getId()
                                         : one.getStep().getError()),
                         Stream.of(volume.getStep().getError()))

@@ -44,7 +44,7 @@ public final class DetachKeys {
                 : -1;
         if (control < 0) {
             throw new IllegalArgumentException("Unknown character: '" + word
-                    + "': detach keys are letters, or ctrl- and a letter, with commas between them");
+                    + "': detach keys are a comma-separated list of letters or ctrl-LETTER");
         }
         return (byte) control;
     }

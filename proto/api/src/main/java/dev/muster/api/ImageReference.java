@@ -38,7 +38,9 @@ public record ImageReference(String registry, String repository, Optional<String
             digest = Optional.of(rest.substring(at + 1));
             rest = rest.substring(0, at);
             if (!DIGEST.matcher(digest.get()).matches()) {
-                throw invalid(text, "'" + digest.get() + "' is not a digest such as sha256: and 64 hexadecimal digits");
+                throw invalid(
+                        text,
+                        "'" + digest.get() + "' is not a digest: expected sha256: followed by 64 hexadecimal digits");
             }
         }
         Optional<String> tag = Optional.empty();
@@ -47,7 +49,7 @@ public record ImageReference(String registry, String repository, Optional<String
             tag = Optional.of(rest.substring(colon + 1));
             rest = rest.substring(0, colon);
             if (!TAG.matcher(tag.get()).matches()) {
-                throw invalid(text, "'" + tag.get() + "' is not a tag: letters, digits, _ . and -, at most 128");
+                throw invalid(text, "'" + tag.get() + "' is not a tag: use at most 128 letters, digits, _ . and -");
             }
         }
         if (BARE_ID.matcher(rest).matches()) {
@@ -109,7 +111,9 @@ public record ImageReference(String registry, String repository, Optional<String
             if (!COMPONENT.matcher(component).matches()) {
                 throw invalid(
                         text,
-                        "'" + component + "' is no part of a repository's name: lower case, digits, . _ - between");
+                        "'" + component
+                                + "' is not valid in a repository name: use lowercase letters and digits,"
+                                + " separated by . _ or -");
             }
         }
     }

@@ -21,7 +21,7 @@ public record Ipv6Subnet(BigInteger first, int prefixBits) {
 
     public Ipv6Subnet {
         if (prefixBits < 0 || prefixBits > ADDRESS_BITS) {
-            throw new IllegalArgumentException("no such prefix length: " + prefixBits);
+            throw new IllegalArgumentException("invalid prefix length: " + prefixBits);
         }
         first = first.shiftRight(ADDRESS_BITS - prefixBits).shiftLeft(ADDRESS_BITS - prefixBits);
     }

@@ -106,11 +106,11 @@ final class LogDrivers {
         options.require(
                 tls.certificate().isEmpty() == tls.key().isEmpty(),
                 "syslog-tls-key",
-                "given together with syslog-tls-cert");
+                "set together with syslog-tls-cert");
         options.require(
                 tls.equals(Tls.USUAL) || address.transport() == Transport.TLS,
                 "syslog-address",
-                "tcp+tls://HOST:PORT when options for TLS are given");
+                "tcp+tls://HOST:PORT when TLS options are set");
         var header = options.word("syslog-format", "local", "rfc3164", "rfc5424", "rfc5424micro");
         return target(address, new LogTarget.Syslog(facility, header), tls, Timing.USUAL);
     }

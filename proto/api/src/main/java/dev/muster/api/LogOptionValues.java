@@ -75,7 +75,7 @@ final class LogOptionValues {
     /** Zero means the default. */
     Duration time(String option, Duration usual) {
         var time = Durations.parse(text(option, "0").strip()).filter(value -> value.toDays() == 0);
-        require(time.isPresent(), option, "a time below 24h, such as 500ms or 1m30s");
+        require(time.isPresent(), option, "a duration below 24h, such as 500ms or 1m30s");
         return time.filter(Duration::isPositive).orElse(usual);
     }
 
@@ -134,7 +134,7 @@ final class LogOptionValues {
         for (var option : new TreeSet<>(given.keySet())) {
             if (!known.contains(option)) {
                 throw new IllegalArgumentException("unknown log opt '" + option + "' for " + driver
-                        + " log driver: it has " + String.join(", ", known));
+                        + " log driver: valid options are " + String.join(", ", known));
             }
         }
     }

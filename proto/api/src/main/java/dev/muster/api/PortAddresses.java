@@ -25,7 +25,7 @@ public final class PortAddresses {
             return Optional.empty();
         }
         return Optional.of("a port cannot be published on " + address
-                + ": name one IPv4 address, such as 127.0.0.1, or one IPv6 address other than ::1 and fe80::/10");
+                + ": specify one IPv4 address, such as 127.0.0.1, or one IPv6 address other than ::1 and fe80::/10");
     }
 
     private static boolean isIpv4(String address) {

@@ -57,12 +57,12 @@ public enum PredefinedNetwork {
             return Optional.of("network " + word + " cannot be combined with other networks");
         }
         if (config.getAliasesCount() > 0) {
-            return Optional.of("network " + word + " has no names: aliases are for the networks that you create");
+            return Optional.of("network " + word + " does not support aliases: they need a user-defined network");
         }
         return container.getSysctlsMap().keySet().stream()
                 .filter(key -> this == HOST && key.startsWith("net."))
                 .findFirst()
-                .map(key -> "sysctl " + key + " would change the host: it cannot be set in network host");
+                .map(key -> "sysctl " + key + " would change the host: it cannot be set in the host network");
     }
 
     public String id() {

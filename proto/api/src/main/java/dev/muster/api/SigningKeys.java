@@ -37,10 +37,11 @@ public final class SigningKeys {
     public static List<TrustedKey> parse(String text) {
         if (text.contains("PRIVATE KEY")) {
             throw new IllegalArgumentException(
-                    "this is a private key: give the public one, cosign.pub (`cosign public-key --key FILE` prints it)");
+                    "this is a private key: use the public key, cosign.pub (`cosign public-key --key FILE` prints it)");
         }
         if (text.length() > MAX_FILE_BYTES || !text.contains(BEGIN)) {
-            throw new IllegalArgumentException("this is no public key: a file such as cosign.pub begins with " + BEGIN);
+            throw new IllegalArgumentException(
+                    "this is not a public key: a file such as cosign.pub begins with " + BEGIN);
         }
         return BLOCK.matcher(text)
                 .results()

@@ -16,7 +16,7 @@ public record Subnet(long first, int prefixBits) {
 
     public Subnet {
         if (prefixBits < 0 || prefixBits > ADDRESS_BITS) {
-            throw new IllegalArgumentException("no such prefix length: " + prefixBits);
+            throw new IllegalArgumentException("invalid prefix length: " + prefixBits);
         }
         first &= -(1L << (ADDRESS_BITS - prefixBits));
     }

@@ -29,10 +29,10 @@ public final class TrustRules {
         var repository = ImageReference.find(name)
                 .filter(_ -> !onlyHost && name.lastIndexOf(':') <= name.lastIndexOf('/'))
                 .map(TrustRules::repository)
-                .orElseThrow(
-                        () -> new IllegalArgumentException(
-                                "a pattern is a repository without a tag (registry.example.com/shop/web),"
-                                        + " all below a path ('registry.example.com/shop/*', 'registry.example.com/*'), or all images ('*')"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "a pattern is a repository without a tag (registry.example.com/shop/web), all"
+                                + " repositories under a path ('registry.example.com/shop/*',"
+                                + " 'registry.example.com/*'), or all images ('*')"));
         return below ? repository.substring(0, repository.length() - ANY_NAME.length()) + ALL : repository;
     }
 

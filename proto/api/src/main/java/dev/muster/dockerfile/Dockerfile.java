@@ -79,7 +79,7 @@ public final class Dockerfile {
     public static String decode(String name, byte[] bytes) {
         var text = new String(bytes, StandardCharsets.UTF_8);
         if (text.indexOf(0) >= 0) {
-            throw new IllegalArgumentException(name + " is UTF-16, or no text: save it as UTF-8");
+            throw new IllegalArgumentException(name + " is UTF-16 or not text: save it as UTF-8");
         }
         var lines = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)
                 ? List.<String>of()

@@ -49,7 +49,7 @@ public interface Conversation<S, H> extends AutoCloseable {
             asking.end();
         } catch (IOException e) {
             System.getLogger(Conversation.class.getName())
-                    .log(System.Logger.Level.DEBUG, "a conversation broke off: {0}", e.getMessage());
+                    .log(System.Logger.Level.DEBUG, "a stream was interrupted: {0}", e.getMessage());
         }
     }
 
@@ -60,7 +60,7 @@ public interface Conversation<S, H> extends AutoCloseable {
             }
         } catch (IOException e) {
             System.getLogger(Conversation.class.getName())
-                    .log(System.Logger.Level.DEBUG, "a conversation broke off: {0}", e.getMessage());
+                    .log(System.Logger.Level.DEBUG, "a stream was interrupted: {0}", e.getMessage());
         }
     }
 }

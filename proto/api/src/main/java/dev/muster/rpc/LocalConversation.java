@@ -45,7 +45,7 @@ public final class LocalConversation<S, H> implements Conversation<S, H> {
                     changed.await();
                 }
                 if (ended || broken) {
-                    throw new IOException(ended ? "this side has finished sending" : "the other side has gone");
+                    throw new IOException(ended ? "this side has finished sending" : "the other side has disconnected");
                 }
                 messages.add(message);
                 changed.signalAll();
@@ -63,7 +63,7 @@ public final class LocalConversation<S, H> implements Conversation<S, H> {
                     changed.await();
                 }
                 if (messages.isEmpty() && !ended) {
-                    throw new IOException("the other side has gone");
+                    throw new IOException("the other side has disconnected");
                 }
                 changed.signalAll();
                 return Optional.ofNullable(messages.poll());
@@ -76,7 +76,7 @@ public final class LocalConversation<S, H> implements Conversation<S, H> {
 
         private static IOException interrupted() {
             Thread.currentThread().interrupt();
-            return new InterruptedIOException("interrupted during a conversation");
+            return new InterruptedIOException("interrupted during a stream");
         }
 
         void end() {

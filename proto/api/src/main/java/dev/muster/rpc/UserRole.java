@@ -33,10 +33,10 @@ public enum UserRole {
     /** What the role may do, to follow "may" in a sentence. */
     public String abilities() {
         return switch (this) {
-            case VIEWER -> "look at the cluster and read logs";
+            case VIEWER -> "view the cluster and read logs";
             case RESPONDER -> "scale, restart and roll back services";
             case DEPLOYER -> "scale, restart and roll back services, and change their images";
-            case OPERATOR -> "change everything but nodes, the cluster's settings, users and clients";
+            case OPERATOR -> "change everything except nodes, the cluster's settings, users and clients";
             case ADMIN -> "do everything";
         };
     }

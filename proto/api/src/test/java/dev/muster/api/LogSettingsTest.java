@@ -91,14 +91,14 @@ class LogSettingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         awslogs | tag | x | "awslogs" is not supported
-        json-file | max-fiel | 1 | unknown log opt 'max-fiel' for json-file log driver: it has compress, env,
+        json-file | max-fiel | 1 | unknown log opt 'max-fiel' for json-file log driver: valid options are compress, env,
         syslog | max-size | 1m | cache-max-size
         syslog | syslog-address | logs:514 | an address such as
         syslog | syslog-facility | 24 | from 0 to 23
         syslog | syslog-tls-ca-cert | /ca.pem | must be tcp+tls://
         gelf | tag | x | gelf-address
         gelf | gelf-address | udp://host:65536 | an address such as
-        fluentd | fluentd-retry-wait | 5 | a time below
+        fluentd | fluentd-retry-wait | 5 | a duration below
         """)
     void eachDriverRefusesWithAReason(String name, String option, String value, String reason) {
         assertThat(((LogSettings.Invalid) LogSettings.of(driver(name, option, value))).problem())

@@ -233,7 +233,7 @@ public final class Program {
                 left = left.minus(WATCH_PAUSE);
                 if (!left.isPositive()) {
                     throw new ProgramFailure(
-                            Kind.TIMEOUT, shortName() + " did not end within " + DurationText.exact(timeout));
+                            Kind.TIMEOUT, shortName() + " did not finish within " + DurationText.exact(timeout));
                 }
                 watch.accept(running.handle(), running.errors());
             }

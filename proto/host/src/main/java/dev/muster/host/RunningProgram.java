@@ -181,7 +181,7 @@ public final class RunningProgram implements AutoCloseable {
             var kill = new ProcessBuilder("/bin/sh", "-c", "kill -s KILL -- -" + process.pid() + " 2>&-").start();
             awaitEnd(kill);
         } catch (IOException e) {
-            keep("its children could not be ended: " + e.getMessage());
+            keep("its child processes could not be stopped: " + e.getMessage());
         }
     }
 

@@ -22,7 +22,7 @@ public enum Tool {
     /** 2.31 takes its configuration from the environment. */
     GIT("git", "2.31", "followed stacks", "--version"),
     /** 7.0 has the keys and options that git servers use today. */
-    SSH("ssh", "7.0", "followed stacks with SSH addresses", "-V"),
+    SSH("ssh", "7.0", "stacks that follow Git over SSH", "-V"),
     /** Debian 12 has 4.9. Version 5 has other commands, options and files. */
     LEGO("lego", "4.9", "certificates with DNS challenges", "--version");
 
@@ -104,7 +104,7 @@ public enum Tool {
     public Optional<String> problem(Optional<Installed> found) {
         return fault(found)
                 .map(fault -> found.map(installed -> program + " " + installed.version() + " is " + fault + ": "
-                                + purpose + " need " + least + (this == LEGO ? " or a later version 4" : " or later")
+                                + purpose + " need " + least + (this == LEGO ? " or a later 4.x version" : " or later")
                                 + ". Install one from your system's backports, or into /usr/local/bin")
                         .orElse(program + " is " + fault + ": apt install "
                                 + (this == SSH ? "openssh-client" : program)));

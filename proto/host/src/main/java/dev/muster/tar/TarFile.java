@@ -86,11 +86,12 @@ public final class TarFile implements AutoCloseable {
         try {
             var header = TarHeader.read(Channels.newInputStream(channel));
             if (header.isEmpty() && at == 0) {
-                throw new TarFailure("this is no tar archive: it is empty");
+                throw new TarFailure("this is not a tar archive: it is empty");
             }
             return header;
         } catch (EOFException | TarHeader.BadChecksum _) {
-            throw new TarFailure(at == 0 ? "this is no tar archive" : "the archive is damaged after " + at + " bytes");
+            throw new TarFailure(
+                    at == 0 ? "this is not a tar archive" : "the archive is damaged after " + at + " bytes");
         }
     }
 

@@ -47,7 +47,7 @@ record TarHeader(TarEntry entry, char flag, boolean known) {
         private static final long serialVersionUID = 1;
 
         BadChecksum() {
-            super("this is no tar archive, or it is damaged");
+            super("this is not a tar archive, or it is damaged");
         }
     }
 
@@ -130,7 +130,7 @@ record TarHeader(TarEntry entry, char flag, boolean known) {
             apply(header, record.getKey(), record.getValue());
         }
         if (header.getSize() > Long.MAX_VALUE - BLOCK) {
-            throw new TarFailure("the archive gives " + name + " an invalid size");
+            throw new TarFailure("the archive entry " + name + " has an invalid size");
         }
         char flag = (char) header.getLinkFlag();
         var known = type(flag, name);

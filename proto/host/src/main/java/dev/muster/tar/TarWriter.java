@@ -43,7 +43,7 @@ public final class TarWriter {
         for (long left = entry.size(); left > 0; ) {
             int count = content.read(buffer, 0, (int) Math.min(left, buffer.length));
             if (count < 0) {
-                throw new EOFException("a file has become shorter while it was read");
+                throw new EOFException("a file was truncated while it was read");
             }
             out.write(buffer, 0, count);
             left -= count;

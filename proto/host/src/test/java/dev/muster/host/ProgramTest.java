@@ -63,7 +63,7 @@ class ProgramTest {
     void theTimeLimitAlsoEndsChildrenWhoseParentIsGone() throws InterruptedException {
         var program = sh("(sleep 7001 &); sleep 7001").timeout(Duration.ofMillis(500));
 
-        assertThatThrownBy(program::run).hasMessage("sh did not end within 500 ms");
+        assertThatThrownBy(program::run).hasMessage("sh did not finish within 500 ms");
         awaitNoProcessWith("7001");
     }
 

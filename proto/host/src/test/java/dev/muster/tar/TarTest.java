@@ -94,7 +94,7 @@ class TarTest {
         var damaged = archive();
         damaged[3]++;
         assertThatThrownBy(() -> new TarReader(new ByteArrayInputStream(damaged)).next())
-                .hasMessageContaining("no tar archive");
+                .hasMessageContaining("not a tar archive");
         var cut = new TarReader(new ByteArrayInputStream(archive(), 0, 700));
         assertThat(cut.next()).isPresent();
         assertThatThrownBy(cut::next).isInstanceOf(IOException.class);

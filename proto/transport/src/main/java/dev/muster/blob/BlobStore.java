@@ -67,7 +67,7 @@ public final class BlobStore {
             throw new BlobFailure(BlobFailure.Reason.DAMAGED, "a blob needs a SHA-256 digest and a size");
         }
         if (writers.containsKey(digest)) {
-            throw new BlobFailure(BlobFailure.Reason.BUSY, digest + " is being received already");
+            throw new BlobFailure(BlobFailure.Reason.BUSY, digest + " is already being received");
         }
         requireSpace(List.of(blob));
         var writer = new BlobWriter(blob, file(partial, digest), file(complete, digest), this);

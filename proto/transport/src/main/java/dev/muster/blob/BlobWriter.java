@@ -107,7 +107,7 @@ public final class BlobWriter implements AutoCloseable {
         while (hashed < offset) {
             var buffer = ByteBuffer.allocate(1 << 16);
             if (file.read(buffer, hashed) < 0) {
-                throw damaged("its file has become shorter");
+                throw damaged("its file was truncated");
             }
             hashed += buffer.flip().remaining();
             hash.update(buffer);

@@ -51,7 +51,7 @@ final class HttpConversation<R extends MessageLite, Q extends MessageLite> imple
         try {
             connection.close();
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the client has gone: {0}", e.getMessage());
+            LOG.log(System.Logger.Level.DEBUG, "the client has disconnected: {0}", e.getMessage());
         }
     }
 }

@@ -79,7 +79,7 @@ public final class HttpServer implements AutoCloseable {
         Path temporary = privateDirectory.resolve("s");
         try {
             if (hasListener(socket)) {
-                throw new IOException("another program listens there");
+                throw new IOException("another program is listening there");
             }
             Files.deleteIfExists(temporary);
             Files.deleteIfExists(privateDirectory);

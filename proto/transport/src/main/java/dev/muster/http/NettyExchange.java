@@ -235,7 +235,7 @@ final class NettyExchange implements Exchange {
 
     private void begin(int status) {
         if (answered()) {
-            throw new IllegalStateException("the request has been answered already");
+            throw new IllegalStateException("the request has already been answered");
         }
         this.status = status;
     }

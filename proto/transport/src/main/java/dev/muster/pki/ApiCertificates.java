@@ -181,7 +181,7 @@ public final class ApiCertificates {
             }
             throw new PkiFailure("the client's key is too short: a key on the curve P-256 is needed");
         } catch (GeneralSecurityException e) {
-            throw new PkiFailure("the client's key is none on an elliptic curve", e);
+            throw new PkiFailure("the client's key is not an elliptic curve key", e);
         }
     }
 }

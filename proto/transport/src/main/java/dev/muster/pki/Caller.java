@@ -31,7 +31,7 @@ public record Caller(Optional<PeerIdentity> identity, String address) {
 
     /** The caller's node. Fails if the client showed no certificate, which the server's rules should have prevented. */
     public PeerIdentity node() {
-        return identity.orElseThrow(() -> new IllegalStateException("the caller showed no certificate"));
+        return identity.orElseThrow(() -> new IllegalStateException("the caller presented no certificate"));
     }
 
     /** The call's context with this caller in it, for servers and tests that know the caller otherwise. */

@@ -137,7 +137,7 @@ public final class CertificateAuthority {
 
     X509Certificate issue(PublicKey holder, Purpose purpose, Instant now, Duration lifetime) {
         if (!lifetime.isPositive()) {
-            throw new IllegalArgumentException("a certificate must live for some time, not " + lifetime);
+            throw new IllegalArgumentException("a certificate's lifetime must be positive, not " + lifetime);
         }
         var builder = new JcaX509v3CertificateBuilder(
                 X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()),
@@ -196,7 +196,7 @@ public final class CertificateAuthority {
                             false,
                             identifiers.createAuthorityKeyIdentifier(certificate.getPublicKey()));
         } catch (CertIOException | GeneralSecurityException e) {
-            throw new PkiFailure("could not build the certificate between two roots", e);
+            throw new PkiFailure("could not build the cross-signed root certificate", e);
         }
         return sign(builder, key, random);
     }
@@ -215,7 +215,7 @@ public final class CertificateAuthority {
                     "for " + crossed.getSubjectX500Principal() + " instead of " + next.getSubjectX500Principal());
         }
         if (crossed.getBasicConstraints() < 0) {
-            return Optional.of("that is not one of a certificate authority");
+            return Optional.of("that is not a CA certificate");
         }
         try {
             crossed.verify(old.getPublicKey());
@@ -251,19 +251,19 @@ public final class CertificateAuthority {
     public static X509Certificate readRoot(byte[] pem, Instant now) {
         var certificates = Pem.readCertificates(pem);
         if (certificates.size() > 1) {
-            throw new PkiFailure("a root is one certificate, not " + certificates.size());
+            throw new PkiFailure("the root must be one certificate, not " + certificates.size());
         }
         var root = certificates.getFirst();
         if (root.getBasicConstraints() < 1) {
             throw new PkiFailure(
                     root.getBasicConstraints() < 0
-                            ? "it is not the certificate of a certificate authority"
-                            : "its path length of 0 leaves no room for the next rotation of the root");
+                            ? "it is not a CA certificate"
+                            : "its path length of 0 does not allow the next root rotation");
         }
         try {
             root.verify(root.getPublicKey());
         } catch (GeneralSecurityException e) {
-            throw new PkiFailure("it is not signed by its own key, as a root must be");
+            throw new PkiFailure("it is not self-signed, as a root certificate must be");
         }
         if (root.getNotBefore().toInstant().isAfter(now)) {
             throw new PkiFailure("it is not valid before " + root.getNotBefore().toInstant());

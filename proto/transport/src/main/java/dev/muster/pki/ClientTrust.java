@@ -46,7 +46,7 @@ public final class ClientTrust extends ChainTrust {
         }
         if (!known.test(client) && roots.get().stream().noneMatch(root -> signed(client, root))) {
             throw new CertificateException(
-                    "no root of this cluster has signed the certificate of " + client.getSubjectX500Principal());
+                    "no root CA of this cluster has signed the certificate of " + client.getSubjectX500Principal());
         }
     }
 

@@ -104,7 +104,7 @@ public final class Enrollment {
                         Reason.WRONG_CLUSTER,
                         "remote CA does not match fingerprint. The manager at " + address.text()
                                 + " has a root certificate that does not match the join token: either the token is for"
-                                + " another cluster, or something else answers at this address");
+                                + " another cluster, or something else responds at this address");
             }
             return roots;
         } finally {
@@ -173,7 +173,7 @@ public final class Enrollment {
 
     private static List<ManagerAddress> parse(List<String> managers) {
         if (managers.isEmpty()) {
-            throw new EnrollmentFailure(Reason.INVALID, "no manager to ask: at least one HOST:PORT is needed");
+            throw new EnrollmentFailure(Reason.INVALID, "no manager address: specify at least one HOST:PORT");
         }
         try {
             return managers.stream().map(ManagerAddress::parse).toList();
@@ -222,10 +222,10 @@ public final class Enrollment {
             return description == null ? status.getStatus().getCode().name() : description;
         }
         if (cause instanceof UnknownHostException) {
-            return "no host has this name";
+            return "the host name cannot be resolved";
         }
         if (cause instanceof SSLException) {
-            return "something other than a manager's port " + ManagerAddress.DEFAULT_PORT + " answers: "
+            return "something other than a manager's port " + ManagerAddress.DEFAULT_PORT + " responds: "
                     + cause.getMessage();
         }
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();

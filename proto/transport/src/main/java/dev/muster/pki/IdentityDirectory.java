@@ -149,8 +149,9 @@ public final class IdentityDirectory {
         }
         return opener.map(seal -> seal.open(pem))
                 .filter(keys -> !keys.isEmpty())
-                .orElseThrow(() -> new PkiFailure("the node's key in " + keyFile + " is sealed, and the manager's keys"
-                        + " that open it are lost or belong to another manager: leave by force and join again"));
+                .orElseThrow(() -> new PkiFailure("the node's key in " + keyFile
+                        + " is encrypted, and the manager's keys that decrypt it are lost or belong"
+                        + " to another manager: run `muster swarm leave --force` and join again"));
     }
 
     private static Optional<PrivateKey> fitting(List<PrivateKey> keys, X509Certificate leaf) {

@@ -51,7 +51,7 @@ public final class IdentitySeal {
             var encrypted = new EncryptedPrivateKeyInfo(named, cipher.doFinal(plain.getEncoded()));
             return Pem.block(SEALED_KEY, encrypted.getEncoded()).getBytes(StandardCharsets.US_ASCII);
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("this JVM cannot seal a private key", e);
+            throw new IllegalStateException("this JVM cannot encrypt a private key", e);
         }
     }
 

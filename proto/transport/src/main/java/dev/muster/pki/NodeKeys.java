@@ -35,7 +35,7 @@ public final class NodeKeys {
             generator.initialize(new ECGenParameterSpec("secp256r1"), random);
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new PkiFailure("this JVM cannot make P-256 keys", e);
+            throw new PkiFailure("this JVM cannot generate P-256 keys", e);
         }
     }
 

@@ -99,7 +99,7 @@ public final class Pem {
                         return new JcaPEMKeyConverter().getPrivateKey(pair.getPrivateKeyInfo());
                     }
                     case PEMEncryptedKeyPair _, PKCS8EncryptedPrivateKeyInfo _ ->
-                        throw new PkiFailure("the key is encrypted: give it without a passphrase");
+                        throw new PkiFailure("the key is encrypted: provide it without a passphrase");
                     default -> {}
                 }
             }
@@ -126,7 +126,7 @@ public final class Pem {
         while (from >= 0) {
             var to = text.indexOf(end, from);
             if (to < 0) {
-                throw new PkiFailure("PEM block " + label + " has no end");
+                throw new PkiFailure("PEM block " + label + " has no END line");
             }
             try {
                 found.add(Base64.getMimeDecoder().decode(text.substring(from + begin.length(), to)));

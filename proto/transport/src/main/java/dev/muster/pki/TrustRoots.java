@@ -57,11 +57,11 @@ public record TrustRoots(List<X509Certificate> certificates) {
         var path = new ArrayList<>(chain);
         path.removeIf(certificates::contains);
         if (path.isEmpty()) {
-            throw new CertificateException("a root certificate is not a node's");
+            throw new CertificateException("a root certificate is not a node certificate");
         }
         var leaf = path.getFirst();
         if (leaf.getBasicConstraints() >= 0) {
-            throw new CertificateException("a certificate authority's certificate is not a node's");
+            throw new CertificateException("a CA certificate is not a node certificate");
         }
         var identity = PeerIdentity.of(leaf);
         if (identity.isEmpty()) {

@@ -48,7 +48,7 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
         var stream = (ServerCallStreamObserver<S>) responses;
         stream.disableAutoRequest();
         stream.setOnReadyHandler(conversation::wake);
-        stream.setOnCancelHandler(() -> conversation.breakOff("the other side has gone"));
+        stream.setOnCancelHandler(() -> conversation.breakOff("the other side has disconnected"));
         conversation.call = stream;
         stream.request(AHEAD);
         return conversation;

@@ -22,7 +22,8 @@ class SocketFileTest {
         try (var second = new HttpServer(exchange -> exchange.respond(204))) {
             try (var first = new HttpServer(exchange -> exchange.respond(204))) {
                 first.listen(socket);
-                assertThatThrownBy(() -> second.listen(socket)).hasMessageContaining("another program listens there");
+                assertThatThrownBy(() -> second.listen(socket))
+                        .hasMessageContaining("another program is listening there");
             }
             assertThat(socket).exists();
             assertThatThrownBy(() -> SocketChannel.open(address)).isInstanceOf(ConnectException.class);

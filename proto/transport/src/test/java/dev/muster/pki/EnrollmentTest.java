@@ -46,6 +46,7 @@ class EnrollmentTest {
 
     @Test
     void aNameThatNoHostHasIsSaidToBeOne() {
-        assertThatThrownBy(() -> join("nobody.invalid:2377")).hasMessageContaining("(no host has this name)");
+        assertThatThrownBy(() -> join("nobody.invalid:2377"))
+                .hasMessageContaining("(the host name cannot be resolved)");
     }
 }

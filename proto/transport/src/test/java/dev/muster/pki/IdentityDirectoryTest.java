@@ -79,7 +79,7 @@ class IdentityDirectoryTest {
         assertThat(new IdentityDirectory(state).subject()).contains(SUBJECT);
         assertThatThrownBy(() -> new IdentityDirectory(state).load())
                 .isInstanceOf(PkiFailure.class)
-                .hasMessageContaining("is sealed");
+                .hasMessageContaining("is encrypted");
         var stranger = new IdentityDirectory(state);
         stranger.openWith(seal());
         assertThatThrownBy(stranger::load).isInstanceOf(PkiFailure.class);

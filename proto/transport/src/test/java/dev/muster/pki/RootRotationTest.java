@@ -76,9 +76,9 @@ class RootRotationTest {
         var late = next.certificate().getNotAfter().toInstant().minus(Duration.ofDays(364));
         assertThatThrownBy(() -> CertificateAuthority.readRoot(pem, late)).hasMessageContaining("at least one year");
         assertThatThrownBy(() -> CertificateAuthority.readRoot(Pem.certificates(chain(old)), NOW))
-                .hasMessageContaining("not the certificate of a certificate authority");
+                .hasMessageContaining("not a CA certificate");
         assertThatThrownBy(() -> CertificateAuthority.readRoot(Pem.certificates(List.of(crossed)), NOW))
-                .hasMessageContaining("not signed by its own key");
+                .hasMessageContaining("not self-signed");
         assertThatThrownBy(() -> CertificateAuthority.readRoot("nonsense".getBytes(StandardCharsets.US_ASCII), NOW))
                 .isInstanceOf(PkiFailure.class);
     }

@@ -157,7 +157,7 @@ public final class Builds {
         if (build.find("dockerfile_inline").isPresent() && (inline.isEmpty() || !file.isEmpty())) {
             problems.add(
                     build.keyAt("dockerfile_inline"),
-                    "build.dockerfile_inline must be a text, and excludes build.dockerfile");
+                    "build.dockerfile_inline must be a string, and cannot be combined with build.dockerfile");
         }
         if (!file.isEmpty() && !BuildContexts.isUrl(directory)) {
             file = context.in(directory, context.variables()).absolute(file);

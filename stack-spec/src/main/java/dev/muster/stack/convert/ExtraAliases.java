@@ -84,7 +84,7 @@ final class ExtraAliases {
         } else if (alias.networks().isEmpty()) {
             problem = alias.key().equals("links")
                     ? "the services share no network"
-                    : "the service is in no overlay network";
+                    : "the service is not in an overlay network";
         } else if (alias.name().equals(alias.service())) {
             return;
         } else if (NameRules.problem("name", alias.name()).isPresent()) {
@@ -92,7 +92,7 @@ final class ExtraAliases {
         } else if (meanings.getOrDefault(LetterCase.lower(alias.name()), Set.of())
                         .size()
                 > 1) {
-            problem = "the name also means another service; use " + alias.service();
+            problem = "the name also refers to another service; use " + alias.service();
         } else {
             byService.computeIfAbsent(alias.service(), _ -> new ArrayList<>()).add(alias);
             return;

@@ -47,14 +47,14 @@ final class Ignored {
                     + " containers on any port."));
 
     private static final String ADDRESSES = "tasks get their addresses from the network";
-    private static final String LIMITS = "processors and memory are limited with deploy.resources";
+    private static final String LIMITS = "use deploy.resources to limit CPU and memory";
     private static final String OWN = "each container has its own";
 
     /** Keys of a service that have no meaning in a cluster. */
     private static final Map<String, String> NO_EFFECT = Map.ofEntries(
-            Map.entry("x-pre-start", "the hook is x-pre_start"),
-            Map.entry("x-post-start", "the hook is x-post_start"),
-            Map.entry("x-pre-stop", "the hook is x-pre_stop"),
+            Map.entry("x-pre-start", "the hook is named x-pre_start"),
+            Map.entry("x-post-start", "the hook is named x-post_start"),
+            Map.entry("x-pre-stop", "the hook is named x-pre_stop"),
             Map.entry("annotations", "use labels"),
             Map.entry("blkio_config", "disk bandwidth cannot be limited"),
             Map.entry("cgroup", OWN),
@@ -66,9 +66,9 @@ final class Ignored {
             Map.entry("cpu_rt_runtime", LIMITS),
             Map.entry("cpu_shares", LIMITS),
             Map.entry("cpuset", LIMITS),
-            Map.entry("develop", "it is for work on a developer's machine"),
-            Map.entry("device_cgroup_rules", "name the devices with devices:"),
-            Map.entry("domainname", "write the whole name with hostname:"),
+            Map.entry("develop", "it is only for local development"),
+            Map.entry("device_cgroup_rules", "list the devices under devices:"),
+            Map.entry("domainname", "put the full name in hostname:"),
             Map.entry(
                     "external_links",
                     "its aliases do not resolve; join the other service's network, and use its own name"),

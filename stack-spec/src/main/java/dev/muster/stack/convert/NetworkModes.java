@@ -31,7 +31,7 @@ final class NetworkModes {
         } else if (!isAlone(service)) {
             if (!mode.isEmpty()) {
                 String hint = mode.matches("(service|container):.*")
-                        ? "tasks cannot share a network stack: let the services reach each other by name"
+                        ? "tasks cannot share a network namespace: let the services reach each other by name"
                         : "expected host or none; join other networks with networks:";
                 context.problems().add(at, what + " is not supported", hint);
             }
@@ -47,7 +47,7 @@ final class NetworkModes {
             if (kept.size() < ports.size()) {
                 context.warnings()
                         .add(service.keyAt("ports") + ": " + what + " publishes no ports"
-                                + (host ? ": the service listens on its node by itself" : ""));
+                                + (host ? ": the service listens directly on its node" : ""));
                 spec.getEndpointBuilder().clearPorts().addAllPorts(kept);
             }
         }

@@ -44,7 +44,7 @@ final class NodeRules {
                     .findFirst()
                     .map(Value::at)
                     .orElse(service.key());
-            problems.add(at, "service " + name + ": " + failure.getMessage(), "to have {{ as text, write {{\"{{\"}}");
+            problems.add(at, "service " + name + ": " + failure.getMessage(), "for a literal {{, write {{\"{{\"}}");
         }
     }
 

@@ -53,8 +53,9 @@ final class ObjectConverter {
                         other.at(),
                         message,
                         other.text().equals("macvlan")
-                                ? "create it with 'network create --scope swarm', and name it with external: true"
-                                : "they need an overlay network: leave the driver line out");
+                                ? "create it with `muster network create --scope swarm`, and declare it with"
+                                        + " external: true"
+                                : "they need an overlay network: remove the driver line");
             }
         });
         network.setDriver(driver.putAllOptions(Namespace.texts(entry.mapping("driver_opts"))));
@@ -153,7 +154,9 @@ final class ObjectConverter {
             problems.add(file.at(), kind + " " + name + ": " + path + " is larger than " + MAX_BYTES + " bytes");
         } catch (NoSuchFileException _) {
             problems.add(
-                    file.at(), what + "no such file or directory", "paths start at the first stack file's directory");
+                    file.at(),
+                    what + "no such file or directory",
+                    "paths are relative to the first stack file's directory");
         } catch (AccessDeniedException _) {
             problems.add(file.at(), what + "permission denied");
         } catch (IOException failure) {

@@ -80,13 +80,13 @@ final class ServiceConverter {
             problems.add(
                     service.scalar("image").map(Value::at).orElse(service.at()),
                     "invalid image reference for service " + name + ": no image specified",
-                    "a stack runs images: build them first, and name one with image:");
+                    "a stack needs an image: build it first, and specify it with image:");
         }
         String lower = inLowerCase(image);
         if (!lower.equals(image)) {
             problems.add(
                     service.scalar("image").map(Value::at).orElse(service.at()),
-                    "service " + name + ": image " + image + ": a repository's name must be in lower case",
+                    "service " + name + ": image " + image + ": a repository name must be lowercase",
                     "write " + lower);
         }
         Annotations.Builder annotations = Annotations.newBuilder()
@@ -308,7 +308,7 @@ final class ServiceConverter {
 
     private void undefined(String service, String kind, String name, Value.Field field) {
         String message = "service " + service + ": undefined " + kind + " \"" + name + "\"";
-        problems.add(field.key(), message, "name it in the top-level " + kind + "s section");
+        problems.add(field.key(), message, "define it in the top-level " + kind + "s section");
     }
 
     private Optional<Value.Mapping> entry(String section, String name) {

@@ -126,7 +126,7 @@ final class VolumeConverter {
             problems.add(
                     volume.at(),
                     "service " + service + ": undefined volume \"" + source + "\"",
-                    "name it in the top-level volumes section, or begin a path with ./");
+                    "define it in the top-level volumes section, or begin a path with ./");
             return Optional.empty();
         }
         Value.Mapping entry = (Value.Mapping) field.value();
@@ -134,8 +134,8 @@ final class VolumeConverter {
             problems.add(
                     entry.keyAt("x-cluster-spec"),
                     "volume " + source + " is a cluster volume, but service " + service
-                            + " mounts it as a volume of its node",
-                    "use the long form, with type: cluster");
+                            + " mounts it as a local volume",
+                    "use the long syntax, with type: cluster");
         }
         mount.setSource(namespace.nameOf(source, entry));
         if (!entry.flag("external")) {

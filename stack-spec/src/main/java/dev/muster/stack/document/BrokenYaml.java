@@ -77,7 +77,7 @@ final class BrokenYaml {
         for (int number = Math.max(1, at.line() - 1); number <= at.line() + 1; number++) {
             if (CONFLICT.matcher(line(number)).matches()) {
                 String hint = "keep one of the two versions, and delete the lines with <<<<<<<, ======= and >>>>>>>";
-                return problem(new Position(file, number, 1), "the mark of an unresolved merge conflict", hint);
+                return problem(new Position(file, number, 1), "unresolved merge conflict marker", hint);
             }
         }
         return Optional.empty();
@@ -95,7 +95,7 @@ final class BrokenYaml {
         if (letter == '\t') {
             return problem(at, "the line is indented with a tab", "indent with spaces");
         }
-        return problem(at, "a text cannot begin with " + letter, "put quotes around it: " + quoted(valueAt(at)));
+        return problem(at, "a string cannot begin with " + letter, "put quotes around it: " + quoted(valueAt(at)));
     }
 
     /** The rest of the line; inside [] and {}, only up to the end of the value. */
@@ -124,7 +124,9 @@ final class BrokenYaml {
         }
         if (found.startsWith("found unknown escape character")) {
             return problem(
-                    at, "unknown escape in a text in double quotes", "write \\\\ for a \\, or use single quotes");
+                    at,
+                    "unknown escape sequence in a double-quoted string",
+                    "write \\\\ for a \\, or use single quotes");
         }
         Optional<ScalarEvent> before = lastQuoted();
         if (before.isEmpty() || before.get().getEndMark().getLine() + 1 != at.line()) {
@@ -177,15 +179,15 @@ final class BrokenYaml {
         boolean tag = context.contains("scanning a tag");
         if (alias || tag || context.contains("scanning an anchor")) {
             Position at = position(broken.getContextMark());
-            String message = "a text cannot begin with "
-                    + (alias ? "*, which names an anchor" : tag ? "!, which is a tag" : "&, which is an anchor");
+            String message = "a string cannot begin with "
+                    + (alias ? "*, which refers to an anchor" : tag ? "!, which is a tag" : "&, which is an anchor");
             return problem(at, message, "put quotes around it: " + quoted(valueAt(at)));
         }
         return found.startsWith("found undefined alias")
                 ? problem(
                         position(broken.getProblemMark()),
                         found,
-                        "put quotes around a text that begins with *, or define the anchor with &")
+                        "put quotes around a string that begins with *, or define the anchor with &")
                 : Optional.empty();
     }
 
@@ -202,8 +204,8 @@ final class BrokenYaml {
         String value = String.valueOf(key.group(3)).strip();
         return problem(
                 new Position(file, at.line(), key.start(3) + 2),
-                "a value with a colon and a space in it",
-                "put quotes around it: " + quoted(value) + ", or begin a new line if it is a key of its own");
+                "the value contains a colon followed by a space",
+                "put quotes around it: " + quoted(value) + ", or begin a new line if it is a separate key");
     }
 
     private Optional<Problem> missing(int number) {
@@ -256,7 +258,8 @@ final class BrokenYaml {
                 ? Optional.empty()
                 : problem(
                         at,
-                        what + " is indented by " + indent + ", its neighbours by " + String.join(" or ", near),
+                        what + " is indented by " + indent + ", but the lines around it by "
+                                + String.join(" or ", near),
                         "");
     }
 

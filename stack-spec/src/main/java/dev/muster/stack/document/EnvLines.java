@@ -90,7 +90,7 @@ public final class EnvLines {
                 && "\"'".indexOf(value.charAt(0)) >= 0
                 && value.charAt(0) == value.charAt(value.length() - 1);
         if (quoted) {
-            warnings.add(at, "the quotes are part of " + name + "'s value", "leave them out if they should not be");
+            warnings.add(at, "the quotes are part of " + name + "'s value", "remove them if they should not be");
         }
         Lookalikes.atTheEnds(value).ifPresent(what -> warnings.add(at, name + "'s value has " + what));
     }

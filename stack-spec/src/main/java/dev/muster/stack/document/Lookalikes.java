@@ -63,16 +63,16 @@ public final class Lookalikes {
         }
         if (SPACES.indexOf(letter) >= 0) {
             String kind = letter == '\u00A0' ? "a no-break space" : "a special space";
-            return Optional.of(kind + " (" + code(letter) + "): write a normal one");
+            return Optional.of(kind + " (" + code(letter) + "): replace it with a normal one");
         }
         if (INVISIBLE.indexOf(letter) >= 0) {
-            return Optional.of("an invisible letter (" + code(letter) + "): delete it");
+            return Optional.of("an invisible character (" + code(letter) + "): delete it");
         }
         if (QUOTES.indexOf(letter) >= 0) {
             return Optional.of("the typographic quote " + letter + ": write \" or '");
         }
         if (letter == WIDE_COLON) {
-            return Optional.of("a wide colon: write a normal one");
+            return Optional.of("a full-width colon: replace it with a normal one");
         }
         return DASHES.indexOf(letter) >= 0 && line.substring(0, index).isBlank()
                 ? Optional.of("the dash " + letter + " (" + code(letter) + "): write -")

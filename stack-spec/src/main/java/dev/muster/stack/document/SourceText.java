@@ -40,7 +40,7 @@ public final class SourceText {
         if (charset.equals(StandardCharsets.UTF_8)) {
             problems.add(at, "the text is not UTF-8: " + named(bytes[input.position()]), "save the file as UTF-8");
         } else {
-            problems.add(at, "the text begins as " + charset + " and breaks off here", "save the file as UTF-8");
+            problems.add(at, "the text begins as " + charset + " but is invalid from here", "save the file as UTF-8");
         }
         return Optional.empty();
     }

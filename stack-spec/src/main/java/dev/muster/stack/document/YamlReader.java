@@ -202,7 +202,7 @@ public final class YamlReader {
                         keyAt,
                         nonString(path) + "a "
                                 + convert(tuple.getKeyNode(), path).kind(),
-                        "keys are strings; put quotes around a text that begins with { or [");
+                        "keys are strings; put quotes around a string that begins with { or [");
                 continue;
             }
             boolean plain =

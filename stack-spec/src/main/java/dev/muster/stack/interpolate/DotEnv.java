@@ -129,7 +129,7 @@ public final class DotEnv {
                 warnings.add(
                         position(),
                         name + "'s value ends at its second quote",
-                        "write \\" + quote + " for a quote in it");
+                        "write \\" + quote + " for a quote inside the value");
                 at = endOfLine();
             }
             return quote == '"' ? filled(name, unescaped(content)) : content.replace("\\'", "'");
@@ -194,7 +194,9 @@ public final class DotEnv {
             case Template.Outcome.Text filled -> {
                 if (filled.variables().containsValue(Template.Found.MISSING)) {
                     warnings.add(
-                            position(), name + "'s value has a variable that is not set: its place stays empty", hint);
+                            position(),
+                            name + "'s value has a variable that is not set: an empty string is used",
+                            hint);
                 }
                 return filled.text();
             }

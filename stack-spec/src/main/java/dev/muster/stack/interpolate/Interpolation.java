@@ -129,7 +129,7 @@ public final class Interpolation {
     private void missing(String name, Position at) {
         problems.remark(at, name + " is not set");
         if (warnedOf.add(name)) {
-            warnings.add(at, name + " is not set: its place stays empty");
+            warnings.add(at, name + " is not set: an empty string is used");
         }
     }
 

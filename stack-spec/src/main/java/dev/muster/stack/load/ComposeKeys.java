@@ -47,7 +47,7 @@ final class ComposeKeys {
         });
         if (!bridges.isEmpty()) {
             context.warnings()
-                    .add("driver: bridge makes an overlay network here, since services run on several nodes: "
+                    .add("driver: bridge creates an overlay network here, because services run on several nodes: "
                             + String.join(", ", bridges));
         }
         return result;

@@ -22,7 +22,7 @@ final class EnvFileFormats {
     static final String COMPOSE = "compose";
 
     private static final String CHOICE =
-            "write env_file: [{path: FILE}] for Compose's reading, and add format: raw for this one";
+            "use env_file: [{path: FILE}] to read it as Compose does, and add format: raw to keep this behavior";
 
     private EnvFileFormats() {}
 
@@ -47,8 +47,8 @@ final class EnvFileFormats {
         if (!raw.problems.none() && compose.problems.none()) {
             compose.warnings.add(
                     raw.problems.all().getFirst().at(),
-                    "only Compose has such lines, so the whole file is read with quotes, comments and variables",
-                    "write env_file: [{path: FILE}] to say so");
+                    "only Compose accepts such lines, so the whole file is read with quotes, comments and variables",
+                    "use env_file: [{path: FILE}] to make this explicit");
             return compose.take(context);
         }
         warnOfDifferences(raw, compose.variables);
@@ -65,7 +65,7 @@ final class EnvFileFormats {
             if (other != null
                     && !warned.contains(variable.at())
                     && !variable.value().equals(Optional.of(other))) {
-                String message = variable.name() + "'s value is all of the line after =, with "
+                String message = variable.name() + "'s value is everything after =, including "
                         + difference(variable.value().orElse("")) + ", unlike in Compose";
                 raw.warnings.add(variable.at(), message, CHOICE);
             }
@@ -79,7 +79,7 @@ final class EnvFileFormats {
         if (value.contains(" #") || value.contains("\t#")) {
             return "the comment";
         }
-        return value.contains("$") ? "each $ as text" : "its blanks";
+        return value.contains("$") ? "each $ as text" : "its spaces";
     }
 
     /** One reading, whose problems and warnings count only if it is taken. */

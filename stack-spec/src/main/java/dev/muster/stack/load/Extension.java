@@ -64,7 +64,7 @@ final class Extension {
             String where = path.isEmpty() ? "" : " in " + file.context().absolute(path);
             file.context()
                     .problems()
-                    .add(written.at(), "service " + name + " extends \"" + target + "\", which is not there" + where);
+                    .add(written.at(), "service " + name + " extends \"" + target + "\", which does not exist" + where);
             return own;
         }
         List<Position> further = new ArrayList<>(steps);

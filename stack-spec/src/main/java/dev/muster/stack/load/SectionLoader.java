@@ -76,7 +76,7 @@ final class SectionLoader {
             context.problems().add(entry.keyAt(given.getFirst()), both);
         } else if (given.isEmpty() && !entry.flag("external")) {
             String hint = kind.equals("secret") ? "expected file, driver or external" : "expected file or external";
-            context.problems().add(entry.at(), kind + " " + name + ": nothing says where its content comes from", hint);
+            context.problems().add(entry.at(), kind + " " + name + ": the source of its content is missing", hint);
         }
         if (entry.flag("external")) {
             return entry;

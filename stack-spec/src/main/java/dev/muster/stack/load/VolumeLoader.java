@@ -35,7 +35,7 @@ final class VolumeLoader {
     private String source(String path, Position at) {
         if (path.matches(DRIVE)) {
             context.problems()
-                    .add(at, "\"" + path + "\" is a Windows path", "nodes run Linux: write a path such as /srv/data");
+                    .add(at, "\"" + path + "\" is a Windows path", "nodes run Linux: use a path such as /srv/data");
             return path;
         }
         return context.absolute(path);

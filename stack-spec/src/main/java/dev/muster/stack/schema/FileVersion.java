@@ -25,7 +25,7 @@ public record FileVersion(String text, int minor) {
         String resources = "use deploy.resources for limits and reservations";
         Map<String, String> keys = new LinkedHashMap<>();
         keys.put("extends", "a stack file cannot extend another service: use YAML anchors, or several files with -c");
-        keys.put("volume_driver", "name the driver in the top-level volumes section");
+        keys.put("volume_driver", "set the driver in the top-level volumes section");
         keys.put("volumes_from", "list the same named volume in each service that shares it");
         keys.put("cpu_quota", resources);
         keys.put("cpu_shares", resources);
@@ -59,7 +59,7 @@ public record FileVersion(String text, int minor) {
             problems.add(
                     scalar.at(),
                     message,
-                    "versions 3.0 to 3." + NEWEST + " are supported; you can also leave the line out");
+                    "versions 3.0 to 3." + NEWEST + " are supported; you can also remove the line");
             return Optional.empty();
         }
         int minor = match.group(1) == null ? NEWEST : Integer.parseInt(match.group(1));

@@ -16,78 +16,76 @@ final class OtherDialects {
     /** Keys of a service. Some of them are also written at the top level by mistake. */
     private static final Map<String, String> OF_SERVICE = Map.ofEntries(
             Map.entry("annotations", "use labels"),
-            Map.entry("attach", "leave it out: muster service logs shows the output"),
+            Map.entry("attach", "remove it: `muster service logs` shows the output"),
             Map.entry("blkio_config", "a service's disk bandwidth cannot be limited"),
-            Map.entry("cgroup", "every container has a cgroup of its own"),
-            Map.entry("constraints", "a stack file says this in deploy.placement.constraints"),
+            Map.entry("cgroup", "every container has its own cgroup"),
+            Map.entry("constraints", "in a stack file, use deploy.placement.constraints"),
             Map.entry("cpu_count", LIMITS),
             Map.entry("cpu_percent", LIMITS),
             Map.entry("cpu_period", LIMITS),
             Map.entry("cpu_rt_period", LIMITS),
             Map.entry("cpu_rt_runtime", LIMITS),
-            Map.entry("cpus", "a stack file says this in deploy.resources.limits.cpus"),
-            Map.entry("develop", "it is for work on a developer's machine: leave it out"),
-            Map.entry("device_cgroup_rules", "a service's containers have no devices of the host"),
-            Map.entry("gpus", "a stack file says this in deploy.resources.reservations.generic_resources"),
-            Map.entry("label_file", "write the labels below labels:"),
-            Map.entry("mem_reservation", "a stack file says this in deploy.resources.reservations.memory"),
+            Map.entry("cpus", "in a stack file, use deploy.resources.limits.cpus"),
+            Map.entry("develop", "it is only for local development: remove it"),
+            Map.entry("device_cgroup_rules", "a service's containers cannot use host devices"),
+            Map.entry("gpus", "in a stack file, use deploy.resources.reservations.generic_resources"),
+            Map.entry("label_file", "list the labels under labels:"),
+            Map.entry("mem_reservation", "in a stack file, use deploy.resources.reservations.memory"),
             Map.entry("mem_swappiness", LIMITS),
-            Map.entry("models", "run the model as a service with an image of its own"),
+            Map.entry("models", "run the model as a service with its own image"),
             Map.entry("oom_kill_disable", "use oom_score_adj, and a higher deploy.resources.limits.memory"),
-            Map.entry("pids_limit", "a stack file says this in deploy.resources.limits.pids"),
-            Map.entry("platform", "a stack file says this in deploy.placement.constraints: node.platform.arch == …"),
+            Map.entry("pids_limit", "in a stack file, use deploy.resources.limits.pids"),
+            Map.entry("platform", "in a stack file, use deploy.placement.constraints: node.platform.arch == …"),
             Map.entry("profiles", "stack files have no profiles"),
-            Map.entry("provider", "a stack runs images: name one with image:"),
-            Map.entry("pull_policy", "nodes pull missing images by themselves"),
-            Map.entry("pull_refresh_after", "nodes pull missing images by themselves"),
-            Map.entry("replicas", "a stack file says this in deploy.replicas"),
-            Map.entry("resources", "a stack file says this in deploy.resources"),
-            Map.entry("restart_policy", "a stack file says this in deploy.restart_policy"),
-            Map.entry("runtime", "nodes have one runtime for all containers: leave it out"),
-            Map.entry("scale", "a stack file says this in deploy.replicas"),
+            Map.entry("provider", "a stack needs an image: specify it with image:"),
+            Map.entry("pull_policy", "nodes pull missing images automatically"),
+            Map.entry("pull_refresh_after", "nodes pull missing images automatically"),
+            Map.entry("replicas", "in a stack file, use deploy.replicas"),
+            Map.entry("resources", "in a stack file, use deploy.resources"),
+            Map.entry("restart_policy", "in a stack file, use deploy.restart_policy"),
+            Map.entry("runtime", "nodes have one runtime for all containers: remove it"),
+            Map.entry("scale", "in a stack file, use deploy.replicas"),
             Map.entry("storage_opt", "a container's own disk space cannot be limited: use a volume"),
-            Map.entry("update_config", "a stack file says this in deploy.update_config"),
+            Map.entry("update_config", "in a stack file, use deploy.update_config"),
             Map.entry("use_api_socket", "mount the socket with volumes:"),
-            Map.entry("uts", "every container has a hostname of its own: see hostname:"));
+            Map.entry("uts", "every container has its own hostname: see hostname:"));
 
     private static final Map<String, String> OF_FILE = Map.of(
-            "include", "give several files with -c instead",
-            "models", "run a model as a service with an image of its own",
-            "name", "the command names the stack: leave it out");
+            "include", "specify several files with -c instead",
+            "models", "run a model as a service with its own image",
+            "name", "the stack name is set on the command line: remove it");
 
     /** Keys of networks, ports, secrets and other parts, by the end of the path and the key. */
     private static final Map<String, String> DEEPER = Map.ofEntries(
             Map.entry("ports host_ip", "write the port as 127.0.0.1:8080:80"),
             Map.entry("ports name", "ports have no names: use a comment"),
-            Map.entry("ports app_protocol", "leave it out: the port forwards any protocol"),
-            Map.entry("networks enable_ipv4", "leave it out: overlay networks always have IPv4"),
+            Map.entry("ports app_protocol", "remove it: the port forwards any protocol"),
+            Map.entry("networks enable_ipv4", "remove it: overlay networks always have IPv4"),
             Map.entry(
                     "networks enable_ipv6",
-                    "remove the version line, or create the network with --ipv6 and name it as external"),
-            Map.entry("networks priority", "leave it out: networks are joined in the order of their names"),
-            Map.entry(
-                    "networks gw_priority",
-                    "leave it out: the default gateway does not depend on a service's networks"),
+                    "remove the version line, or create the network with --ipv6 and declare it as external"),
+            Map.entry("networks priority", "remove it: networks are joined in the order of their names"),
+            Map.entry("networks gw_priority", "remove it: the default gateway does not depend on a service's networks"),
             Map.entry("networks mac_address", "tasks get their addresses from the network"),
             Map.entry("networks link_local_ips", "tasks get their addresses from the network"),
-            Map.entry("networks interface_name", "leave it out: interfaces are named by the node"),
+            Map.entry("networks interface_name", "remove it: interfaces are named by the node"),
             Map.entry(
                     "config gateway",
-                    "a stack file names the subnet only: create the network with"
+                    "a stack file can set only the subnet: create the network with"
                             + " `muster network create --gateway`, and declare it as external"),
             Map.entry(
                     "config ip_range",
-                    "a stack file names the subnet only: create the network with"
+                    "a stack file can set only the subnet: create the network with"
                             + " `muster network create --ip-range`, and declare it as external"),
             Map.entry(
                     "secrets environment",
-                    "put the value into a file and name it with file:, or create the secret with"
+                    "put the value into a file and refer to it with file:, or create the secret with"
                             + " `printf %s \"$VALUE\" | muster secret create NAME -` and declare it as external"),
-            Map.entry("secrets content", "put the value into a file and name it with file:"),
-            Map.entry("configs environment", "put the value into a file and name it with file:"),
-            Map.entry("configs content", "put the text into a file and name it with file:"),
-            Map.entry("reservations devices", "use generic_resources, with the kind that your nodes announce"),
-            Map.entry("volumes image", "mounts of images are not supported yet"));
+            Map.entry("secrets content", "put the value into a file and refer to it with file:"),
+            Map.entry("configs environment", "put the value into a file and refer to it with file:"),
+            Map.entry("configs content", "put the text into a file and refer to it with file:"),
+            Map.entry("reservations devices", "use generic_resources, with the kind that your nodes advertise"),
+            Map.entry("volumes image", "image mounts are not supported yet"));
 
     private OtherDialects() {}
 

@@ -239,7 +239,7 @@ public final class SchemaCheck {
                 .filter(version -> version != FileVersion.COMPOSE)
                 .or(() -> shape.extensionsSince().filter(_ -> name.startsWith("x-")));
         if (since.isPresent()) {
-            return "needs version 3." + since.get() + " or later, the file says 3." + minor;
+            return "needs version 3." + since.get() + " or later, but the file has version 3." + minor;
         }
         String elsewhere = OtherDialects.instead(path, name);
         boolean known = shape.keys().containsKey(name);
@@ -264,7 +264,10 @@ public final class SchemaCheck {
             if (shape.names().matcher(name).matches()) {
                 fields.put(name, new Value.Field(field.key(), check(field.value(), shape.value(), step(path, name))));
             } else if (shape.refuseOthers()) {
-                problems.add(field.key(), notAllowed(path, name), "a name has letters, digits, '.', '_' and '-'");
+                problems.add(
+                        field.key(),
+                        notAllowed(path, name),
+                        "a name can contain only letters, digits, '.', '_' and '-'");
             } else {
                 // Docker's schema skips an entry with such a name. It is deployed all the same, so its types must be
                 // right.

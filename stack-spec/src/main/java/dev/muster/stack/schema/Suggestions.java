@@ -39,7 +39,7 @@ public final class Suggestions {
         boolean text = wanted.contains(Shape.Type.STRING);
         return switch (value) {
             case Value.Scalar scalar
-            when scalar.isText() && !text && scalar.text().matches("[0-9.]+|true|false") -> ": leave out the quotes";
+            when scalar.isText() && !text && scalar.text().matches("[0-9.]+|true|false") -> ": remove the quotes";
             case Value.Scalar scalar when scalar.isText() -> missingSpace(scalar.text(), wanted);
             case Value.Scalar scalar when text && !scalar.isNull() -> ": put quotes around " + scalar.written();
             case Value.Scalar scalar

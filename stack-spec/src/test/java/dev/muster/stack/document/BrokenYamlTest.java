@@ -25,29 +25,29 @@ class BrokenYamlTest {
     /** Lines below {@code services:} and {@code  web:}, where ⏎ ends a line and · is a space at its beginning. */
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", quoteCharacter = '\0', textBlock = """
-        ····image: x⏎·api:                  => f:4:2: yaml: api is indented by 1, its neighbours by 2
-        ····image: x⏎···api:                => f:4:4: yaml: api is indented by 3, its neighbours by 2 or 4
-        ····test: [x]⏎······user: y           => f:4:7: yaml: user is indented by 6, its neighbours by 4
-        ····ports:⏎······- 80⏎·····- 81         => f:5:6: yaml: the line is indented by 5, its neighbours by 6
+        ····image: x⏎·api:                  => f:4:2: yaml: api is indented by 1, but the lines around it by 2
+        ····image: x⏎···api:                => f:4:4: yaml: api is indented by 3, but the lines around it by 2 or 4
+        ····test: [x]⏎······user: y           => f:4:7: yaml: user is indented by 6, but the lines around it by 4
+        ····ports:⏎······- 80⏎·····- 81         => f:5:6: yaml: the line is indented by 5, but the lines around it by 6
         ····a: "x⏎····b: y⏎····c: "z"           => f:3:8: yaml: this quote is not closed in its line (the next one is in line 5)
         ····a: 'x⏎····b: y                    => f:3:8: yaml: this quote is not closed
-        ····a: echo b: c                    => f:3:8: yaml: a value with a colon and a space in it (put quotes around it: 'echo b: c', or begin a new line if it is a key of its own)
-        ····a: `x`                          => f:3:8: yaml: a text cannot begin with ` (put quotes around it: '`x`')
-        ····a: @x                           => f:3:8: yaml: a text cannot begin with @ (put quotes around it: '@x')
-        ····a: {b: @x, c: d}                => f:3:12: yaml: a text cannot begin with @ (put quotes around it: '@x')
-        ····a: %x                           => f:3:8: yaml: a text cannot begin with % (put quotes around it: '%x')
-        ····a: */5 * * * *                  => f:3:8: yaml: a text cannot begin with *, which names an anchor (put quotes around it: '*/5 * * * *')
-        ····a: &x&'y                        => f:3:8: yaml: a text cannot begin with &, which is an anchor (put quotes around it: "&x&'y")
+        ····a: echo b: c                    => f:3:8: yaml: the value contains a colon followed by a space (put quotes around it: 'echo b: c', or begin a new line if it is a separate key)
+        ····a: `x`                          => f:3:8: yaml: a string cannot begin with ` (put quotes around it: '`x`')
+        ····a: @x                           => f:3:8: yaml: a string cannot begin with @ (put quotes around it: '@x')
+        ····a: {b: @x, c: d}                => f:3:12: yaml: a string cannot begin with @ (put quotes around it: '@x')
+        ····a: %x                           => f:3:8: yaml: a string cannot begin with % (put quotes around it: '%x')
+        ····a: */5 * * * *                  => f:3:8: yaml: a string cannot begin with *, which refers to an anchor (put quotes around it: '*/5 * * * *')
+        ····a: &x&'y                        => f:3:8: yaml: a string cannot begin with &, which is an anchor (put quotes around it: "&x&'y")
         ····image:x⏎····user: y               => f:3:10: yaml: a space is missing after image:
         ····deploy⏎······mode: y              => f:3:11: yaml: a colon is missing after deploy (or indent the line, if it belongs to the one above)
         ····a: [b, c⏎····d: e                 => f:4:6: yaml: expected a comma or ] (the [ in line 3 is not closed, or a comma is missing)
         ····a: "b" c                        => f:3:12: yaml: text after the closing quote (put quotes around the whole value; inside of '…' a ' is written '')
-        ····a: "b\\d"                       => f:3:11: yaml: unknown escape in a text in double quotes (write \\\\ for a \\, or use single quotes)
-        ····a: {{ b }}                      => f:3:9: Non-string key in services.web.a: a mapping (keys are strings; put quotes around a text that begins with { or [)
-        ····a: {<: *b, c: "d"               => f:3:12: yaml: found undefined alias b (put quotes around a text that begins with *, or define the anchor with &)
-        ····a: {*b: [c]⏎}·d                 => f:3:9: yaml: found undefined alias b (put quotes around a text that begins with *, or define the anchor with &)
+        ····a: "b\\d"                       => f:3:11: yaml: unknown escape sequence in a double-quoted string (write \\\\ for a \\, or use single quotes)
+        ····a: {{ b }}                      => f:3:9: Non-string key in services.web.a: a mapping (keys are strings; put quotes around a string that begins with { or [)
+        ····a: {<: *b, c: "d"               => f:3:12: yaml: found undefined alias b (put quotes around a string that begins with *, or define the anchor with &)
+        ····a: {*b: [c]⏎}·d                 => f:3:9: yaml: found undefined alias b (put quotes around a string that begins with *, or define the anchor with &)
         ····a: b⏎```                        => f:4:1: yaml: ``` is Markdown, not YAML (delete this line)
-        ····a: b⏎=======                    => f:4:1: yaml: the mark of an unresolved merge conflict (keep one of the two versions, and delete the lines with <<<<<<<, ======= and >>>>>>>)
+        ····a: b⏎=======                    => f:4:1: yaml: unresolved merge conflict marker (keep one of the two versions, and delete the lines with <<<<<<<, ======= and >>>>>>>)
         """)
     void saysWhatIsWrongWhereItIsWrong(String lines, String expected) {
         assertThat(read("services:\n  web:\n" + lines.replace('⏎', '\n').replace('·', ' ') + "\n"))
@@ -75,10 +75,11 @@ class BrokenYamlTest {
     @Test
     void lettersThatLookLikeOthersExplainProblems() {
         assertThat(read("a:\n\u00A0 b: c\n  d: e\n"))
-                .endsWith("column 1 has a no-break space (U+00A0): write a normal one)");
+                .endsWith("column 1 has a no-break space (U+00A0): replace it with a normal one)");
         assertThat(read("\u00A0a: b\n")).isNotEmpty();
         assertThat(said(warnings))
-                .isEqualTo("f:1:1: `\u00A0a` begins or ends with a no-break space (U+00A0): write a normal one");
+                .isEqualTo(
+                        "f:1:1: `\u00A0a` begins or ends with a no-break space (U+00A0): replace it with a normal one");
     }
 
     @Test

@@ -40,7 +40,7 @@ class SourceTextTest {
                 .isEmpty();
         assertThat(problems.all())
                 .singleElement()
-                .hasToString("f:1:3: the text begins as UTF-16LE and breaks off here (save the file as UTF-8)");
+                .hasToString("f:1:3: the text begins as UTF-16LE but is invalid from here (save the file as UTF-8)");
     }
 
     @Test
@@ -78,7 +78,7 @@ class SourceTextTest {
                     """);
         assertThat(warnings.all().stream().map(Problem::toString).collect(Collectors.joining("\n")))
                 .isEqualTo("""
-                    f:4:1: the quotes are part of D's value (leave them out if they should not be)
+                    f:4:1: the quotes are part of D's value (remove them if they should not be)
                     f:5:1: '```' is not a variable (expected NAME=VALUE)
                     f:6:1: E's value has the typographic quote \u201C: write " or '\
                     """);

@@ -127,7 +127,7 @@ final class AgentSession {
     private SessionMessage register(MessageStream<SessionRequest, SessionMessage> stream) throws InterruptedException {
         try {
             return stream.poll(ManagerSearch.REGISTRATION_TIMEOUT)
-                    .orElseThrow(() -> new LinkFailure("manager " + link.address() + " does not answer within "
+                    .orElseThrow(() -> new LinkFailure("manager " + link.address() + " does not respond within "
                             + DurationText.exact(ManagerSearch.REGISTRATION_TIMEOUT)));
         } catch (LinkFailure e) {
             throw e.whileRegistering();
@@ -258,17 +258,18 @@ final class AgentSession {
                     set.add(message);
                 } while (message.getMore());
                 if (first && set.getFirst().getType() != AssignmentsMessage.Type.COMPLETE) {
-                    throw new LinkFailure("manager " + link.address() + " began with changes instead of the whole set");
+                    throw new LinkFailure(
+                            "manager " + link.address() + " began with changes instead of the full assignment set");
                 }
                 long number = message.getGeneration().getNumber();
                 if (!first && Long.compareUnsigned(number, lastNumber) <= 0) {
                     throw new LinkFailure("manager " + link.address() + " sent generation " + number + " after "
-                            + lastNumber + ": asking for everything again");
+                            + lastNumber + ": requesting all assignments again");
                 }
                 first = false;
                 lastNumber = number;
                 if (!owner.assigned(set, acknowledgements)) {
-                    throw new LinkFailure("manager " + link.address() + " belongs to a leadership that has ended");
+                    throw new LinkFailure("manager " + link.address() + " belongs to an earlier leader's term");
                 }
             }
         }
@@ -297,7 +298,7 @@ final class AgentSession {
             try {
                 requests.onNext(request.setSessionId(sessionId).build());
             } catch (IllegalStateException e) {
-                LOG.log(Level.DEBUG, "the stream is over: {0}", e.getMessage());
+                LOG.log(Level.DEBUG, "the stream has ended: {0}", e.getMessage());
             }
         }
     }

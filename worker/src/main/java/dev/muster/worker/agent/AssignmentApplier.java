@@ -62,7 +62,7 @@ final class AssignmentApplier implements AutoCloseable {
     private final RouteProxy proxy;
     private final Runnable tasksChanged;
     private final LastFailure lastFailure =
-            new LastFailure(NodeProblem.newBuilder().setAllTasks(true).setMessage("assignments are not in force yet"));
+            new LastFailure(NodeProblem.newBuilder().setAllTasks(true).setMessage("assignments are not applied yet"));
     private final StateLock lock = new StateLock();
     private final Thread thread = Thread.ofVirtual().name("assignments").unstarted(this::run);
 
@@ -261,7 +261,7 @@ final class AssignmentApplier implements AutoCloseable {
             open(settings);
             program(set);
         } catch (RuntimeException e) {
-            LOG.log(Level.DEBUG, "the networks are tried again after the tasks: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "the networks will be retried after the tasks: {0}", e.getMessage());
         }
         var done = new CountDownLatch(1);
         proxy.assign(routes, set::tables, done::countDown);
@@ -331,7 +331,7 @@ final class AssignmentApplier implements AutoCloseable {
             if (set.networks().isEmpty()) {
                 return;
             }
-            throw TaskFailure.temporary("networks wait until a manager has named this node's address");
+            throw TaskFailure.temporary("network setup waits until a manager reports this node's address");
         }
         if (programDue || !set.sameNetworks(programmed)) {
             programDue = true;

@@ -71,7 +71,7 @@ final class CallServer implements NodeChannel {
                     serve(first.get().getStart(), manager);
                 }
             } catch (IOException e) {
-                LOG.log(System.Logger.Level.DEBUG, "call {0} was broken off: {1}", id, e.getMessage());
+                LOG.log(System.Logger.Level.DEBUG, "call {0} was aborted: {1}", id, e.getMessage());
             } finally {
                 running.remove(id);
             }
@@ -85,7 +85,7 @@ final class CallServer implements NodeChannel {
             try (var client = both.answering()) {
                 serve(start, client);
             } catch (IOException e) {
-                LOG.log(System.Logger.Level.DEBUG, "a local call was broken off: {0}", e.getMessage());
+                LOG.log(System.Logger.Level.DEBUG, "a local call was aborted: {0}", e.getMessage());
             }
         });
         return both.asking();
@@ -97,7 +97,7 @@ final class CallServer implements NodeChannel {
             if (handler == null) {
                 throw new RpcFailure(
                         RpcCode.UNIMPLEMENTED,
-                        "this node runs an earlier version, which has no call " + start.getCall());
+                        "this node runs an earlier version, which does not support the call " + start.getCall());
             }
             handler.handle(start.getRequest(), caller);
             caller.send(CallFrames.SUCCESS);

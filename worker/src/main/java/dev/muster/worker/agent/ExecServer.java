@@ -61,7 +61,7 @@ final class ExecServer {
     private ExecEnd run(ExecOrder order, Conversation<ExecOutput, ExecInput> manager)
             throws IOException, InterruptedException {
         if (!permits.tryAcquire()) {
-            return failure(1, "this node runs " + MAX + " commands in containers already: end one of them");
+            return failure(1, "this node is already running " + MAX + " commands in containers: stop one of them");
         }
         try {
             var id = ContainerIds.of(order.getTask());

@@ -160,7 +160,7 @@ final class ExecStreams {
             }
         } catch (IOException | RuntimeFailure e) {
             // A command may end or close its input while more arrives. Its end is reported elsewhere.
-            LOG.log(Level.DEBUG, "a command takes no input: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "a command does not accept input: {0}", e.getMessage());
         }
     }
 

@@ -53,8 +53,8 @@ final class LastClusterState {
         var whole = known.complete(messages);
         known = KnownTables.NONE;
         consistent &= whole.isPresent();
-        assignments = assignments.apply(whole.orElseThrow(() ->
-                new LinkFailure("the manager's tables of networks differ from this node's: asking for all of them")));
+        assignments = assignments.apply(whole.orElseThrow(
+                () -> new LinkFailure("the manager's network tables differ from this node's: requesting all of them")));
         return Optional.of(assignments);
     }
 

@@ -57,8 +57,8 @@ final class LogShipper {
             var subscription =
                     new LogSubscription(message, reader, this::rejection, limit, () -> forget(message.getId()));
             if (subscriptions.size() >= MAX_SUBSCRIPTIONS) {
-                LOG.log(Level.WARNING, "refusing a log subscription: there are {0}", subscriptions.size());
-                subscription.refuse(link, "this node serves " + MAX_SUBSCRIPTIONS + " log requests at a time already");
+                LOG.log(Level.WARNING, "refusing a log subscription: there are already {0}", subscriptions.size());
+                subscription.refuse(link, "this node is already serving " + MAX_SUBSCRIPTIONS + " log requests");
                 return;
             }
             subscriptions.put(message.getId(), subscription);

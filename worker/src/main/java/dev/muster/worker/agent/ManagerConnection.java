@@ -132,7 +132,7 @@ final class ManagerConnection implements AgentSession.Owner {
         } catch (RuntimeException e) {
             // If this thread ended, the node would stay down for good while its daemon seems well.
             setConnected(false, e.toString());
-            LOG.log(Level.ERROR, "the session with the managers has failed, and begins again", e);
+            LOG.log(Level.ERROR, "the session with the managers has failed, restarting it", e);
             backoff.slowDown();
             return search.failedHere();
         }
@@ -157,7 +157,8 @@ final class ManagerConnection implements AgentSession.Owner {
                         || parts.nanoClock().getAsLong() - deadline >= 0) {
                     LOG.log(
                             Level.INFO,
-                            "no leader knows that this daemon stops, so its tasks may be replaced soon: {0}",
+                            "could not tell the leader that this daemon is stopping, so its tasks may be"
+                                    + " replaced soon: {0}",
                             e.getMessage());
                     return;
                 }
@@ -173,7 +174,7 @@ final class ManagerConnection implements AgentSession.Owner {
         parts.storage().forget();
         parts.csi().assign(Map.of());
         parts.memory().forget().ifPresent(nothing -> {
-            LOG.log(Level.WARNING, "this node was removed from its cluster: its tasks end");
+            LOG.log(Level.WARNING, "this node was removed from its cluster: stopping its tasks");
             parts.applier()
                     .offer(new AssignmentApplier.Target(nothing, Generation.getDefaultInstance(), _ -> {}, true));
         });

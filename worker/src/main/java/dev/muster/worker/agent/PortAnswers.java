@@ -17,7 +17,7 @@ final class PortAnswers {
 
     PortReport probe(PortProbeSpec spec) {
         if (!permits.tryAcquire()) {
-            throw new RpcFailure(RpcCode.RESOURCE_EXHAUSTED, "the node runs " + MAX + " port checks already");
+            throw new RpcFailure(RpcCode.RESOURCE_EXHAUSTED, "the node is already running " + MAX + " port checks");
         }
         try (var probe = PortProbe.open(spec, List.of())) {
             return probe.finish();

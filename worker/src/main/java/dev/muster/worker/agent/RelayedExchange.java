@@ -152,7 +152,7 @@ final class RelayedExchange implements Exchange {
 
     private void begin(int status, String contentType, ResponseHead.Form form, ByteString whole) throws IOException {
         if (answered) {
-            throw new IllegalStateException("the request has been answered already");
+            throw new IllegalStateException("the request has already been answered");
         }
         answered = true;
         manager.send(RelayOutput.newBuilder()

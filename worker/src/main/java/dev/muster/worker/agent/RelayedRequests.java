@@ -49,7 +49,7 @@ final class RelayedRequests {
                 manager.send(RelayOutput.getDefaultInstance());
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the client no longer waits for an answer: {0}", e.getMessage());
+            LOG.log(System.Logger.Level.DEBUG, "the client is no longer waiting for a response: {0}", e.getMessage());
             exchange.gone();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -55,7 +55,7 @@ final class TaskAnswers {
         var browser = new FileBrowser(pid(request.getTaskId()));
         if (!readers.tryAcquire()) {
             throw new RpcFailure(
-                    RpcCode.RESOURCE_EXHAUSTED, "the node reads " + MAX_READERS + " files already: try again");
+                    RpcCode.RESOURCE_EXHAUSTED, "the node is already reading " + MAX_READERS + " files: try again");
         }
         Supplier<Boolean> read = () -> {
             try {

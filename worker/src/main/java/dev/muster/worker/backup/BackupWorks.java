@@ -179,7 +179,7 @@ public final class BackupWorks {
                 // As that of any volume: mapped users must get through it.
                 Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx-----x"));
                 if (!Files.isDirectory(directory.resolve(StorageLayout.CONTENT), LinkOption.NOFOLLOW_LINKS)) {
-                    throw new WorkFailure("snapshot " + one.getValue().id() + " is no backup of a volume: it has no "
+                    throw new WorkFailure("snapshot " + one.getValue().id() + " is not a volume backup: it has no "
                             + StorageLayout.CONTENT);
                 }
             }
@@ -209,7 +209,7 @@ public final class BackupWorks {
         long needed = bytes + Disk.reserve(disk);
         if (needed > disk.getUsableSpace()) {
             throw new WorkFailure("the disk of this node is too full: the restore needs "
-                    + SizeText.of(needed - disk.getUsableSpace()) + " more, with a reserve");
+                    + SizeText.of(needed - disk.getUsableSpace()) + " more, including a reserve");
         }
     }
 

@@ -36,7 +36,7 @@ record BeforeCommands(Function<ExecOrder, Conversation<ExecInput, ExecOutput>> e
             Thread.ofVirtual().name("before-backup").start(end);
             problem = end.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
-            problem = "did not end within " + DurationText.exact(limit);
+            problem = "did not finish within " + DurationText.exact(limit);
         } catch (ExecutionException e) {
             problem = "broke off (" + e.getMessage() + ")";
         }

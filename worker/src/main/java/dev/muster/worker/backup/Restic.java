@@ -278,7 +278,7 @@ public final class Restic {
         try {
             return JSON.readTree(line);
         } catch (IOException e) {
-            throw new WorkFailure("restic's answer cannot be read", e);
+            throw new WorkFailure("restic's output cannot be parsed", e);
         }
     }
 

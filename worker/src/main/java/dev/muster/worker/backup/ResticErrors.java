@@ -56,9 +56,9 @@ final class ResticErrors {
         var address = repository.getAddress();
         var words = switch (cause) {
             case PASSWORD -> "wrong password for the repository " + address;
-            case LOCKED -> "the repository " + address + " stays locked by another run of restic";
+            case LOCKED -> "the repository " + address + " is still locked by another restic process";
             case FULL -> local ? "the disk of this node is full" : "the backup target " + address + " is full";
-            case CREDENTIALS -> "the backup target " + address + " refuses the credentials";
+            case CREDENTIALS -> "the backup target " + address + " rejects the credentials";
             case AWAY -> "the backup target " + address + " cannot be reached, or does not work";
             case MISSING ->
                 "there is no repository at " + address

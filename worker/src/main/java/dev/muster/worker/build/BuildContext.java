@@ -56,7 +56,7 @@ final class BuildContext {
         }
         if (entry.size() > MAX_BYTES - bytes || ++entries > MAX_ENTRIES) {
             throw invalid("has more than " + SizeText.of(MAX_BYTES) + " or " + MAX_ENTRIES
-                    + " files: leave some out with .dockerignore");
+                    + " files: exclude some with .dockerignore");
         }
         bytes += entry.size();
         reserve.require(entry.size());

@@ -52,7 +52,7 @@ record Buildah(BuildCache cache, Path job, Runnable watch) {
             int start = text.lastIndexOf("\nError: ");
             var error = text.substring(start < 0 ? text.lastIndexOf('\n') + 1 : start + "\nError: ".length());
 
-            throw new WorkFailure("buildah ended with code " + code + ": " + error);
+            throw new WorkFailure("buildah exited with code " + code + ": " + error);
         }
     }
 

@@ -94,8 +94,8 @@ public final class Builds {
     /** Why this node builds nothing; empty if it does. */
     public Optional<String> refusal() {
         if (node.users().isPresent()) {
-            return Optional.of(
-                    "this node maps users (userns-remap), which its builds cannot do: run `muster build` on another machine");
+            return Optional.of("this node maps users (userns-remap), which builds do not support: run `muster build` on"
+                    + " another machine");
         }
         return Tool.BUILDAH
                 .problem(Tool.BUILDAH.find(SearchPath.ofProcess()))
@@ -107,7 +107,7 @@ public final class Builds {
     public String build(BuildOrder order, InputStream archive, Client client) throws IOException, InterruptedException {
         if (!admitted.tryAcquire()) {
             throw new ImageFailure(
-                    ImageFailure.Kind.UNREACHABLE, "this node has " + MAX_BUILDS + " builds already: try again later");
+                    ImageFailure.Kind.UNREACHABLE, "this node already has " + MAX_BUILDS + " builds: try again later");
         }
         try {
             var job = newJob();

@@ -364,7 +364,7 @@ public final class Containers {
             throw new ContainerFailure(
                     Kind.CONFLICT,
                     "service " + container.task().getServiceName()
-                            + " does not replace ended containers (--restart-condition none): stop this one, and"
+                            + " does not replace exited containers (--restart-condition none): stop this one, and"
                             + " update the service with --force to get another");
         }
         controllers.get().replace(container.task().getId(), "restarted by " + who, how);

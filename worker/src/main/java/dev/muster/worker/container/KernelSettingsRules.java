@@ -59,10 +59,9 @@ final class KernelSettingsRules {
                         + ": expected the absolute path of a device, and a number that is not negative"));
         SharedNamespaces.networkOwner(spec)
                 .flatMap(_ -> ownNetworkSetting(spec))
-                .ifPresent(
-                        flag -> problems.add(
-                                flag
-                                        + " cannot be combined with --network container: give it to the container that owns the network"));
+                .ifPresent(flag -> problems.add(flag
+                        + " cannot be combined with --network container: set it on the container"
+                        + " that owns the network"));
         return problems.stream().findFirst();
     }
 
@@ -85,10 +84,10 @@ final class KernelSettingsRules {
     static List<String> warnings(StandaloneSpec spec, boolean cgroup2) {
         var warnings = new ArrayList<String>();
         if (cgroup2 && spec.getKernel().getOomKillDisable()) {
-            warnings.add("--oom-kill-disable has no effect: this host has version 2 of cgroups");
+            warnings.add("--oom-kill-disable has no effect: this host uses cgroup v2");
         }
         if (cgroup2 && spec.getKernel().hasMemorySwappiness()) {
-            warnings.add("--memory-swappiness has no effect: this host has version 2 of cgroups");
+            warnings.add("--memory-swappiness has no effect: this host uses cgroup v2");
         }
         spec.getSecurityOptList().stream()
                 .filter(option -> option.matches(ShortForms.SELINUX_LABEL))

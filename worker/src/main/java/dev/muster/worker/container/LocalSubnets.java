@@ -66,7 +66,8 @@ record LocalSubnets(List<Network> others, HostRoutes routes, List<AddressPool> p
                 .filter(subnet -> taken.stream().noneMatch(subnet::overlaps))
                 .orElseThrow(() -> new RpcFailure(
                         RpcCode.INVALID_ARGUMENT,
-                        "all address pools are used up: remove networks with 'network prune', or name a --subnet"));
+                        "all address pools are used up: remove networks with `muster network prune`, or"
+                                + " specify a --subnet"));
     }
 
     /** A macvlan network is meant to be a network of the host. A bridge would cut the host off from it. */

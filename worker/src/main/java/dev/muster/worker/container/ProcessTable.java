@@ -46,7 +46,7 @@ public record ProcessTable(List<String> titles, List<List<String>> processes) {
             String text = output.toString(StandardCharsets.UTF_8);
             if (code != 0) {
                 throw new ContainerFailure(
-                        Kind.INVALID, "ps: " + text.lines().findFirst().orElse("it does not answer"));
+                        Kind.INVALID, "ps: " + text.lines().findFirst().orElse("it does not respond"));
             }
             return text;
         } catch (ProgramFailure e) {

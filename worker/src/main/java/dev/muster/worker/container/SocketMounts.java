@@ -50,7 +50,7 @@ public final class SocketMounts {
             boolean stale = BlockingCalls.call("socket-" + pid, TIMEOUT, () -> isStale(pid, mount, socket), _ -> {})
                     .orElse(false);
             if (stale && !Rebind.replace(pid, socket, mount.getTarget(), mount.getReadOnly(), TIMEOUT)) {
-                warn(name, "its files do not answer");
+                warn(name, "its file system does not respond");
             }
         } catch (MountFailure e) {
             if (Files.exists(Path.of("/proc/" + pid + "/root"))) {

@@ -257,7 +257,7 @@ public final class Standalone {
         try (var _ = lock()) {
             if (!lock.await(() -> state.exits() > seen, CLEANUP_TIMEOUT)) {
                 throw ContainerFailure.conflict(
-                        "the container has ended, but cannot be cleaned up: see the log of musterd");
+                        "the container has exited, but cannot be cleaned up: see the log of musterd");
             }
         }
         return true;

@@ -131,7 +131,7 @@ public record StandaloneChanges(Standalone container) {
     private void apply(StandaloneContainer.Builder next) throws InterruptedException {
         if (runs()) {
             if (!StandaloneRules.hasOwnNetwork(next.getSpec())) {
-                throw ContainerFailure.conflict("a container cannot enter network host or none while it runs");
+                throw ContainerFailure.conflict("a container cannot join the host or none network while it is running");
             }
             var ports = new StandaloneWork(container.work().parts(), next.build())
                     .steps()

@@ -73,7 +73,7 @@ record StandaloneNetworks(StandaloneParts parts, StandaloneContainer now) {
                                 id(config.getTarget()).equals(PredefinedNetwork.BRIDGE.id())
                                         ? Set.of("--mac-address", "--link", "--link-local-ip")
                                         : Set.of(),
-                                "needs a network that you have created")
+                                "needs a user-defined network")
                         : Optional.empty())
                 .ifPresent(StandaloneNetworks::refuse);
         local(config.getTarget()).ifPresent(network -> {

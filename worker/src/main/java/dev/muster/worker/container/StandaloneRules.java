@@ -38,7 +38,7 @@ final class StandaloneRules {
                 "invalid restart policy: maximum retry count can only be used with on-failure");
         require(
                 !spec.getAutoRemove() || policy.isEmpty() || policy.equals("no"),
-                "a container that is removed at its end (--rm) cannot have a restart policy");
+                "a container that is removed on exit (--rm) cannot have a restart policy");
 
         limits(spec.getLimits());
         KernelSettingsRules.problem(spec).ifPresent(problem -> require(false, problem));
@@ -49,7 +49,7 @@ final class StandaloneRules {
         PredefinedNetwork.problem(spec.getNetworksList(), spec.getContainer())
                 .ifPresent(problem -> require(false, problem));
         for (var port : spec.getPortsList()) {
-            require(hasOwnNetwork(spec), "a container in network host or none cannot publish ports: leave them out");
+            require(hasOwnNetwork(spec), "a container in the host or none network cannot publish ports: remove them");
             PortAddresses.problem(port.getHostIp()).ifPresent(problem -> require(false, problem));
             require(
                     port.getTargetPort() > 0
@@ -89,7 +89,7 @@ final class StandaloneRules {
                 "the memory limit cannot be less than the reservation");
         require(
                 limits.getMemorySwap() <= 0 || (memory > 0 && limits.getMemorySwap() >= memory),
-                "--memory-swap is memory and swap together: it needs a --memory that is not larger");
+                "--memory-swap is the total of memory and swap: it needs --memory, and must be at least as large");
         require(
                 limits.getNanoCpus() == 0 || (limits.getCpuQuota() == 0 && limits.getCpuPeriod() == 0),
                 "--cpus cannot be combined with --cpu-quota or --cpu-period");

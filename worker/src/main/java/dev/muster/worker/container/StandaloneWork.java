@@ -106,7 +106,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
                 .images()
                 .find(ImageService.reference(now.getImage()))
                 .orElseThrow(() -> ContainerFailure.conflict(
-                        "the container's image " + now.getImage() + " is gone: pull it again"));
+                        "the container's image " + now.getImage() + " no longer exists: pull it again"));
     }
 
     /** Creates the resources that last until the container is removed. */

@@ -74,7 +74,7 @@ public final class CsiNode implements AutoCloseable {
         try {
             return new DriverPaths(drivers.register(taskId, label), mounts.shared());
         } catch (IOException e) {
-            throw new CsiFailure("could not make the directories of a CSI driver", e);
+            throw new CsiFailure("could not create the directories of a CSI driver", e);
         }
     }
 

@@ -88,9 +88,11 @@ public record FileBrowser(int pid) {
             return "It holds a secret. The content of a secret is never shown.";
         }
         if (KERNEL.contains(system.get().type())) {
-            return "It is an interface of the kernel. Read it in a shell.";
+            return "It is a kernel interface. Read it in a shell.";
         }
-        return Files.size(file.path()) > MAX_DOWNLOAD_BYTES ? "It is larger than 256 MB. Copy it with muster cp." : "";
+        return Files.size(file.path()) > MAX_DOWNLOAD_BYTES
+                ? "It is larger than 256 MB. Copy it with `muster cp`."
+                : "";
     }
 
     private static TaskFile list(HeldPath directory, int wanted) throws IOException {
@@ -158,7 +160,7 @@ public record FileBrowser(int pid) {
             while (left > 0) {
                 byte[] part = in.readNBytes((int) Math.min(left, PART_BYTES));
                 if (part.length == 0) {
-                    throw new RpcFailure(RpcCode.ABORTED, "the file became shorter while it was read");
+                    throw new RpcFailure(RpcCode.ABORTED, "the file was truncated while it was read");
                 }
                 receiver.accept(TaskFile.newBuilder()
                         .setContent(ByteString.copyFrom(part))

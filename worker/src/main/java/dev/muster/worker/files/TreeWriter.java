@@ -68,7 +68,7 @@ public final class TreeWriter {
         // An absolute name counts from the directory too. Compose sends such names.
         var name = FileNames.path(entry.name().replaceFirst("^/+", "")).normalize();
         if (name.startsWith("..")) {
-            throw new IOException("the archive has a name that leads out of its directory: " + entry.name());
+            throw new IOException("the archive has a path that points outside its directory: " + entry.name());
         }
         if (name.toString().isEmpty()) {
             return;
@@ -138,7 +138,7 @@ public final class TreeWriter {
         var target = FileNames.path("/" + entry.link()).normalize();
         try (var place = Place.find(root, directory + FileNames.text(target)).orElse(null)) {
             if (place == null) {
-                throw new IOException("the archive has a link to " + entry.link() + ", which is not there");
+                throw new IOException("the archive has a link to " + entry.link() + ", which does not exist");
             }
             Files.createLink(path, place.path());
         }

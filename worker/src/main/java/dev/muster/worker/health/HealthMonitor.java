@@ -107,7 +107,7 @@ public final class HealthMonitor implements AutoCloseable {
             var outcome = watch.probe();
             finished(watch, outcome, start, startNanos);
         } catch (InterruptedException e) {
-            LOG.log(Level.DEBUG, "a probe was broken off: its watch has been closed");
+            LOG.log(Level.DEBUG, "a probe was aborted: its watch has been closed");
         }
     }
 

@@ -18,7 +18,7 @@ public final class HealthWatch implements AutoCloseable {
 
     private static final String SHELL = "/bin/sh";
     private static final String NEEDS_SHELL =
-            ", and the health check needs it, unless a stack file gives it as test: [\"CMD\", …]";
+            ", and the health check needs it, unless a stack file defines the check as test: [\"CMD\", …]";
 
     private final HealthMonitor monitor;
     final HealthCheck check;

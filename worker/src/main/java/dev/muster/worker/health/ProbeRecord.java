@@ -17,7 +17,7 @@ public record ProbeRecord(Instant start, Instant end, int exitCode, String outpu
     public String inShort() {
         var line = ShownText.line(output.strip());
         if (line.isEmpty()) {
-            return "its health check ended with code " + exitCode + " and no output";
+            return "its health check exited with code " + exitCode + " and no output";
         }
         return line.length() <= SHOWN ? line : "…" + line.substring(line.length() - SHOWN);
     }

@@ -90,7 +90,7 @@ record ArchivedImage(List<String> names, Document top, Map<String, byte[]> made,
             return;
         }
         if (!archive.has(file)) {
-            throw new ImageFailure(Kind.CORRUPT, "the archive lacks layer " + layer.digest());
+            throw new ImageFailure(Kind.CORRUPT, "the archive is missing layer " + layer.digest());
         }
         try (ContentStore.Writer writer = store.open(layer.digest(), layer.size(), lease);
                 InputStream in = archive.open(file)) {

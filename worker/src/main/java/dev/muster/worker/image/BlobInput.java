@@ -66,7 +66,7 @@ final class BlobInput extends InputStream {
             while (client.call("read blob " + digest, answers::hasNext)) {
                 var data = answers.next().getData();
                 if (data.size() > wanted - filled) {
-                    throw new IOException("containerd gave more of blob " + digest + " than it was asked for");
+                    throw new IOException("containerd returned more of blob " + digest + " than requested");
                 }
                 data.copyTo(fetched, filled);
                 filled += data.size();

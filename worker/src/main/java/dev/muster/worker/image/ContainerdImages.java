@@ -133,7 +133,7 @@ public final class ContainerdImages implements ImageService {
             return withoutRegistry(ref)
                     .orElseThrow(() -> new ImageFailure(
                             Kind.NOT_FOUND,
-                            "image " + ref.familiar() + " is not on this node: `muster load` brings it here"));
+                            "image " + ref.familiar() + " is not on this node: load it with `muster load`"));
         }
         if (ref.digest().flatMap(shared.cluster()::assigned).isPresent()) {
             return fetch(sharedSource(ref, true), progress);

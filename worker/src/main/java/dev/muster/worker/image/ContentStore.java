@@ -58,7 +58,7 @@ final class ContentStore {
     Optional<Long> size(String digest) {
         var request = InfoRequest.newBuilder().setDigest(digest).build();
         return client.find(
-                "look for blob " + digest,
+                "find blob " + digest,
                 () -> client.content().info(request).getInfo().getSize());
     }
 
@@ -203,8 +203,7 @@ final class ContentStore {
             unanswered--;
             Object answer = answers.poll(ANSWER_LIMIT.toSeconds(), TimeUnit.SECONDS);
             return switch (answer) {
-                case null ->
-                    throw new RuntimeFailure(RuntimeFailure.Kind.TIMEOUT, "containerd does not take blob " + digest);
+                case null -> throw new RuntimeFailure(RuntimeFailure.Kind.TIMEOUT, "containerd rejects blob " + digest);
                 case WriteContentResponse response -> Optional.of(response);
                 case StatusRuntimeException e
                 when e.getStatus().getCode() == Status.Code.ALREADY_EXISTS -> {

@@ -19,7 +19,7 @@ public record DiskReserve(Path directory, long bytes) {
             throw new ImageFailure(
                     ImageFailure.Kind.LOCAL,
                     "the disk of " + directory + " would have less than " + SizeText.of(bytes)
-                            + " left. `muster system prune` frees some");
+                            + " left. Free some space with `muster system prune`");
         }
     }
 }

@@ -93,7 +93,7 @@ final class ImageDocuments {
         if (json.path("schemaVersion").asInt() != 2 || !json.has("config")) {
             throw new ImageFailure(
                     Kind.CORRUPT,
-                    "its manifest is of an old kind that is not supported: build and push the image anew");
+                    "its manifest has an old format that is not supported: build and push the image again");
         }
         List<Descriptor> layers = new ArrayList<>();
         for (JsonNode each : json.path("layers")) {

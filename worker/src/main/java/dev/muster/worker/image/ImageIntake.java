@@ -66,7 +66,7 @@ final class ImageIntake {
             throw new ImageFailure(
                     Kind.CORRUPT,
                     "image " + image + " has " + taken.manifest().layers().size()
-                            + " layers, but its configuration names "
+                            + " layers, but its configuration lists "
                             + taken.diffIds().size());
         }
         if (taken.diffIds().isEmpty()) {

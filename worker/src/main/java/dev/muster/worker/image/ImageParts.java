@@ -59,7 +59,8 @@ record ImageParts(
         throw new ImageFailure(
                 problem.map(ImageFailure::kind).orElse(Kind.NOT_FOUND),
                 "this node has image " + digest + " only in unpacked form, and its layers cannot be downloaded again: "
-                        + problem.map(Throwable::getMessage).orElse("it has no name") + ". `muster pull` keeps them");
+                        + problem.map(Throwable::getMessage).orElse("it has no name")
+                        + ". Pull it with `muster pull`, which keeps the layers");
     }
 
     private static List<ImageReference> repositories(List<Image> images, String digest) {

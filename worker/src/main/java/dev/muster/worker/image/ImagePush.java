@@ -73,7 +73,7 @@ final class ImagePush {
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof RuntimeException failure
                         ? failure
-                        : new ImageFailure(ImageFailure.Kind.LOCAL, "an upload ended: " + e.getCause(), e.getCause());
+                        : new ImageFailure(ImageFailure.Kind.LOCAL, "an upload failed: " + e.getCause(), e.getCause());
             } finally {
                 threads.shutdownNow();
             }

@@ -52,7 +52,7 @@ final class LayerDownload {
                 if (attempt == ATTEMPTS) {
                     throw new ImageFailure(
                             Kind.UNREACHABLE,
-                            "the download of layer " + layer.digest() + " broke " + ATTEMPTS + " times: "
+                            "the download of layer " + layer.digest() + " failed " + ATTEMPTS + " times: "
                                     + e.getMessage(),
                             e);
                 }

@@ -50,8 +50,7 @@ final class LayerStack {
                 .setSnapshotter(ContainerdClient.SNAPSHOTTER)
                 .setKey(chainId);
         return client.find(
-                        "look for file system " + chainId,
-                        () -> client.snapshots().stat(request.build()))
+                        "find file system " + chainId, () -> client.snapshots().stat(request.build()))
                 .isPresent();
     }
 
@@ -84,7 +83,7 @@ final class LayerStack {
         try (var _ = chains.lock(chainId)) {
             if (!claim(chainId, lease)) {
                 String key = newKey(chainId);
-                client.call("make an empty file system", () -> prepare(key, "", lease));
+                client.call("create an empty file system", () -> prepare(key, "", lease));
                 commit(key, chainId, lease);
             }
         }
@@ -122,7 +121,7 @@ final class LayerStack {
             if (!applied.equals(diffIds.get(index))) {
                 throw new ImageFailure(
                         Kind.CORRUPT,
-                        "layer " + layer.digest() + " unpacks to " + applied + " and not to " + diffIds.get(index));
+                        "layer " + layer.digest() + " unpacks to " + applied + " instead of " + diffIds.get(index));
             }
             commit(key, chainId, lease);
         } catch (StatusRuntimeException e) {

@@ -100,7 +100,7 @@ public final class NodeTrust {
                             auth -> ask(pinned, rule, auth)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ImageFailure(Kind.UNREACHABLE, "interrupted while asking its registry");
+            throw new ImageFailure(Kind.UNREACHABLE, "interrupted while querying its registry");
         }
     }
 

@@ -96,7 +96,9 @@ final class PeerDownloads implements AutoCloseable {
         if (rounds == ROUNDS) {
             throw new ImageFailure(
                     Kind.UNREACHABLE,
-                    "no manager that has this shared image sends it: check the managers, or share it again" + reasons);
+                    "none of the managers that have this shared image could send it: check the managers, or"
+                            + " share it again"
+                            + reasons);
         }
     }
 
@@ -145,7 +147,7 @@ final class PeerDownloads implements AutoCloseable {
     private Failure failure(BlobSource source, String reason, boolean lasting) {
         LOG.log(
                 System.Logger.Level.INFO,
-                "shared image {0} does not come from {1}: {2}",
+                "could not download shared image {0} from {1}: {2}",
                 image,
                 source.getAddress(),
                 reason);

@@ -173,9 +173,9 @@ final class ProxyVariables {
         if (proxy.host().isEmpty()) {
             throw new ImageFailure(
                     ImageFailure.Kind.CONFIGURATION,
-                    "the way to " + host + " leads through a proxy, but " + proxy.variable() + " names none that can be"
-                            + " used: write it as http://HOST:PORT, or http://USER:PASSWORD@HOST:PORT. Proxies that are"
-                            + " themselves reached by https or SOCKS are not supported");
+                    "connections to " + host + " use a proxy, but " + proxy.variable()
+                            + " is not a usable proxy address: write it as http://HOST:PORT, or"
+                            + " http://USER:PASSWORD@HOST:PORT. HTTPS and SOCKS proxies are not supported");
         }
         return Optional.of(proxy);
     }

@@ -133,7 +133,7 @@ final class RegistryAuthorization {
         try {
             realm = URI.create(address);
         } catch (IllegalArgumentException e) {
-            throw new IOException(who + " names a token service with an invalid address", e);
+            throw new IOException(who + " specifies a token service with an invalid address", e);
         }
         boolean plain = credentials instanceof RegistryCredentials.None
                 || !registry.getScheme().equals("https");

@@ -71,7 +71,8 @@ sealed interface RegistryCredentials {
             // Without the cause: its text could hold the secret.
             throw new ImageFailure(
                     ImageFailure.Kind.UNAUTHORIZED,
-                    "the registry credentials that came with the service cannot be read: they must be base64 of JSON");
+                    "the registry credentials that came with the service cannot be read: they must be"
+                            + " base64-encoded JSON");
         }
         if (!servers.test(json.path("serveraddress").asText(""))) {
             return new None();

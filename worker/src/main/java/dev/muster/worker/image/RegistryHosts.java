@@ -202,8 +202,8 @@ public final class RegistryHosts {
         }
         return Optional.of(Durations.parse(text)
                 .filter(Duration::isPositive)
-                .orElseThrow(
-                        () -> wrong(file, "dial_timeout = \"" + text + "\" is not a time like \"5s\" or \"1m30s\"")));
+                .orElseThrow(() ->
+                        wrong(file, "dial_timeout = \"" + text + "\" is not a duration like \"5s\" or \"1m30s\"")));
     }
 
     /** Whether the host is the registry's own, so that requests need not name the registry. */

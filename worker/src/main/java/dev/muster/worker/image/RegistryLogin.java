@@ -19,7 +19,7 @@ final class RegistryLogin {
 
     /** @throws ImageFailure if the registry rejects the credentials or does not answer */
     void check() throws InterruptedException {
-        String problem = "no address of it is configured";
+        String problem = "no address is configured for it";
         for (RegistrySession session : sessions) {
             if (!session.endpoint().own()) {
                 continue;
@@ -36,7 +36,7 @@ final class RegistryLogin {
                     throw new ImageFailure(
                             Kind.UNAUTHORIZED,
                             "login to " + registry + " refused (" + e.getMessage() + ")"
-                                    + (e.status() == 401 ? ": wrong name or password" : ""));
+                                    + (e.status() == 401 ? ": wrong username or password" : ""));
                 }
                 problem = String.valueOf(e.getMessage());
             } catch (IOException e) {

@@ -127,7 +127,8 @@ final class RegistryRepository {
                 byte[] bytes = ShortResponse.read(body, MANIFEST_LIMIT_BYTES + 1, RegistrySession.ANSWER_LIMIT);
                 if (bytes.length > MANIFEST_LIMIT_BYTES
                         || response.headers().firstValue("Link").isPresent()) {
-                    throw failure(Kind.CORRUPT, session, "it has too many tags for one answer", "name one of them");
+                    throw failure(
+                            Kind.CORRUPT, session, "it has too many tags for one response", "specify one of them");
                 }
                 List<String> tags = new ArrayList<>();
                 ImageDocuments.parse(bytes).path("tags").forEach(tag -> tags.add(tag.asText()));
@@ -274,7 +275,7 @@ final class RegistryRepository {
             throw new ImageFailure(
                     Kind.CONFIGURATION,
                     ref.familiar() + ": no host configured in " + configuration + " for registry " + ref.registry()
-                            + " may " + LetterCase.lower(capability.name()));
+                            + " has the capability " + LetterCase.lower(capability.name()));
         }
         // The registry's own failure is reported, with the mirrors' failures attached.
         ImageFailure last = failures.removeLast();
@@ -305,28 +306,28 @@ final class RegistryRepository {
                 message(
                         session,
                         pause.reason(),
-                        "it is asked again after " + DurationText.exact(pause.length())
+                        "retrying in " + DurationText.exact(pause.length())
                                 + "; many registries allow more with credentials: " + loginAdvice()),
                 session.left(pause));
     }
 
     private ImageFailure unreachable(RegistrySession session, String what, IOException e) {
         String reason;
-        String remedy = "check that the registry runs and that this node can reach it";
+        String remedy = "check that the registry is running and that this node can reach it";
         if (e instanceof SSLException) {
             reason = "no trusted TLS connection: " + e.getMessage();
-            remedy = "put its authority's certificate in " + configuration.resolve(ref.registry()) + "/ca.crt, or say "
+            remedy = "put its CA certificate in " + configuration.resolve(ref.registry()) + "/ca.crt, or set "
                     + "server = \"http://" + session.endpoint().host()
-                    + "\" in hosts.toml there if it speaks plain http";
+                    + "\" in hosts.toml there if it uses plain HTTP";
         } else if (e instanceof HttpTimeoutException) {
-            reason = "it does not answer in time";
+            reason = "it does not respond in time";
         } else if (e instanceof UnknownHostException
                 || e.getCause() instanceof UnresolvedAddressException
                 || (e.getCause() != null && e.getCause().getCause() instanceof UnresolvedAddressException)) {
             reason = "its name cannot be resolved";
         } else {
             reason = e.getMessage() == null || e.getMessage().isBlank()
-                    ? e.getClass().getSimpleName() + " while asking for " + what
+                    ? e.getClass().getSimpleName() + " while requesting " + what
                     : e.getMessage();
         }
         String way = session.proxy()

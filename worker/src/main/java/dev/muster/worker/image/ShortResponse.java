@@ -38,7 +38,7 @@ final class ShortResponse {
         } finally {
             done.countDown();
         }
-        throw new HttpTimeoutException("its answer did not end within " + DurationText.exact(atMost));
+        throw new HttpTimeoutException("its response did not finish within " + DurationText.exact(atMost));
     }
 
     /** Closing the body ends a blocked read. */

@@ -58,7 +58,7 @@ final class SignatureSearch {
         attempt(() -> bundles(document(tag)));
         attempt(() -> layers(document(tag + ".sig")));
         if (reads > MAX_READS || morePages) {
-            reason = "it has too many signatures to read them all, and none of those read has a key of the rule";
+            reason = "it has too many signatures to read them all, and none of those read matches a key of the rule";
         }
         return signer.orElseThrow(() -> failure.orElseGet(
                 () -> new ImageFailure(Kind.NOT_FOUND, reason + ". Sign it with `cosign sign --key`")));
@@ -166,7 +166,7 @@ final class SignatureSearch {
                     .findFirst();
             reason = "it is not signed with a key of the rule (" + SigningKeys.shortIds(keys) + ")";
         } else {
-            reason = "its signature is that of another digest";
+            reason = "its signature is for another digest";
         }
     }
 }

@@ -79,7 +79,7 @@ final class Upload implements AutoCloseable {
             throw new ImageFailure(
                     Kind.LOCAL,
                     "the archive does not fit: the disk of " + directory + " has less than "
-                            + SizeText.of(RESERVE_BYTES) + " left. `muster system prune` frees some");
+                            + SizeText.of(RESERVE_BYTES) + " left. Free some space with `muster system prune`");
         }
     }
 

@@ -58,7 +58,7 @@ final class CheckedFile {
         int expected = buffer.getInt();
         int length = buffer.getInt();
         if (length < 0 || length > buffer.remaining()) {
-            throw new JournalFailure(file + " is damaged: it is cut off");
+            throw new JournalFailure(file + " is damaged: it is truncated");
         }
         var content = new byte[length];
         buffer.get(content);

@@ -57,7 +57,8 @@ public final class Journal {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         } catch (IOException e) {
-            throw new JournalFailure("could not make the journal's directory " + directory + ": " + e.getMessage(), e);
+            throw new JournalFailure(
+                    "could not create the journal's directory " + directory + ": " + e.getMessage(), e);
         }
         return journal;
     }
@@ -171,11 +172,11 @@ public final class Journal {
             return content.isEmpty() ? Optional.empty() : Optional.of(parser.parseFrom(content.get()));
         } catch (JournalFailure | InvalidProtocolBufferException e) {
             var aside = file.path().resolveSibling(file.path().getFileName() + ".bad");
-            LOG.log(Level.WARNING, "{0}; put aside as {1}, the managers will send it again", e.getMessage(), aside);
+            LOG.log(Level.WARNING, "{0}; moved to {1}, the managers will send it again", e.getMessage(), aside);
             try {
                 Files.move(file.path(), aside, StandardCopyOption.REPLACE_EXISTING);
             } catch (IOException again) {
-                throw new JournalFailure("could not put aside " + file.path() + ": " + again.getMessage(), again);
+                throw new JournalFailure("could not move aside " + file.path() + ": " + again.getMessage(), again);
             }
             return Optional.empty();
         }

@@ -55,7 +55,7 @@ public final class Records<M extends Message> {
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {
-            throw new JournalFailure("could not make " + directory + ": " + e.getMessage(), e);
+            throw new JournalFailure("could not create " + directory + ": " + e.getMessage(), e);
         }
         new CheckedFile(directory.resolve(key.apply(object))).replace(object.toByteArray());
     }

@@ -161,7 +161,7 @@ final class Forwarder implements AutoCloseable {
             delivered(position);
         } else if (now - unconfirmed.getFirst().sinceNanos()
                 > target.timing().write().toNanos()) {
-            throw new IOException("the server does not answer");
+            throw new IOException("the server does not respond");
         }
     }
 

@@ -102,7 +102,7 @@ public final class LogSpool implements ContainerLogs {
     private static String script() throws IOException {
         try (InputStream in = LogSpool.class.getResourceAsStream(SCRIPT)) {
             if (in == null) {
-                throw new IOException("this program lacks the resource " + SCRIPT);
+                throw new IOException("this program is missing the resource " + SCRIPT);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -113,7 +113,8 @@ public final class HeldPath implements AutoCloseable {
                 }
                 return switch (Libc.errno(state)) {
                     case Mounts.ENOENT, ENOTDIR -> Optional.empty();
-                    case EXDEV -> throw new MountFailure("'" + path + "' leads out of " + directory, EXDEV, "refused");
+                    case EXDEV ->
+                        throw new MountFailure("'" + path + "' points outside " + directory, EXDEV, "refused");
                     default -> throw Libc.failure("could not open '" + path + "' in " + directory, state);
                 };
             }

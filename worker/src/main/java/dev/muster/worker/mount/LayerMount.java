@@ -92,7 +92,7 @@ public final class LayerMount {
                 throw Libc.failure("could not give a thread its own directory", state);
             }
             if ((int) CHDIR.invokeExact(state, arena.allocateFrom(directory.toString())) != 0) {
-                throw Libc.failure("could not go to " + directory, state);
+                throw Libc.failure("could not change directory to " + directory, state);
             }
         }
     }

@@ -31,7 +31,7 @@ public record UserNamespace(Path directory, IdRange ids) {
             users.pin(users.forMounts(), ids.size() + " 0 1\n");
             return users;
         } catch (IOException e) {
-            throw new UncheckedIOException("userns-remap: could not make a user namespace: " + e.getMessage(), e);
+            throw new UncheckedIOException("userns-remap: could not create a user namespace: " + e.getMessage(), e);
         }
     }
 
@@ -68,7 +68,7 @@ public record UserNamespace(Path directory, IdRange ids) {
         try {
             var _ = Files.isDirectory(source) ? Files.createDirectory(place) : Files.createFile(place);
         } catch (IOException e) {
-            throw new UncheckedIOException("could not make " + place, e);
+            throw new UncheckedIOException("could not create " + place, e);
         }
         Rebind.withMappedIds(source, place, forMounts());
     }

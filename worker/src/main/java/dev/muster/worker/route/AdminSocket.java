@@ -49,7 +49,7 @@ final class AdminSocket implements AutoCloseable {
         while (answer.indexOf(PROMPT, answer.length() - PROMPT.length()) < 0) {
             await(SelectionKey.OP_READ);
             if (channel.read(buffer.clear()) < 0 || answer.length() > MAX_ANSWER_LENGTH) {
-                throw new IOException("HAProxy has not finished its answer");
+                throw new IOException("HAProxy's response is incomplete");
             }
             answer.append(new String(buffer.array(), 0, buffer.position(), UTF_8));
         }
@@ -70,7 +70,7 @@ final class AdminSocket implements AutoCloseable {
     private void await(int operation) throws IOException {
         channel.register(selector, operation);
         if (selector.select(_ -> {}, TIMEOUT.toMillis()) == 0) {
-            throw new IOException("HAProxy does not answer within " + DurationText.exact(TIMEOUT));
+            throw new IOException("HAProxy does not respond within " + DurationText.exact(TIMEOUT));
         }
     }
 

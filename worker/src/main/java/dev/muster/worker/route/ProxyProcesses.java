@@ -85,12 +85,12 @@ record ProxyProcesses(Path directory) {
                 socket.bind(new InetSocketAddress(InetAddress.ofLiteral(address), port));
             } catch (BindException e) {
                 throw new IOException(
-                        "port " + port + " is in use: stop the program that `ss -ltnp` names, or move the routes"
+                        "port " + port + " is in use: stop the program that `ss -ltnp` shows, or move the routes"
                                 + " with `muster swarm update --route-ports`",
                         e);
             } catch (SocketException e) {
                 // Java does without IPv6 if the host has no such address.
-                LOG.log(System.Logger.Level.DEBUG, "{0} cannot be tried: {1}", address, e.getMessage());
+                LOG.log(System.Logger.Level.DEBUG, "{0} cannot be tested: {1}", address, e.getMessage());
             }
         }
     }
@@ -135,7 +135,7 @@ record ProxyProcesses(Path directory) {
             socket.close();
             LockSupport.parkNanos(POLL.toNanos());
         }
-        throw new IOException("an old HAProxy does not give up its socket");
+        throw new IOException("an old HAProxy does not release its socket");
     }
 
     void killAll() {

@@ -88,7 +88,7 @@ final class ProxySupervisor implements AutoCloseable {
             }
             if (served == null || processes.current().isEmpty()) {
                 if (session != null) {
-                    problem = "HAProxy has ended, and is started again";
+                    problem = "HAProxy has exited, restarting it";
                     LOG.log(System.Logger.Level.WARNING, problem);
                 }
                 disconnect();
@@ -133,7 +133,7 @@ final class ProxySupervisor implements AutoCloseable {
                 return true;
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "an old HAProxy has ended: {0}", e.getMessage());
+            LOG.log(System.Logger.Level.DEBUG, "an old HAProxy has exited: {0}", e.getMessage());
         }
         old.close();
         return false;
@@ -141,7 +141,7 @@ final class ProxySupervisor implements AutoCloseable {
 
     private void lost(IOException failure) {
         disconnect();
-        problem = "no contact with HAProxy, which is replaced if this lasts: " + failure.getMessage();
+        problem = "no contact with HAProxy, which will be restarted if this continues: " + failure.getMessage();
         if (silentSince == null) {
             silentSince = nanos.getAsLong();
         } else if (isDue(silentSince + MAX_SILENCE.toNanos())) {
@@ -193,7 +193,7 @@ final class ProxySupervisor implements AutoCloseable {
             if (culprit.isPresent()) {
                 refused.put(
                         culprit.get(),
-                        "HAProxy refuses its certificate or key: "
+                        "HAProxy rejects its certificate or key: "
                                 + words.replaceFirst("(?s)^.*?('crt-list' : |$)", "")
                                         .lines()
                                         .findFirst()

@@ -76,13 +76,13 @@ final class RouteMetrics {
     synchronized void addTo(Families to) {
         var requests = to.counter(
                 "muster_route_requests_total",
-                "Requests for a service's routes, by class of status",
+                "Requests for a service's routes, by status class",
                 "stack",
                 "service",
                 "code");
         var latency = to.gauge(
                 "muster_route_latency_seconds",
-                "Mean time until the head of the answer, of recent requests",
+                "Mean time to the response headers, for recent requests",
                 "stack",
                 "service");
         services.forEach((id, route) -> {

@@ -140,7 +140,7 @@ public final class RouteProxy {
                     erase();
                 }
             } catch (RuntimeException | InterruptedException e) {
-                LOG.log(System.Logger.Level.ERROR, "the proxy's supervision has failed, and begins again", e);
+                LOG.log(System.Logger.Level.ERROR, "the proxy's supervision has failed, restarting it", e);
                 publish(ProxyStatus.newBuilder()
                         .setProblem("an internal error: see the log of musterd")
                         .build());
@@ -240,7 +240,7 @@ public final class RouteProxy {
             try (var socket = processes.connect()) {
                 socket.ask(SocketCommand.draining(true).text());
             } catch (IOException e) {
-                LOG.log(System.Logger.Level.WARNING, "HAProxy does not know of the shutdown: {0}", e.getMessage());
+                LOG.log(System.Logger.Level.WARNING, "could not notify HAProxy of the shutdown: {0}", e.getMessage());
             }
         }
     }

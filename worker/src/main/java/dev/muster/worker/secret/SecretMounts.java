@@ -39,7 +39,8 @@ public final class SecretMounts {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
             return new SecretMounts(directory.toRealPath());
         } catch (IOException e) {
-            throw new SecretFailure("could not make the directory for secrets " + directory + ": " + e.getMessage(), e);
+            throw new SecretFailure(
+                    "could not create the directory for secrets " + directory + ": " + e.getMessage(), e);
         }
     }
 

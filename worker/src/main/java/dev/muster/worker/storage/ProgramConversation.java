@@ -62,7 +62,7 @@ final class ProgramConversation implements Conversation<TransferFrame, TransferF
         try {
             running.input().close();
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "the program has ended first: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "the program exited first: {0}", e.getMessage());
         }
     }
 

@@ -70,7 +70,9 @@ final class Sender extends TransferGrpc.TransferImplBase {
                 if (offer == null || !offer.work.getSend().getPeerId().equals(peer) || !offer.accept(request, call)) {
                     answer(
                             call,
-                            TransferFrame.newBuilder().setRetry(true).setError("it has no order to send to this node"));
+                            TransferFrame.newBuilder()
+                                    .setRetry(true)
+                                    .setError("it has not been told to send to this node"));
                 }
             } catch (IOException e) {
                 call.close();
@@ -84,7 +86,7 @@ final class Sender extends TransferGrpc.TransferImplBase {
             call.send(frame.build());
             call.end();
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "the peer has gone: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "the peer has disconnected: {0}", e.getMessage());
         }
     }
 

@@ -112,7 +112,7 @@ public final class StorageExecutor implements AutoCloseable {
             }
             handler.run(work, report);
         } catch (InterruptedException e) {
-            report.setError("the work was interrupted");
+            report.setError("the operation was interrupted");
         } catch (IOException | RuntimeException e) {
             report.setError(WorkFailure.message(e));
         } finally {
@@ -126,7 +126,7 @@ public final class StorageExecutor implements AutoCloseable {
             alive.remove(run);
             lock.signalAll();
             if (!report.getError().isEmpty() && assigned.containsValue(run)) {
-                LOG.log(Level.WARNING, "work {0} on volumes has failed: {1}", report.getWorkId(), report.getError());
+                LOG.log(Level.WARNING, "volume operation {0} has failed: {1}", report.getWorkId(), report.getError());
                 failed.accept(run.work);
             }
         }

@@ -128,7 +128,7 @@ final class VolumeReader {
                     request.getLast());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new WorkFailure("the work was interrupted");
+            throw new WorkFailure("the operation was interrupted");
         }
     }
 

@@ -69,7 +69,7 @@ record HookCommands(NodeServices node, String containerId, HookSpec hooks) {
         Optional<String> reason = switch (result) {
             case ExecResult.Ended(int code, var _) ->
                 code == 0 ? Optional.empty() : Optional.of("non-zero exit (" + code + ")");
-            case ExecResult.TimedOut _ -> Optional.of("it did not end in time");
+            case ExecResult.TimedOut _ -> Optional.of("it timed out");
             case ExecResult.NotStarted _ -> Optional.of("it could not be run");
         };
         var output = ShownText.line(result.output().strip());

@@ -50,7 +50,8 @@ record Isolation(NodeServices node, AssignedTask assigned, KernelSettings kernel
         if (users().isPresent() && (spec.getPrivileged() || inHostNetwork || modes.contains(SharedNamespaces.HOST))) {
             throw TaskFailure.fatal(
                     "this node maps users (userns-remap), so a container cannot be privileged, or use the"
-                            + " network, the processes or the IPC of the host. A stand-alone container can with --userns host");
+                            + " network, the processes or the IPC of the host. A stand-alone container can, if you"
+                            + " use --userns host");
         }
     }
 
@@ -120,7 +121,7 @@ record Isolation(NodeServices node, AssignedTask assigned, KernelSettings kernel
                                 .map(memory::sharedMemory)
                                 .filter(Files::exists)
                                 .orElseThrow(() -> TaskFailure.fatal("--ipc container:" + ContainerIds.shortId(id)
-                                        + ": that container must run, with --ipc shareable")));
+                                        + ": that container must be running, with --ipc shareable")));
         };
         shared.ifPresent(path -> {
             given.ifPresent(mounts::remove);

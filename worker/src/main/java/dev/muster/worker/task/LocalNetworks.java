@@ -79,7 +79,7 @@ public final class LocalNetworks {
                         RpcCode.NOT_FOUND,
                         "network " + spec.getAnnotations().getName()
                                 + ": this node has no configuration \"" + spec.getConfigFrom()
-                                + "\": create it here with 'network create --config-only'"));
+                                + "\": create it on this node with `muster network create --config-only`"));
         var merged = spec.toBuilder().setIpv6(config.getIpv6()).setIpam(config.getIpam());
         merged.getDriverBuilder().putAllOptions(config.getDriver().getOptionsMap());
         LocalNetworkCheck.configuration(merged.build());

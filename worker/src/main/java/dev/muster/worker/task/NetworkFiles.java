@@ -76,8 +76,8 @@ record NetworkFiles(List<String> hosts, String hostname, List<String> resolvConf
         if (!entry.matches(HOST_GATEWAY + "\\s.*")) {
             return entry;
         }
-        var known = address.orElseThrow(() -> TaskFailure.fatal(
-                "extra host \"" + entry + "\": a container without a network does not reach its host"));
+        var known = address.orElseThrow(() ->
+                TaskFailure.fatal("extra host \"" + entry + "\": a container without a network cannot reach its host"));
         return known + entry.substring(HOST_GATEWAY.length());
     }
 

@@ -44,7 +44,7 @@ final class PullAhead {
             images.ensure(
                     ImageService.reference(spec.getImage()), spec.getPull().getRegistryAuth(), PullProgress.ignored());
         } catch (InterruptedException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "image {0} was not pulled ahead: {1}", spec.getImage(), e.getMessage());
+            LOG.log(Level.DEBUG, "image {0} was not pre-pulled: {1}", spec.getImage(), e.getMessage());
         }
     }
 }

@@ -57,7 +57,7 @@ sealed interface SandboxPlan {
                             Code.NETWORK_FAILED,
                             "network driver \"" + driver + "\" of network "
                                     + network.getSpec().getAnnotations().getName()
-                                    + " is not supported: overlay, macvlan, bridge, host and none are");
+                                    + " is not supported: use overlay, macvlan, bridge, host or none");
             }
         }
         var dns = isolation.node().defaults().withDns(effective).getDns();

@@ -21,7 +21,7 @@ public final class StartTimes {
 
     private static Timer phase(MeterRegistry meters, String phase) {
         return Histograms.SLOW.of(
-                meters, "muster.task.start.duration", "Time that a phase of a task's start takes", "phase", phase);
+                meters, "muster.task.start.duration", "Duration of each phase of a task's start", "phase", phase);
     }
 
     /**

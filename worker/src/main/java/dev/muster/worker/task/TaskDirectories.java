@@ -51,7 +51,7 @@ public final class TaskDirectories {
                             root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")))
                     .toRealPath();
         } catch (IOException e) {
-            throw TaskFailure.fatal("could not make the tasks' directory " + root + ": " + e.getMessage());
+            throw TaskFailure.fatal("could not create the tasks' directory " + root + ": " + e.getMessage());
         }
     }
 

@@ -72,7 +72,7 @@ final class TaskEnding {
         if (exit.equals(ContainerExit.lost())) {
             return Explained.of(
                     Code.HOST_RESTARTED,
-                    text + ": nobody saw the container end, its host or container runtime was restarted");
+                    text + ": nobody saw the container end, because its host or container runtime was restarted");
         }
         return exit.oomKilled()
                 ? Explained.of(Code.OUT_OF_MEMORY, text + ": out of memory")

@@ -96,7 +96,7 @@ record TaskHooks(NodeServices node, TaskProgress progress, Consumer<TaskStatus> 
             return;
         }
         if (exit.isEmpty()) {
-            progress.fail(preStartFailure("it did not end within " + DurationText.exact(timeout)), StopOrder.USUAL);
+            progress.fail(preStartFailure("it did not finish within " + DurationText.exact(timeout)), StopOrder.USUAL);
         } else {
             progress.ended(Optional.of(exit.getFirst()));
         }

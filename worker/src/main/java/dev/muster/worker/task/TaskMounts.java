@@ -152,7 +152,7 @@ final class TaskMounts {
                 Files.createDirectories(source);
             } catch (IOException e) {
                 throw TaskFailure.fatal(
-                        Code.MOUNT_FAILED, "could not make bind mount source " + source + ": " + e.getMessage());
+                        Code.MOUNT_FAILED, "could not create bind mount source " + source + ": " + e.getMessage());
             }
         }
         return new ContainerMount.Bind(
@@ -193,13 +193,13 @@ final class TaskMounts {
                     .orElseThrow(() -> TaskFailure.temporary(
                             Code.MOUNT_FAILED,
                             what + " cannot be read within " + DurationText.exact(TIMEOUT)
-                                    + ": does its server answer?"))
+                                    + ": is its server responding?"))
                     .orElseThrow(() -> TaskFailure.fatal(Code.MOUNT_FAILED, "there is no " + what));
         } catch (MountFailure e) {
             throw TaskFailure.fatal(Code.MOUNT_FAILED, "cannot use " + what + ": " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw TaskFailure.temporary(Code.MOUNT_FAILED, "interrupted while looking for " + what);
+            throw TaskFailure.temporary(Code.MOUNT_FAILED, "interrupted while checking " + what);
         }
     }
 

@@ -160,7 +160,7 @@ public final class TaskNetworks {
         var target = current();
         if (target.isEmpty()) {
             throw TaskFailure.temporary(
-                    Code.NETWORK_FAILED, "no networks yet: the node has not been told its cluster's settings");
+                    Code.NETWORK_FAILED, "no networks yet: the node has not received its cluster's settings");
         }
         try {
             target.get().program(tables);

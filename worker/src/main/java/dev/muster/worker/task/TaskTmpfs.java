@@ -80,7 +80,7 @@ final class TaskTmpfs {
             remove(place);
             Files.createDirectories(place);
         } catch (IOException e) {
-            throw TaskFailure.temporary("could not make " + place + ": " + e.getMessage());
+            throw TaskFailure.temporary("could not create " + place + ": " + e.getMessage());
         }
         Mounts.mount("shm", place, "tmpfs", FLAGS, "mode=1777,size=" + bytes);
         return place;
@@ -105,7 +105,7 @@ final class TaskTmpfs {
             Mounts.mount(found.path().toString(), place, "none", Mounts.BIND, "");
             return place;
         } catch (IOException e) {
-            throw TaskFailure.temporary("could not make " + place + ": " + e.getMessage());
+            throw TaskFailure.temporary("could not create " + place + ": " + e.getMessage());
         }
     }
 

@@ -86,8 +86,8 @@ final class Teardown {
         node.runtime().kill(containerId, Signals.SIGKILL, true);
         var exit = node.runtime().await(containerId, KILL_TIMEOUT);
         if (exit.isEmpty()) {
-            throw TaskFailure.temporary("SIGKILL does not end it within " + DurationText.exact(KILL_TIMEOUT)
-                    + ": a process of container " + ContainerIds.shortId(containerId) + " may hang in the kernel");
+            throw TaskFailure.temporary("SIGKILL did not stop it within " + DurationText.exact(KILL_TIMEOUT)
+                    + ": a process of container " + ContainerIds.shortId(containerId) + " may be stuck in the kernel");
         }
         return exit;
     }

@@ -79,7 +79,7 @@ public final class LocalVolumes {
                     root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx--x---")));
             return new LocalVolumes(root.toRealPath(), clock, plugins, events);
         } catch (IOException e) {
-            throw io("could not make the directory for volumes " + root, e);
+            throw io("could not create the directory for volumes " + root, e);
         }
     }
 
@@ -120,7 +120,7 @@ public final class LocalVolumes {
             events.volume("create", volume.name());
             return volume;
         } catch (IOException e) {
-            throw io("could not make volume " + request.name(), e);
+            throw io("could not create volume " + request.name(), e);
         }
     }
 
@@ -195,7 +195,7 @@ public final class LocalVolumes {
                 FileTrees.delete(beside);
             }
         } catch (IOException e) {
-            throw io("could not fill volume " + volume.name(), e);
+            throw io("could not populate volume " + volume.name(), e);
         }
     }
 

@@ -82,7 +82,7 @@ final class PluginVolumes {
             boolean empty = BlockingCalls.call(
                             "list-" + volume.name(), VolumePlugins.TIMEOUT, () -> isEmpty(volume, path), _ -> {})
                     .orElseThrow(() -> new VolumeFailure(
-                            VolumeFailure.Kind.IO, "volume " + volume.name() + " does not answer at " + path));
+                            VolumeFailure.Kind.IO, "volume " + volume.name() + " does not respond at " + path));
             if (empty) {
                 filler.fill(path);
             }
@@ -143,7 +143,7 @@ final class PluginVolumes {
             VolumeFile.read(root.resolve(use.volume())).ifPresent(volume -> unmountNow(volume, use));
         } catch (VolumeFailure e) {
             overdue.add(use);
-            LOG.log(first ? Level.WARNING : Level.DEBUG, "{0}; trying again until it answers", e.getMessage());
+            LOG.log(first ? Level.WARNING : Level.DEBUG, "{0}; retrying until it responds", e.getMessage());
         }
     }
 

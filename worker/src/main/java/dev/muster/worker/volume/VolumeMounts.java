@@ -46,7 +46,7 @@ final class VolumeMounts {
                 throw new VolumeFailure(
                         VolumeFailure.Kind.IO,
                         "failed to mount local volume " + volume.name() + ": " + options.device()
-                                + " does not answer within " + DurationText.exact(TIMEOUT));
+                                + " does not respond within " + DurationText.exact(TIMEOUT));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -72,7 +72,7 @@ record VolumePlugin(String name, SocketAddress address, Duration timeout) implem
                 .path("Mountpoint")
                 .asText();
         if (!path.startsWith("/") || path.indexOf(0) >= 0) {
-            throw failure(VolumeFailure.Kind.UNSUPPORTED, what, "its answer has no absolute path");
+            throw failure(VolumeFailure.Kind.UNSUPPORTED, what, "its response has no absolute path");
         }
         return Path.of(path);
     }
@@ -97,7 +97,7 @@ record VolumePlugin(String name, SocketAddress address, Duration timeout) implem
                 + "Content-Length: " + body.getBytes(UTF_8).length + "\r\n\r\n" + body;
         var answer = ANSWER.matcher(exchange(what, request.getBytes(UTF_8)));
         if (!answer.matches()) {
-            throw failure(VolumeFailure.Kind.IO, what, "it closed the connection without an answer");
+            throw failure(VolumeFailure.Kind.IO, what, "it closed the connection without a response");
         }
         JsonNode json;
         try {
@@ -118,7 +118,7 @@ record VolumePlugin(String name, SocketAddress address, Duration timeout) implem
                 ? SocketChannel.open(StandardProtocolFamily.UNIX)
                 : SocketChannel.open()) {
             return BlockingCalls.call("plugin-" + name, timeout, () -> exchange(channel, request), _ -> {})
-                    .orElseThrow(() -> new IOException("it does not answer within " + DurationText.exact(timeout)));
+                    .orElseThrow(() -> new IOException("it does not respond within " + DurationText.exact(timeout)));
         } catch (IOException e) {
             throw failure(VolumeFailure.Kind.IO, what, String.valueOf(e.getMessage()));
         } catch (UncheckedIOException | UnresolvedAddressException e) {

@@ -25,7 +25,7 @@ public record VolumeRequest(
     void requireMatch(Volume found) {
         String difference;
         if (!driver.isEmpty() && !driver.equals(found.driver())) {
-            difference = "the driver " + found.driver() + ", but the request names " + driver;
+            difference = "the driver " + found.driver() + ", but the request specifies " + driver;
         } else if (options.isEmpty() || options.equals(found.options())) {
             return;
         } else if (found.ofPlugin()) {

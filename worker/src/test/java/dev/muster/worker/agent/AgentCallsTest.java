@@ -116,7 +116,7 @@ class AgentCallsTest {
     @Test
     void refusesACallOfALaterVersion() throws Exception {
         assertThatThrownBy(call("Build", REMOVE, Empty.parser())::next)
-                .hasMessage("this node runs an earlier version, which has no call Build");
+                .hasMessage("this node runs an earlier version, which does not support the call Build");
     }
 
     @Test

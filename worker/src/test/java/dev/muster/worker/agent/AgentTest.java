@@ -181,7 +181,7 @@ class AgentTest {
                 .build());
         awaitState(manager, 1, TASK_RUNNING);
         assertThat(manager.acknowledged).isEmpty();
-        await("reported", () -> problems(manager).equals(List.of("assignments are not in force yet: nft is away")));
+        await("reported", () -> problems(manager).equals(List.of("assignments are not applied yet: nft is away")));
         node.lab.network.refuse(Optional.empty());
         await("cleared", () -> problems(manager).isEmpty());
 
@@ -306,7 +306,7 @@ class AgentTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"LISTENING_AWAITED,''", "LISTENING_OPEN,the log server does not answer"})
+    @CsvSource({"LISTENING_AWAITED,''", "LISTENING_OPEN,the log server does not respond"})
     void aRestartedAgentReportsWhatChangedWhileItsTaskKeptRunning(Listening listening, String warning)
             throws Exception {
         var manager = node.manager();

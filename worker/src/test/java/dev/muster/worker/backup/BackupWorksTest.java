@@ -128,7 +128,7 @@ class BackupWorksTest {
         // For this host, the process of another one is as absent as a dead one.
         process.destroyForcibly().waitFor();
 
-        assertThatThrownBy(() -> lab.restic().prune()).hasMessageContaining("stays locked");
+        assertThatThrownBy(() -> lab.restic().prune()).hasMessageContaining("still locked");
     }
 
     @Test
@@ -167,7 +167,7 @@ class BackupWorksTest {
                 .hasMessage("the command of muster.backup.before ended with exit code 2: no such table");
         lab.commandOutput = List.of();
         lab.commandLimit = Duration.ofMillis(1);
-        assertThatThrownBy(() -> lab.backup(volume("db"))).hasMessageContaining("did not end within");
+        assertThatThrownBy(() -> lab.backup(volume("db"))).hasMessageContaining("did not finish within");
         assertThat(lab.steps).noneMatch(step -> step.startsWith("clone"));
     }
 
@@ -208,7 +208,7 @@ class BackupWorksTest {
                     .until(() -> Stream.of(
                                     lab.directory.resolve("locks").toFile().list())
                             .anyMatch(name -> name.length() == 64));
-            assertThatThrownBy(() -> lab.restic().prune()).hasMessageContaining("stays locked");
+            assertThatThrownBy(() -> lab.restic().prune()).hasMessageContaining("still locked");
         } finally {
             process.destroyForcibly().waitFor();
         }
@@ -245,7 +245,7 @@ class BackupWorksTest {
             lab.repository = login.setAddress("rest:" + url + "new")
                     .putVariables("RESTIC_REST_PASSWORD", "other")
                     .build();
-            assertThatThrownBy(() -> lab.restic().find()).hasMessageContaining("refuses the credentials");
+            assertThatThrownBy(() -> lab.restic().find()).hasMessageContaining("rejects the credentials");
             lab.repository =
                     login.putVariables("RESTIC_REST_PASSWORD", password).build();
             assertThat(lab.restic().find()).isEqualTo(Restic.Found.NOTHING);

@@ -61,7 +61,7 @@ class FullDiskTest {
         lab.backup(volume("db"));
         assertThatThrownBy(() -> lab.fetch(volume("db"), Optional.empty()))
                 .hasMessageMatching(
-                        "the disk of this node is too full: the restore needs \\d+ kB more, with a reserve");
+                        "the disk of this node is too full: the restore needs \\d+ kB more, including a reserve");
         assertThat(small).isEmptyDirectory();
     }
 }

@@ -54,7 +54,7 @@ class BuildContextTest {
         assertThat(context.text("out/outside")).isEmpty();
         assertThatThrownBy(() -> context.dockerfile("../../outside")).hasMessageContaining("has no file");
         assertThatThrownBy(() -> unpack(0, out, file("out/outside"))).hasMessageContaining("cannot be unpacked");
-        assertThatThrownBy(() -> unpack(0, file("../../outside"))).hasMessageContaining("leads out");
+        assertThatThrownBy(() -> unpack(0, file("../../outside"))).hasMessageContaining("points outside");
         assertThat(directory.resolve("outside")).hasContent("secret");
     }
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class StepFailureTest {
     private static StepFailure failure(String step, String line) {
         var error =
-                "buildah ended with code 7: building at STEP \"" + step + "\": while running runtime: exit status 7";
+                "buildah exited with code 7: building at STEP \"" + step + "\": while running runtime: exit status 7";
         return StepFailure.of(error, "FROM x\n" + line + "\n").orElseThrow();
     }
 

@@ -120,7 +120,7 @@ class TreesTest {
         for (var name : new String[] {"../host/new", "/../host/new", "data/../../host/new"}) {
             assertThatThrownBy(() -> write("/data", entry(name, FileType.FILE, "", 1)))
                     .as(name)
-                    .hasMessageContaining("leads out");
+                    .hasMessageContaining("points outside");
         }
         // A link first, and then a file by way of it.
         assertThatThrownBy(() -> write(
@@ -129,7 +129,7 @@ class TreesTest {
                         entry("l/new", FileType.FILE, "", 1)))
                 .isInstanceOf(IOException.class);
         assertThatThrownBy(() -> write("/data", entry("h", FileType.HARD_LINK, "../../host/secret", 0)))
-                .hasMessageContaining("which is not there");
+                .hasMessageContaining("which does not exist");
         assertThat(host.resolve("new")).doesNotExist();
     }
 

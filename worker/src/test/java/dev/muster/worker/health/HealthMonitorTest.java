@@ -128,8 +128,8 @@ class HealthMonitorTest {
     @Test
     void anImageWithoutAShellIsToldFromAFailingCheck() {
         assertThat(afterAShell("`/bin/sh` is not in the image").inShort())
-                .isEqualTo("`/bin/sh` is not in the image, and the health check needs it, unless a stack file gives it"
-                        + " as test: [\"CMD\", …]");
+                .isEqualTo("`/bin/sh` is not in the image, and the health check needs it, unless a stack file defines"
+                        + " the check as test: [\"CMD\", …]");
     }
 
     @Test

@@ -62,7 +62,7 @@ class HealthStateTest {
         assertThat(HealthCheck.of(test("CMD", "true"))
                         .map(check -> List.of(check.interval(), check.timeout(), check.startPeriod())))
                 .contains(List.of(Duration.ofSeconds(30), Duration.ofSeconds(30), Duration.ZERO));
-        assertThatThrownBy(() -> HealthCheck.of(test("CMD"))).hasMessageContaining("names no command");
+        assertThatThrownBy(() -> HealthCheck.of(test("CMD"))).hasMessageContaining("has no command");
         assertThat(HealthCheck.of(test("curl", "-f", "x")))
                 .as("as Docker has it")
                 .isEmpty();

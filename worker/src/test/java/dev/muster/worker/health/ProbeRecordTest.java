@@ -18,6 +18,6 @@ class ProbeRecordTest {
                 .hasSize(201)
                 .startsWith("…x")
                 .endsWith("refused");
-        assertThat(inShort(3, "\n")).isEqualTo("its health check ended with code 3 and no output");
+        assertThat(inShort(3, "\n")).isEqualTo("its health check exited with code 3 and no output");
     }
 }

@@ -202,7 +202,7 @@ class CosignRealTest {
             }
 
             assertThat(signerAt(other, source)).isEqualTo(key.getId());
-            assertThatThrownBy(() -> signerAt(other, unsigned)).hasMessageContaining("that of another digest");
+            assertThatThrownBy(() -> signerAt(other, unsigned)).hasMessageContaining("is for another digest");
         }
     }
 

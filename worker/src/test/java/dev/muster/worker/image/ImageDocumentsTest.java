@@ -86,7 +86,7 @@ class ImageDocumentsTest {
     void refusesWhatIsNoContainerImage() {
         String digest = "sha256:" + "0".repeat(64);
         assertThatThrownBy(() -> ImageDocuments.manifest(bytes("{\"schemaVersion\":1}")))
-                .hasMessageContaining("old kind");
+                .hasMessageContaining("old format");
         assertThatThrownBy(() -> ImageDocuments.manifest(bytes("{\"schemaVersion\":2,\"config\":{\"digest\":\"" + digest
                         + "\",\"size\":1},\"layers\":[{\"mediaType\":\"application/wasm\",\"digest\":\"" + digest
                         + "\",\"size\":1}]}")))

@@ -132,7 +132,7 @@ class UserImagesRealTest {
 
             assertThatThrownBy(() -> hand.save(List.of(ref.toString())))
                     .as("it has a password")
-                    .hasMessageContaining("`muster pull` keeps them");
+                    .hasMessageContaining("`muster pull`, which keeps the layers");
             hand.pull(ref, "", open.auth(), PullProgress.ignored());
 
             Path archive = saved(ref.toString());
@@ -227,7 +227,7 @@ class UserImagesRealTest {
                         "",
                         "",
                         List.of()))
-                .hasMessage("this is no tar archive");
+                .hasMessage("this is not a tar archive");
         assertThat(temporary.resolve("uploads")).isEmptyDirectory();
     }
 

@@ -83,7 +83,7 @@ class HeldPathTest {
             assertThatThrownBy(() -> HeldPath.beneath(root, path))
                     .as(path)
                     .isInstanceOf(MountFailure.class)
-                    .hasMessageContaining("'" + path + "' leads out of " + root);
+                    .hasMessageContaining("'" + path + "' points outside " + root);
         }
     }
 

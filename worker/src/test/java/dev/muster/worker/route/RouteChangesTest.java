@@ -193,7 +193,7 @@ class RouteChangesTest {
         lab.assign();
         lab.await(() -> lab.status().containsHostProblems("b.test"));
         lab.reload();
-        assertThat(lab.status().getHostProblemsOrThrow("b.test")).contains("HAProxy refuses", "private key");
+        assertThat(lab.status().getHostProblemsOrThrow("b.test")).contains("HAProxy rejects", "private key");
         assertThat(lab.get("a.test/").outcome()).isEqualTo("task 2");
         var corrected = lab.certify("b.test");
         lab.reload();

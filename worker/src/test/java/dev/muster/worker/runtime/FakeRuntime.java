@@ -244,7 +244,7 @@ public final class FakeRuntime implements ContainerRuntime {
         Commands answer = locked(() -> {
             record("exec", "exec " + containerId);
             if (known(containerId).phase != Phase.RUNNING) {
-                throw new RuntimeFailure(Kind.NOT_FOUND, "container " + containerId + " does not run");
+                throw new RuntimeFailure(Kind.NOT_FOUND, "container " + containerId + " is not running");
             }
             return commands;
         });
@@ -256,7 +256,7 @@ public final class FakeRuntime implements ContainerRuntime {
         return locked(() -> {
             record("begin", "begin " + containerId);
             if (known(containerId).phase != Phase.RUNNING) {
-                throw new RuntimeFailure(Kind.NOT_FOUND, "container " + containerId + " does not run");
+                throw new RuntimeFailure(Kind.NOT_FOUND, "container " + containerId + " is not running");
             }
             if (!FakeProgram.exists(command.args().getFirst())) {
                 throw new RuntimeFailure(Kind.INVALID, "executable file not found in $PATH");

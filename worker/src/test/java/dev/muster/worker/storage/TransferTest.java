@@ -199,9 +199,9 @@ class TransferTest {
         var begin = TransferRequest.newBuilder().setOperationId("op1");
         await().atMost(DEADLINE).until(() -> ask("node2", "node1", begin).isEmpty());
 
-        assertThat(ask("node3", "node1", begin)).isEqualTo("it has no order to send to this node");
+        assertThat(ask("node3", "node1", begin)).isEqualTo("it has not been told to send to this node");
         assertThat(ask("node2", "node1", begin.clone().setOperationId("op2")))
-                .isEqualTo("it has no order to send to this node");
+                .isEqualTo("it has not been told to send to this node");
         assertThat(ask(
                         "node2",
                         "node1",

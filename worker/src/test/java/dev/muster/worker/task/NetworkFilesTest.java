@@ -39,6 +39,6 @@ class NetworkFilesTest {
         assertThat(NetworkFiles.withoutNetwork("box", List.of()).hosts())
                 .containsExactly("127.0.0.1 localhost", "127.0.1.1\tbox");
         assertThatThrownBy(() -> NetworkFiles.withoutNetwork("box", List.of("host-gateway h")))
-                .hasMessageContaining("does not reach its host");
+                .hasMessageContaining("cannot reach its host");
     }
 }

@@ -81,6 +81,6 @@ class NodeNetworksTest {
         await("rejected, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_REJECTED);
 
         assertThat(reports.last(id(1)).getErr())
-                .isEqualTo("extra host \"host-gateway gate\": a container without a network does not reach its host");
+                .isEqualTo("extra host \"host-gateway gate\": a container without a network cannot reach its host");
     }
 }

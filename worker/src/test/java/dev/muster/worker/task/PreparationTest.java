@@ -360,14 +360,14 @@ class PreparationTest {
     @CsvSource(delimiter = '|', textBlock = """
         env      | X={{.Service.Nmae}} | expanding env failed: template: in {{.Service.Nmae}}: map has no entry for key "Nmae"; there are ID, Labels, Name
         hostname | {{oops}}            | expanding hostname failed: template: in {{oops}}: function "oops" not defined
-        image    | a//b                | "a//b" is not a valid repository/tag: '' is no part of a repository's name: lower case, digits, . _ - between
+        image    | a//b                | "a//b" is not a valid repository/tag: '' is not valid in a repository name: use lowercase letters and digits, separated by . _ or -
         bind     | /no/such/path       | invalid bind mount source, source path not found: /no/such/path
         bind     | /var/lib/docker/volumes/none | invalid bind mount source, source path not found: /var/lib/docker/volumes/none (use /
         hostname | {{if ne .Task.ID "0123456789abcdefghijklmno"}}a b{{end}} | invalid hostname "a b": use letters, digits, '-' and '_', with single dots between the parts
         bind     | relative            | invalid bind mount source, must be an absolute path: relative
         volume   | a/b                 | create a/b: "a/b" includes invalid characters for a local volume name, only "[a-zA-Z0-9][a-zA-Z0-9_.-]" are allowed. If you intended to pass a host directory, use absolute path
         signal   | SIGFOO              | invalid signal: SIGFOO
-        health   | CMD                 | invalid health check: CMD names no command
+        health   | CMD                 | invalid health check: CMD has no command
         """)
     void saysWhyATaskIsRejected(String part, String value, String error) {
         var spec = container();

@@ -220,9 +220,9 @@ class TaskControllersTest {
 
     @Test
     void triesAgainWhatMayPassAndSaysWhatHindersIt() {
-        lab.images.fail(TaskLab.IMAGE, new ImageFailure(ImageFailure.Kind.UNREACHABLE, "registry does not answer"));
+        lab.images.fail(TaskLab.IMAGE, new ImageFailure(ImageFailure.Kind.UNREACHABLE, "registry does not respond"));
         controllers.assign(task(1, TASK_RUNNING, container().build()));
-        await("hindrance", () -> reports.last(id(1)).getErr().equals("registry does not answer"));
+        await("hindrance", () -> reports.last(id(1)).getErr().equals("registry does not respond"));
         assertThat(reports.last(id(1)).getState()).isEqualTo(TASK_PREPARING);
 
         lab.images.heal(TaskLab.IMAGE);
@@ -306,18 +306,18 @@ class TaskControllersTest {
     void aTaskWhoseNetworkIsLostEndsForThatReason() {
         controllers.assign(task(1, TASK_RUNNING, container().build()));
         awaitState(1, TASK_RUNNING);
-        lab.network.lose(id(1), "its network cannot be mended");
+        lab.network.lose(id(1), "its network cannot be repaired");
         awaitState(1, TASK_FAILED);
-        assertThat(reports.last(id(1)).getErr()).isEqualTo("its network cannot be mended");
+        assertThat(reports.last(id(1)).getErr()).isEqualTo("its network cannot be repaired");
         assertThat(lab.runtime.calls()).contains("kill " + CONTAINER_1 + " 15");
     }
 
     /** As when the daemon ended while the network was being made: the container gets a new network. */
     @Test
     void aNetworkThatIsLostBeforeThereIsAContainerEndsNone() {
-        lab.images.fail(TaskLab.IMAGE, new ImageFailure(ImageFailure.Kind.UNREACHABLE, "registry does not answer"));
+        lab.images.fail(TaskLab.IMAGE, new ImageFailure(ImageFailure.Kind.UNREACHABLE, "registry does not respond"));
         controllers.assign(task(1, TASK_RUNNING, container().build()));
-        await("hindrance", () -> reports.last(id(1)).getErr().equals("registry does not answer"));
+        await("hindrance", () -> reports.last(id(1)).getErr().equals("registry does not respond"));
         lab.network.lose(id(1), "its network is gone");
 
         lab.images.heal(TaskLab.IMAGE);

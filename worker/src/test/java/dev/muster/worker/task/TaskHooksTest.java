@@ -101,7 +101,7 @@ class TaskHooksTest {
                 .getTimeoutBuilder()
                 .setNanos(1);
         assign(TaskState.TASK_RUNNING);
-        assertThat(await(TaskState.TASK_FAILED).getErr()).startsWith("pre_start has failed: it did not end within");
+        assertThat(await(TaskState.TASK_FAILED).getErr()).startsWith("pre_start has failed: it did not finish within");
     }
 
     @Test

@@ -214,9 +214,9 @@ class TaskTmpfsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        out         | cannot use subpath out of volume data: 'out' leads out of
-        app/up      | cannot use subpath app/up of volume data: 'app/up' leads out of
-        ../../other | cannot use subpath ../../other of volume data: '../../other' leads out of
+        out         | cannot use subpath out of volume data: 'out' points outside
+        app/up      | cannot use subpath app/up of volume data: 'app/up' points outside
+        ../../other | cannot use subpath ../../other of volume data: '../../other' points outside
         missing     | there is no subpath missing of volume data
         """)
     void aPartIsNeverOutsideItsVolume(String subpath, String error) throws IOException {

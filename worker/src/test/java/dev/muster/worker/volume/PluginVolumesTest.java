@@ -183,6 +183,6 @@ class PluginVolumesTest {
         hung = true;
         var plugin = new VolumePlugin("disks", servers.getFirst().getAddress(), Duration.ofSeconds(1));
 
-        assertThatThrownBy(() -> plugin.mount("db", "a")).hasMessageEndingWith("it does not answer within 1 s");
+        assertThatThrownBy(() -> plugin.mount("db", "a")).hasMessageEndingWith("it does not respond within 1 s");
     }
 }

@@ -134,6 +134,6 @@ class OutputTemplateTest {
                         .render(row))
                 .isEqualTo("web a .");
         assertThatThrownBy(() -> OutputTemplate.parse("{{.Nam}}").render(row))
-                .hasMessageContaining("can't evaluate field Nam; there are Name");
+                .hasMessageContaining("can't evaluate field Nam; valid fields are Name");
     }
 }

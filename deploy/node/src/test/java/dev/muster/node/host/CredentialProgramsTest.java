@@ -57,6 +57,6 @@ class CredentialProgramsTest {
     void givesUpOnAHelperThatHangs() throws IOException {
         var helpers = helpers("exec sleep 600", Duration.ofMillis(100));
 
-        assertThatThrownBy(() -> helpers.get("test", "r.example")).hasMessageContaining("did not end within");
+        assertThatThrownBy(() -> helpers.get("test", "r.example")).hasMessageContaining("did not finish within");
     }
 }

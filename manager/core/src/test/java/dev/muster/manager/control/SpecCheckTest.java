@@ -98,10 +98,10 @@ class SpecCheckTest {
                         "EndpointSpec: a published port needs a target port",
                         s -> s.getEndpointBuilder().addPorts(port(0, 80))),
                 bad(
-                        "EndpointSpec: only a stand-alone container can take one port of a range",
+                        "EndpointSpec: only a stand-alone container can use one port from a range",
                         s -> s.getEndpointBuilder().addPorts(port(80, 80).setLastPublishedPort(90))),
                 bad(
-                        "EndpointSpec: a port in host mode is always local: leave prefer=local out",
+                        "EndpointSpec: a port in host mode is always local: remove prefer=local",
                         s -> s.getEndpointBuilder()
                                 .addPorts(port(80, 80).setPreferLocal(true).setPublishMode(PublishMode.PUBLISH_HOST))));
     }
@@ -112,8 +112,8 @@ class SpecCheckTest {
                         "ContainerSpec: image reference must be provided",
                         s -> s.getTaskBuilder().getContainerBuilder().setImage("")),
                 bad(
-                        "ContainerSpec: \"Nginx:alpine\" is not a valid repository/tag: 'Nginx' is no part of a"
-                                + " repository's name: lower case, digits, . _ - between",
+                        "ContainerSpec: \"Nginx:alpine\" is not a valid repository/tag: 'Nginx' is not valid in a"
+                                + " repository name: use lowercase letters and digits, separated by . _ or -",
                         s -> s.getTaskBuilder().getContainerBuilder().setImage("Nginx:alpine")),
                 bad(
                         "ContainerSpec: duplicate mount point: /data",
@@ -128,7 +128,7 @@ class SpecCheckTest {
                         "ContainerSpec: invalid IP address in add-host: \"host-gatway\"",
                         s -> s.getTaskBuilder().getContainerBuilder().addHosts("host-gatway db")),
                 bad(
-                        "ContainerSpec: extra host \"10.0.0.1\" must be an address and the names for it",
+                        "ContainerSpec: extra host \"10.0.0.1\" must be an IP address followed by its host names",
                         s -> s.getTaskBuilder().getContainerBuilder().addHosts("10.0.0.1")),
                 bad(
                         "mount /data: 'bind-recursive=readonly' requires 'readonly' as well",
@@ -211,7 +211,8 @@ class SpecCheckTest {
                         "log option compress 'yes' must be true or false",
                         s -> s.getTaskBuilder().getLogDriverBuilder().putOptions("compress", "yes")),
                 bad(
-                        "unknown log opt 'size' for json-file log driver: it has compress, env, env-regex, labels, labels-regex, max-buffer-size, max-file, max-size, mode, tag",
+                        "unknown log opt 'size' for json-file log driver: valid options are compress, env,"
+                                + " env-regex, labels, labels-regex, max-buffer-size, max-file, max-size, mode, tag",
                         s -> s.getTaskBuilder()
                                 .getLogDriverBuilder()
                                 .setName("json-file")

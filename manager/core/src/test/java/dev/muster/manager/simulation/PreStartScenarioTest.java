@@ -230,7 +230,7 @@ class PreStartScenarioTest {
         assertThat(message()).endsWith("its node was lost, so its result is unknown");
         assertThat(runs).hasSize(1);
         release("v2", Duration.ofMinutes(11), "endless");
-        assertThat(message()).endsWith("it did not end within 10m0s");
+        assertThat(message()).endsWith("it did not finish within 10m0s");
         assertThat(images()).containsExactly("v1");
     }
 

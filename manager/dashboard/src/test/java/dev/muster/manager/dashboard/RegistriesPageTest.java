@@ -90,7 +90,7 @@ class RegistriesPageTest {
                 .build());
         cluster.create("web", "r.example/app", "");
 
-        assertThatThrownBy(() -> trust("set", "keys", "text")).hasMessageContaining("no public key");
+        assertThatThrownBy(() -> trust("set", "keys", "text")).hasMessageContaining("not a public key");
         assertThat(trust("set", "keys", key)).contains("Images of r.example/* must be signed");
         assertThat(page(UserRole.OPERATOR, ""))
                 .contains("r.example/*", "/services/web", "a tag without a digest")

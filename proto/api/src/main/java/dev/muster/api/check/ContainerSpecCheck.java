@@ -68,7 +68,7 @@ public final class ContainerSpecCheck {
         var words = entry.strip().split("\\s+", -1);
         if (words.length < 2) {
             throw SpecFailure.invalid(
-                    "ContainerSpec: extra host \"" + entry + "\" must be an address and the names for it");
+                    "ContainerSpec: extra host \"" + entry + "\" must be an IP address followed by its host names");
         }
         if (!words[0].equals(HOST_GATEWAY) && !isAddress(words[0])) {
             throw SpecFailure.invalid("ContainerSpec: invalid IP address in add-host: \"" + words[0] + "\"");

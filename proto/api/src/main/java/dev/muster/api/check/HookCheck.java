@@ -33,7 +33,7 @@ final class HookCheck {
     private static Optional<String> problem(ContainerSpec container, String name, Hook step) {
         boolean inTask = !name.equals(Hooks.PRE_START);
         if (inTask && (step.getPerReplica() || !step.getImage().isEmpty())) {
-            return Optional.of("it runs in the container of each task: leave out image and per_replica");
+            return Optional.of("it runs in the container of each task: remove image and per_replica");
         }
         if (inTask && step.getPrivileged() && !container.getPrivileged()) {
             return Optional.of("it cannot be privileged unless its container is: use user: root, or pre_start");
@@ -44,7 +44,7 @@ final class HookCheck {
             return Optional.of("it needs a command");
         }
         if (!step.getImage().isEmpty() && ImageReference.find(step.getImage()).isEmpty()) {
-            return Optional.of("\"" + step.getImage() + "\" is not the name of an image");
+            return Optional.of("\"" + step.getImage() + "\" is not a valid image name");
         }
         long seconds = step.getTimeout().getSeconds();
         if (step.hasTimeout() && (seconds < 1 || seconds > MAX_TIMEOUT.toSeconds())) {

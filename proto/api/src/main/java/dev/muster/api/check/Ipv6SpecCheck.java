@@ -31,7 +31,7 @@ final class Ipv6SpecCheck {
         named(spec).ifPresent(config -> {
             var subnet = subnetOf(config);
             if (subnet.size().bitLength() <= 2) {
-                throw invalid("subnet " + subnet + " has no room for containers");
+                throw invalid("subnet " + subnet + " has no addresses for containers");
             }
             if (!config.getRange().isEmpty()
                     && Ipv6Subnet.parse(config.getRange())
@@ -63,7 +63,7 @@ final class Ipv6SpecCheck {
         }
         if (spec.getIngress()) {
             throw SpecFailure.invalid(
-                    "the ingress network takes no --ipv6: published ports answer over IPv6 without it");
+                    "the ingress network does not accept --ipv6: published ports work over IPv6 without it");
         }
         var mtu = spec.getDriver().getOptionsOrDefault(NetworkFeatures.MTU, "");
         if (!mtu.isEmpty() && Integer.parseInt(mtu) < DualStack.SMALLEST_MTU) {
@@ -94,7 +94,8 @@ final class Ipv6SpecCheck {
     private static void derived(NetworkSpec spec, IpamConfig config, Ipv6Subnet subnet) {
         if (!config.getRange().isEmpty() || config.getAuxiliaryCount() > 0) {
             throw invalid(
-                    "IPv6 addresses follow from the IPv4 addresses: give ranges and auxiliary addresses for the IPv4 subnet");
+                    "IPv6 addresses are derived from the IPv4 addresses: specify ranges and auxiliary addresses for"
+                            + " the IPv4 subnet");
         }
         new DualStack(DualStack.subnets(spec.getIpam().getConfigsList()), subnet)
                 .shortage()
@@ -104,8 +105,8 @@ final class Ipv6SpecCheck {
         var gateway = subnet.first().add(BigInteger.valueOf(gatewayPosition(spec)));
         if (!config.getGateway().isEmpty()
                 && !Ipv6Subnet.address(config.getGateway()).equals(Optional.of(gateway))) {
-            throw invalid("the IPv6 gateway follows from the IPv4 gateway: it is " + Ipv6Subnet.text(gateway) + ", not "
-                    + config.getGateway());
+            throw invalid("the IPv6 gateway is derived from the IPv4 gateway: it is " + Ipv6Subnet.text(gateway)
+                    + ", not " + config.getGateway());
         }
     }
 

@@ -60,13 +60,14 @@ public final class LocalNetworkCheck {
         }
         NetworkSpecCheck.annotations(spec);
         if (spec.getIngress() || (NetworkDriver.OVERLAY.drives(spec) && !spec.getConfigOnly())) {
-            throw SpecFailure.invalid("overlay networks, and the ingress network, are of swarm scope");
+            throw SpecFailure.invalid("overlay networks and the ingress network must have swarm scope");
         }
         if (spec.getConfigFrom().isEmpty()) {
             configuration(spec);
         } else if (isConfigured(spec) || spec.getConfigOnly()) {
             throw SpecFailure.invalid(
-                    "a network with --config-from takes its subnets and its options from there: leave them out");
+                    "a network with --config-from gets its subnets and options from that configuration: do"
+                            + " not specify them");
         }
     }
 
@@ -100,8 +101,8 @@ public final class LocalNetworkCheck {
     private static void usable(IpamConfig config) {
         Subnet.parse(config.getSubnet()).ifPresent(subnet -> {
             if (SPECIAL.stream().anyMatch(subnet::overlaps)) {
-                throw SpecFailure.invalid(
-                        "ipam configuration: subnet " + subnet + " is reserved for loopback, multicast or the like");
+                throw SpecFailure.invalid("ipam configuration: subnet " + subnet
+                        + " is reserved for loopback, multicast or another special use");
             }
             if (Subnet.address(config.getGateway())
                     .filter(gateway -> gateway == subnet.first() || gateway == subnet.last())

@@ -48,7 +48,8 @@ public final class NetworkSpecCheck {
             throw SpecFailure.invalid("--config-only and --config-from are for bridge and macvlan networks");
         }
         if (!NetworkDriver.scope(spec).equals(NetworkDriver.SWARM)) {
-            throw SpecFailure.invalid("invalid scope \"" + spec.getScope() + "\": overlay networks are of swarm scope");
+            throw SpecFailure.invalid(
+                    "invalid scope \"" + spec.getScope() + "\": overlay networks must have swarm scope");
         }
         if (spec.getIngress() && spec.getAttachable()) {
             throw SpecFailure.invalid("ingress network cannot be attachable");
@@ -77,7 +78,7 @@ public final class NetworkSpecCheck {
                         spec.getIpam().getDriver().getOptionsMap().keySet().stream())
                 .sorted()
                 .map(option -> "network " + spec.getAnnotations().getName() + ": the option \"" + option
-                        + "\" is stored, and has no effect")
+                        + "\" is stored, but has no effect")
                 .toList();
     }
 
@@ -99,9 +100,9 @@ public final class NetworkSpecCheck {
                     "a macvlan network for services needs --scope swarm, without --ingress and --config-only");
         }
         if (LocalNetworkCheck.isConfigured(spec)) {
-            throw SpecFailure.invalid(
-                    "a macvlan network for services takes its subnet and its options from each node:"
-                            + " create a network with --config-only and a range of its own there, and name it with --config-from");
+            throw SpecFailure.invalid("a macvlan network for services takes its subnet and its options from each node:"
+                    + " create a network with --config-only and a separate range on each node, and refer to"
+                    + " it with --config-from");
         }
     }
 
@@ -125,7 +126,7 @@ public final class NetworkSpecCheck {
 
     static SpecFailure unknownDriver(NetworkSpec spec) {
         return SpecFailure.notYet(
-                "network driver \"" + NetworkDriver.word(spec) + "\" (there are overlay, bridge and macvlan)");
+                "network driver \"" + NetworkDriver.word(spec) + "\" (valid drivers are overlay, bridge and macvlan)");
     }
 
     static void mtu(NetworkSpec spec) {
@@ -141,7 +142,7 @@ public final class NetworkSpecCheck {
     static void ipam(Ipam ipam, int maxPrefix) {
         var driver = ipam.getDriver();
         if (!driver.getName().isEmpty() && !driver.getName().equals("default")) {
-            throw SpecFailure.notYet("address management driver \"" + driver.getName() + "\"");
+            throw SpecFailure.notYet("IPAM driver \"" + driver.getName() + "\"");
         }
         if (ipam.getConfigsCount() > MAX_SUBNETS) {
             throw SpecFailure.invalid("ipam configuration: a network has at most " + MAX_SUBNETS + " subnets");

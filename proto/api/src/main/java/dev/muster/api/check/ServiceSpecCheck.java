@@ -110,7 +110,7 @@ public final class ServiceSpecCheck {
         var networks = new HashSet<String>();
         for (var network : task.getNetworksList()) {
             if (network.getTarget().isEmpty()) {
-                throw SpecFailure.invalid("a network attachment names no network");
+                throw SpecFailure.invalid("a network attachment must specify a network");
             }
             AttachmentCheck.except(network, Set.of(), "is for stand-alone containers, not for services")
                     .or(() -> AttachmentCheck.problem(network))
@@ -144,7 +144,7 @@ public final class ServiceSpecCheck {
         for (var generic : resources.getReservations().getGenericList()) {
             if (generic.getNamed().isEmpty() ? generic.getDiscrete() <= 0 : !named.add(generic)) {
                 throw SpecFailure.invalid("invalid generic resource '" + generic.getKind()
-                        + "': a service asks for a number of them, greater than zero, or once for each name");
+                        + "': request a number greater than zero, or each name only once");
             }
         }
     }
@@ -241,13 +241,13 @@ public final class ServiceSpecCheck {
             throw SpecFailure.invalid("EndpointSpec: ports are numbers from 1 to " + MAX_PORT);
         }
         if (port.getLastPublishedPort() != 0) {
-            throw SpecFailure.invalid("EndpointSpec: only a stand-alone container can take one port of a range");
+            throw SpecFailure.invalid("EndpointSpec: only a stand-alone container can use one port from a range");
         }
         PortAddresses.problem(port.getHostIp()).ifPresent(problem -> {
             throw SpecFailure.invalid("EndpointSpec: " + problem);
         });
         if (port.getPreferLocal() && port.getPublishMode() == PublishMode.PUBLISH_HOST) {
-            throw SpecFailure.invalid("EndpointSpec: a port in host mode is always local: leave prefer=local out");
+            throw SpecFailure.invalid("EndpointSpec: a port in host mode is always local: remove prefer=local");
         }
     }
 
@@ -267,7 +267,7 @@ public final class ServiceSpecCheck {
             }
             if (dependency.getCondition() == Dependency.Condition.UNRECOGNIZED) {
                 throw SpecFailure.invalid(
-                        "the service waits for " + name + " in a way that this manager does not know");
+                        "the service waits for " + name + " with a condition that this manager does not support");
             }
         }
     }
@@ -282,17 +282,18 @@ public final class ServiceSpecCheck {
         var used = PredefinedNetwork.of(spec);
         for (var port : spec.getEndpoint().getPortsList()) {
             if (used.contains(PredefinedNetwork.NONE)) {
-                throw SpecFailure.invalid("a service in network none cannot publish ports");
+                throw SpecFailure.invalid("a service in the none network cannot publish ports");
             }
             if (used.contains(PredefinedNetwork.HOST) && !port.getHostIp().isEmpty()) {
-                throw SpecFailure.invalid("a service in network host chooses its own addresses: leave "
-                        + port.getHostIp() + " out of its port");
+                throw SpecFailure.invalid("a service in the host network chooses its own addresses: remove "
+                        + port.getHostIp() + " from its port");
             }
             if (used.contains(PredefinedNetwork.HOST)
                     && (port.getPublishMode() != PublishMode.PUBLISH_HOST
                             || (port.getPublishedPort() != 0 && port.getPublishedPort() != port.getTargetPort()))) {
-                throw SpecFailure.invalid("a service in network host listens on port " + port.getTargetPort()
-                        + " of its host by itself: use mode=host with the same number, or leave the port out");
+                throw SpecFailure.invalid(
+                        "a service in the host network listens directly on port " + port.getTargetPort()
+                                + " of its host: use mode=host with the same number, or remove the port");
             }
         }
     }

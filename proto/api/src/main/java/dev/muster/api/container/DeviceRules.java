@@ -76,6 +76,6 @@ public final class DeviceRules {
         return PERMISSIONS.matcher(device.getPermissions()).matches()
                 ? Optional.empty()
                 : Optional.of("invalid permissions of device " + device.getSource() + ": \"" + device.getPermissions()
-                        + "\" (expected some of r, w and m)");
+                        + "\" (expected a combination of r, w and m)");
     }
 }

@@ -19,7 +19,7 @@ public final class DockerDirectory {
 
     /** The warning for a bind mount's source, with the default directory of nodes; empty for other sources. */
     public static Optional<String> warning(String source) {
-        String finding = link(source).isPresent() ? " is a path of Docker: " : " has nothing of Muster: ";
+        String finding = link(source).isPresent() ? " is one of Docker's paths: " : " is not used by Muster: ";
         return advice(source, "/var/lib/muster").map(advice -> source + finding + advice);
     }
 

@@ -63,7 +63,7 @@ public final class FileRules {
     public static int mode(FileTarget file, String what) {
         if ((file.getMode() & ~PERMISSIONS) != 0) {
             throw new IllegalArgumentException(
-                    "mode " + Integer.toOctalString(file.getMode()) + " of " + what + " is not a file's mode");
+                    "mode " + Integer.toOctalString(file.getMode()) + " of " + what + " is not a valid file mode");
         }
         return file.getMode();
     }

@@ -33,7 +33,7 @@ public final class HealthTests {
 
     private static List<String> words(List<String> rest, String form) {
         if (rest.isEmpty()) {
-            throw new IllegalArgumentException("invalid health check: " + form + " names no command");
+            throw new IllegalArgumentException("invalid health check: " + form + " has no command");
         }
         return rest;
     }

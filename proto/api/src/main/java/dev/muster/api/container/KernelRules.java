@@ -98,7 +98,7 @@ public final class KernelRules {
         var name = upper.startsWith("CAP_") ? upper.substring("CAP_".length()) : upper;
         if (!name.equals(ALL) && !CAPABILITIES.contains(name)) {
             throw new IllegalArgumentException(
-                    "unknown capability '" + written + "': use a name of capabilities(7) such as NET_ADMIN, or ALL");
+                    "unknown capability '" + written + "': use a name from capabilities(7) such as NET_ADMIN, or ALL");
         }
         return name;
     }
@@ -113,12 +113,12 @@ public final class KernelRules {
         long soft = ulimit.getSoft();
         long hard = hard(ulimit);
         if (!ULIMITS.contains(name)) {
-            return Optional.of("invalid ulimit type: " + ulimit.getName() + "; known are "
+            return Optional.of("invalid ulimit type: " + ulimit.getName() + "; valid types are "
                     + String.join(", ", new TreeSet<>(ULIMITS)));
         }
         if (soft < -1 || hard < -1) {
             return Optional.of(
-                    "ulimit " + name + ": " + Math.min(soft, hard) + " is neither -1 (unlimited) nor a limit");
+                    "ulimit " + name + ": " + Math.min(soft, hard) + " is not -1 (unlimited) or a valid limit");
         }
         boolean fits = hard == -1 || (soft != -1 && soft <= hard);
         return fits
@@ -145,10 +145,10 @@ public final class KernelRules {
                 return Optional.of("sysctl '" + written + "' is not allowed: use hostname instead");
             }
             if (!ownedByContainer(name)) {
-                return Optional.of(
-                        "sysctl '" + written + "' is not allowed: it belongs to the host, not to the container; allowed"
-                                + " are net.*, fs.mqueue.*, " + DOMAIN_NAME + ", "
-                                + String.join(", ", new TreeSet<>(IPC_SYSCTLS)));
+                return Optional.of("sysctl '" + written
+                        + "' is not allowed: it belongs to the host, not to the container; you can set net.*,"
+                        + " fs.mqueue.*, "
+                        + DOMAIN_NAME + ", " + String.join(", ", new TreeSet<>(IPC_SYSCTLS)));
             }
         }
         return Optional.empty();

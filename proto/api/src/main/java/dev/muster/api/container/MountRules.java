@@ -66,8 +66,8 @@ public final class MountRules {
         }
         for (var option : new TreeSet<>(driverOptions.keySet())) {
             if (!VOLUME_OPTIONS.contains(option)) {
-                return Optional.of(
-                        "create " + name + ": invalid option: \"" + option + "\" (known are type, o, device and size)");
+                return Optional.of("create " + name + ": invalid option: \"" + option
+                        + "\" (valid options are type, o, device and size)");
             }
         }
         if (driverOptions.containsKey("size")) {
@@ -77,7 +77,7 @@ public final class MountRules {
             return sizeBytes(driverOptions).isPresent()
                     ? Optional.empty()
                     : Optional.of("create " + name + ": invalid size \"" + driverOptions.get("size")
-                            + "\": write at least 1m, such as 500m or 10g");
+                            + "\": use at least 1m, such as 500m or 10g");
         }
         // As in Docker: if any option is given, both type and device are required.
         for (var needed : List.of("device", "type")) {
@@ -147,7 +147,7 @@ public final class MountRules {
                         name, options.getDriver().getName(), options.getDriver().getOptionsMap());
         return problem.or(() -> inside(options.getSubpath())
                 ? Optional.empty()
-                : Optional.of("subpath " + options.getSubpath() + " leads out of volume " + name));
+                : Optional.of("subpath " + options.getSubpath() + " points outside volume " + name));
     }
 
     private static boolean inside(String subpath) {
@@ -163,10 +163,9 @@ public final class MountRules {
         return tmpfs.getOptionsList().stream()
                 .filter(option -> !known(option))
                 .findFirst()
-                .map(option -> "invalid option of tmpfs " + target + ": \"" + option + "\"; known are "
+                .map(option -> "invalid option of tmpfs " + target + ": \"" + option + "\"; valid options are "
                         + String.join(", ", new TreeSet<>(TMPFS_VALUES.keySet()))
-                        + " with their values, and words such as"
-                        + " exec, noexec, suid, ro");
+                        + " with their values, and flags such as exec, noexec, suid, ro");
     }
 
     private static boolean known(String option) {

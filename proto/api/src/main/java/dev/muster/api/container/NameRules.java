@@ -56,7 +56,8 @@ public final class NameRules {
         var domains = dns.getSearchList().stream().flatMap(NameRules::words).filter(domain -> !domain.equals("."));
         var options = dns.getOptionsList().stream()
                 .filter(option -> !option.matches("[\\w: \\t-]*"))
-                .map(option -> "invalid DNS option " + quoted(option) + ": expected a word such as rotate or ndots:2");
+                .map(option ->
+                        "invalid DNS option " + quoted(option) + ": expected an option such as rotate or ndots:2");
         return Stream.concat(each("DNS search domain", domains).stream(), options)
                 .toList();
     }

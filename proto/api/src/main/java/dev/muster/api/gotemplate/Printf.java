@@ -27,13 +27,13 @@ final class Printf {
             if (verb.group(4).equals("%")) {
                 out.append('%');
             } else if (next == values.size()) {
-                throw new TemplateFailure("printf has fewer values than its format names");
+                throw new TemplateFailure("printf has too few values for its format");
             } else {
                 append(out, verb, values.get(next++));
             }
         }
         if (next < values.size()) {
-            throw new TemplateFailure("printf has more values than its format names");
+            throw new TemplateFailure("printf has too many values for its format");
         }
         return out.append(format, at, format.length()).toString();
     }
@@ -54,7 +54,7 @@ final class Printf {
             case "f" -> decimals(value, precision);
             default ->
                 throw new TemplateFailure(
-                        "printf knows %s, %v, %d, %q, %t, %x, %f and %%, not \"" + verb.group() + "\"");
+                        "printf supports %s, %v, %d, %q, %t, %x, %f and %%, not \"" + verb.group() + "\"");
         };
         int width = verb.group(2).isEmpty() ? 0 : Integer.parseInt(verb.group(2));
         boolean left = verb.group(1).contains("-");

@@ -102,7 +102,7 @@ final class Rendering {
     private void work(long amount) {
         work += amount;
         if (work / WORK > most) {
-            throw new TemplateFailure("the template copies or repeats too much");
+            throw new TemplateFailure("the template copies too much data or loops too often");
         }
     }
 
@@ -225,7 +225,7 @@ final class Rendering {
         return switch (of) {
             case Fields fields ->
                 fields.field(name, arguments)
-                        .orElseThrow(() -> new TemplateFailure("can't evaluate field " + name + "; there are "
+                        .orElseThrow(() -> new TemplateFailure("can't evaluate field " + name + "; valid fields are "
                                 + String.join(", ", fields.fieldNames())));
             case Map<?, ?> map
             when arguments.isEmpty() -> {

@@ -332,7 +332,8 @@ final class TemplateParser {
                 if (function == null) {
                     Set<String> names = new TreeSet<>(GoFunctions.ALL.keySet());
                     names.addAll(functions.keySet());
-                    throw wrong("function \"" + word + "\" not defined; there are " + String.join(", ", names));
+                    throw wrong(
+                            "function \"" + word + "\" not defined; valid functions are " + String.join(", ", names));
                 }
                 yield new Operand.Function(word, function);
             }

@@ -69,7 +69,8 @@ public final class LogPattern {
             repetitions *= Math.max(1, Long.parseLong(each.group(1)));
         }
         if (repetitions > MAX_REPETITIONS) {
-            return Optional.of("the pattern repeats too much: its counts multiply to more than " + MAX_REPETITIONS);
+            return Optional.of(
+                    "the pattern has too many repetitions: their counts multiply to more than " + MAX_REPETITIONS);
         }
         return error(expression)
                 .map(error -> error + " at character " + (longestBegin(expression) + 1) + " of the pattern");

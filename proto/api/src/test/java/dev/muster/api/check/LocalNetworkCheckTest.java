@@ -23,15 +23,15 @@ final class LocalNetworkCheckTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         annotations {name: 'a/b'} | invalid network name
         annotations {name: 'host'} | already exists
-        ingress: true | of swarm scope
-        driver {name: 'ipvlan'} | there are overlay, bridge and macvlan
+        ingress: true | must have swarm scope
+        driver {name: 'ipvlan'} | valid drivers are overlay, bridge and macvlan
         driver {name: 'macvlan'} | --opt parent=eth0
         driver {name: 'macvlan' options {key: 'parent' value: 'eth0'}} | --subnet
         driver {options {key: 'com.docker.network.bridge.name' value: 'a" drop'}} | the name of an interface
         driver {options {key: 'com.docker.network.bridge.enable_icc' value: 'no'}} | true or false
         driver {options {key: 'com.docker.network.bridge.host_binding_ipv4' value: '1'}} | an IPv4 address
         driver {options {key: 'com.docker.network.bridge.gateway_mode_ipv4' value: 'routed'}} | not supported
-        config_from: 'wire' ipv6: true | leave them out
+        config_from: 'wire' ipv6: true | do not specify them
         ipam {configs {subnet: '10.0.0.0/31'}} | from /8 to /30
         ipam {configs {subnet: '127.0.0.0/24'}} | is reserved
         ipam {configs {subnet: '10.0.0.0/24' gateway: '10.0.0.255'}} | cannot be its gateway
@@ -49,7 +49,7 @@ final class LocalNetworkCheckTest {
                 "driver {options {key: 'parent' value: 'eth0'} options {key: 'com.docker.network.driver.mtu' value: '1400'}}");
         LocalNetworkCheck.check(spec);
         assertThat(LocalNetworkCheck.warnings(spec))
-                .containsExactly("network app: the option \"parent\" is stored, and has no effect");
+                .containsExactly("network app: the option \"parent\" is stored, but has no effect");
     }
 
     @ParameterizedTest

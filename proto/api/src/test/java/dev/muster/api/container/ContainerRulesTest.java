@@ -90,7 +90,7 @@ class ContainerRulesTest {
                                 .setVolume(VolumeOptions.newBuilder()
                                         .setDriver(Driver.newBuilder().putOptions("speed", "1g"))))),
                 bad(
-                        "subpath ../other leads out of volume vol",
+                        "subpath ../other points outside volume vol",
                         c -> c.addMounts(mount(Mount.Type.VOLUME, "vol")
                                 .setVolume(VolumeOptions.newBuilder().setSubpath("../other")))),
                 bad("invalid option of tmpfs /data: \"sise=1m\"", c -> c.addMounts(tmpfs("sise=1m"))),
@@ -100,13 +100,13 @@ class ContainerRulesTest {
                         c -> c.addMounts(mount(Mount.Type.VOLUME, "one"))
                                 .addMounts(mount(Mount.Type.VOLUME, "two").setTarget("/data/"))),
                 bad(
-                        "CMD names no command",
+                        "CMD has no command",
                         c -> c.setHealthcheck(HealthConfig.newBuilder().addTest("CMD"))),
                 bad(
                         "uid \"www-data\" of secret key must be a number",
                         c -> c.addSecrets(secret(file("key").setUid("www-data")))),
                 bad(
-                        "mode 100000 of secret key is not a file's mode",
+                        "mode 100000 of secret key is not a valid file mode",
                         c -> c.addSecrets(secret(file("key").setMode(0100000)))),
                 bad(
                         "both have the target /run/secrets/key",

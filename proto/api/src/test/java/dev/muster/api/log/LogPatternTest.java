@@ -61,7 +61,7 @@ class LogPatternTest {
         assertThat(LogPattern.problem("((a{1000}){1000}){1000}"))
                 .get()
                 .asString()
-                .contains("repeats too much");
+                .contains("too many repetitions");
         assertThat(LogPattern.problem("a".repeat(1001))).get().asString().contains("more than 1000 characters");
         assertThat(LogPattern.problem("[0-9a-f]{64} [0-9]{4}-[0-9]{2}")).isEmpty();
     }

@@ -100,7 +100,7 @@ class ExpansionTest {
                 "{{}} ! template: in {{}}: a value is missing",
                 "{{1e999999999}} ! template: in {{1e999999999}}: the number 1e999999999 is out of range",
                 "{{(print 1}} ! template: in {{(print 1}}: a ) is missing",
-                "{{printf \"%z\" 1}} ! template: in {{printf \"%z\" 1}}: printf knows %s, %v, %d, %q, %t, %x, %f and"
+                "{{printf \"%z\" 1}} ! template: in {{printf \"%z\" 1}}: printf supports %s, %v, %d, %q, %t, %x, %f and"
                         + " %%, not \"%z\"",
             })
     void refusesWithTheReason(String template, String message) {
@@ -126,7 +126,8 @@ class ExpansionTest {
         boolean loops = line.contains("range");
         String text = "{{$x := \"ab\"}}" + line.repeat(loops ? 15 : 40) + "{{end}}{{end}}".repeat(loops ? 15 : 0);
 
-        assertThatThrownBy(() -> expand(text)).hasMessageContaining("the template copies or repeats too much");
+        assertThatThrownBy(() -> expand(text))
+                .hasMessageContaining("the template copies too much data or loops too often");
     }
 
     @Test

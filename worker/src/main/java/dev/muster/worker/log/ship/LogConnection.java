@@ -128,7 +128,7 @@ public final class LogConnection implements AutoCloseable {
 
     void await(Future<?> operation, Duration atMost) throws IOException, InterruptedException {
         if (!operation.await(atMost.toMillis())) {
-            throw new IOException("the server does not answer");
+            throw new IOException("the server does not respond");
         }
         if (!operation.isSuccess()) {
             var cause = operation.cause();

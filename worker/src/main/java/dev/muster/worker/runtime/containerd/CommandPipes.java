@@ -44,7 +44,7 @@ final class CommandPipes implements AutoCloseable {
         } catch (IOException | RuntimeFailure e) {
             close();
             throw new RuntimeFailure(
-                    RuntimeFailure.Kind.INTERNAL, "cannot make the pipes of a command: " + e.getMessage(), e);
+                    RuntimeFailure.Kind.INTERNAL, "cannot create the pipes of a command: " + e.getMessage(), e);
         }
     }
 

@@ -23,7 +23,7 @@ record ContainerDisks(ContainerdClient client, InstantSource clock) {
     /** Creates the container's file system. Fails with ALREADY_EXISTS if it has one. */
     List<Mount> make(String containerId, ImageHandle image) {
         return client.call(
-                "make the file system of container " + containerId,
+                "create the file system of container " + containerId,
                 () -> client.snapshots()
                         .prepare(PrepareSnapshotRequest.newBuilder()
                                 .setSnapshotter(ContainerdClient.SNAPSHOTTER)
@@ -67,7 +67,7 @@ record ContainerDisks(ContainerdClient client, InstantSource clock) {
 
     private List<Mount> mounts(String containerId) {
         return client.call(
-                "look for the files of container " + containerId,
+                "find the files of container " + containerId,
                 () -> client.snapshots()
                         .mounts(MountsRequest.newBuilder()
                                 .setSnapshotter(ContainerdClient.SNAPSHOTTER)

@@ -118,7 +118,7 @@ final class ContainerTasks {
     Optional<Process> find(String containerId) {
         var request = GetRequest.newBuilder().setContainerId(containerId).build();
         return client.find(
-                "ask for the state of container " + containerId,
+                "get the state of container " + containerId,
                 () -> client.tasks().get(request).getProcess());
     }
 

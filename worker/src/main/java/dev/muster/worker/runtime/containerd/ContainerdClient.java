@@ -144,7 +144,7 @@ public final class ContainerdClient implements AutoCloseable {
 
     /** containerd's version, if it answers before the timeout. */
     public String version(Duration atMost) {
-        return call("ask containerd for its version", () -> {
+        return call("get containerd's version", () -> {
             channel.resetConnectBackoff();
             return bounded(VersionGrpc.newBlockingStub(channel), atMost)
                     .version(Empty.getDefaultInstance())
@@ -190,8 +190,8 @@ public final class ContainerdClient implements AutoCloseable {
         Status status = e.getStatus();
         Kind kind = kind(status);
         String words = switch (kind) {
-            case UNAVAILABLE -> "containerd does not answer (" + description(status) + ")";
-            case TIMEOUT -> "containerd did not answer in time";
+            case UNAVAILABLE -> "containerd does not respond (" + description(status) + ")";
+            case TIMEOUT -> "containerd did not respond in time";
             case NOT_FOUND, ALREADY_EXISTS, INVALID, UNSUPPORTED, INTERNAL -> description(status);
         };
         if (status.getCode() == Status.Code.UNAVAILABLE) {

@@ -36,7 +36,8 @@ public record ContainerdConfig(
         runDir = runDir.toAbsolutePath().normalize();
         cgroupParent.ifPresent(each -> {
             if (!each.startsWith("/") || each.contains("..")) {
-                throw new IllegalArgumentException("cgroup parent '" + each + "' must begin with / and hold no ..");
+                throw new IllegalArgumentException(
+                        "cgroup parent '" + each + "' must begin with / and must not contain ..");
             }
         });
     }
@@ -61,7 +62,7 @@ public record ContainerdConfig(
         if (length > SOCKET_PATH_LIMIT_BYTES) {
             throw new RuntimeFailure(
                     RuntimeFailure.Kind.INVALID,
-                    "the path of containerd's socket is " + length + " bytes long and may have "
+                    "the path of containerd's socket is " + length + " bytes long, but the limit is "
                             + SOCKET_PATH_LIMIT_BYTES + ": choose a shorter run directory than " + runDir);
         }
         return socket;

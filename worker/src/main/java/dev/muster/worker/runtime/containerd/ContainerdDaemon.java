@@ -84,8 +84,8 @@ public final class ContainerdDaemon implements AutoCloseable {
         if (!answers()) {
             throw new RuntimeFailure(
                     Kind.UNAVAILABLE,
-                    "no containerd answers at " + config.socket()
-                            + ": start it, or leave out --containerd to have a private one started");
+                    "containerd does not respond at " + config.socket()
+                            + ": start it, or omit --containerd so that musterd starts its own");
         }
     }
 
@@ -105,7 +105,7 @@ public final class ContainerdDaemon implements AutoCloseable {
                 stopProcess();
                 throw new RuntimeFailure(
                         Kind.UNAVAILABLE,
-                        "containerd did not come up within " + DurationText.exact(START_LIMIT) + ". " + lastOutput());
+                        "containerd did not start within " + DurationText.exact(START_LIMIT) + ". " + lastOutput());
             }
         } catch (IOException e) {
             throw new RuntimeFailure(
@@ -206,7 +206,7 @@ public final class ContainerdDaemon implements AutoCloseable {
             try {
                 boundOutput();
                 if (!closed && runningPid().isEmpty() && !answers()) {
-                    LOG.log(System.Logger.Level.WARNING, "containerd is gone, starting it again. " + lastOutput());
+                    LOG.log(System.Logger.Level.WARNING, "containerd has exited, restarting it. " + lastOutput());
                     adoptOrStart();
                 }
             } catch (RuntimeFailure | IOException e) {

@@ -247,7 +247,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
             kill(containerId, Signals.SIGKILL, true);
             awaitEnd(containerId);
             if (!tasks.delete(containerId)) {
-                throw new RuntimeFailure(Kind.TIMEOUT, "container " + containerId + " was killed but does not end");
+                throw new RuntimeFailure(Kind.TIMEOUT, "container " + containerId + " was killed but has not exited");
             }
         }
         records.delete(containerId);
@@ -294,7 +294,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
         return tasks.find(containerId)
                 .map(Process::getPid)
                 .filter(pid -> pid > 0)
-                .orElseThrow(() -> new RuntimeFailure(Kind.NOT_FOUND, "container " + containerId + " does not run"));
+                .orElseThrow(() -> new RuntimeFailure(Kind.NOT_FOUND, "container " + containerId + " is not running"));
     }
 
     @Override

@@ -88,7 +88,7 @@ final class ExecProcess {
         long end = nanos.getAsLong() + atMost.toNanos();
         while (true) {
             Process process = client.call(
-                    "ask for a command in container " + containerId,
+                    "get the state of a command in container " + containerId,
                     () -> client.tasks()
                             .get(GetRequest.newBuilder()
                                     .setContainerId(containerId)
@@ -148,7 +148,7 @@ final class ExecProcess {
     /** Signals the end of input. Until then, the shim holds the pipe open too. */
     void endInput() {
         client.callUnlessGone(
-                "end the input of a command in container " + containerId,
+                "close the input of a command in container " + containerId,
                 () -> client.tasks()
                         .closeIO(CloseIORequest.newBuilder()
                                 .setContainerId(containerId)

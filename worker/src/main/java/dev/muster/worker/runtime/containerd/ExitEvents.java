@@ -148,7 +148,7 @@ final class ExitEvents implements AutoCloseable {
                     handle(events.next());
                 }
             } catch (StatusRuntimeException e) {
-                logFailure(client.failure("follow the ends of containers", e));
+                logFailure(client.failure("watch for container exits", e));
                 client.reconnect();
             }
             subscribed = false;

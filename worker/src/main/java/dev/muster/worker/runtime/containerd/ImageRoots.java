@@ -72,7 +72,7 @@ public final class ImageRoots {
         }
         if (layers.isEmpty()) {
             throw new RuntimeFailure(
-                    RuntimeFailure.Kind.INTERNAL, "containerd gave a file system without layers: " + mount);
+                    RuntimeFailure.Kind.INTERNAL, "containerd returned a file system without layers: " + mount);
         }
         LayerMount.mount(layers, options, place);
     }

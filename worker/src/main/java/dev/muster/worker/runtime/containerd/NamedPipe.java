@@ -60,7 +60,7 @@ final class NamedPipe implements AutoCloseable {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocateFrom(path.toString());
             if ((int) MKFIFO.invokeExact(name, OWNER_ONLY) != 0) {
-                throw new RuntimeFailure(RuntimeFailure.Kind.INTERNAL, "cannot make the named pipe " + path);
+                throw new RuntimeFailure(RuntimeFailure.Kind.INTERNAL, "cannot create the named pipe " + path);
             }
         } catch (RuntimeFailure e) {
             throw e;

@@ -48,7 +48,8 @@ public final class RuntimePreflight {
             result.add(new PreflightFinding(
                     Severity.WARNING,
                     "apparmor",
-                    "The kernel has AppArmor, and there is no program to load profiles, so containers run without one.",
+                    "The kernel has AppArmor, but apparmor_parser is not installed, so containers run"
+                            + " without a profile.",
                     "Install it: apt-get install apparmor."));
         }
         if (path.find("ctr").isEmpty()) {
@@ -93,7 +94,7 @@ public final class RuntimePreflight {
             result.add(new PreflightFinding(
                     Severity.FATAL,
                     "overlayfs",
-                    "The kernel has no overlay file system, which containers' file systems are made of.",
+                    "The kernel has no overlay file system, which containers need.",
                     "Load the module (modprobe overlay), or boot a kernel that has it."));
         }
     }

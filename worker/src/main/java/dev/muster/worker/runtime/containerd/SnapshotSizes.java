@@ -27,7 +27,7 @@ public final class SnapshotSizes {
 
     private String parent(String layer) {
         return client.call(
-                "look at file system " + layer,
+                "inspect file system " + layer,
                 () -> client.snapshots()
                         .stat(StatSnapshotRequest.newBuilder()
                                 .setSnapshotter(ContainerdClient.SNAPSHOTTER)

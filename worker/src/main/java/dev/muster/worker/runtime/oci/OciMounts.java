@@ -155,7 +155,7 @@ final class OciMounts {
     private static Entry init(Optional<Path> binary) {
         Path source = binary.orElseThrow(() -> new RuntimeFailure(
                 RuntimeFailure.Kind.INVALID,
-                "the service asks for an init process, and this node has none: install Debian's package tini"
+                "the service needs an init process, but this node has none: install Debian's package tini"
                         + " and restart musterd"));
         return new Entry(
                 OciProcess.INIT_IN_CONTAINER, "bind", source.toString(), List.of("bind", "ro", "nosuid", "nodev"));

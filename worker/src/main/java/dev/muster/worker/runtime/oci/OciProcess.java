@@ -77,9 +77,9 @@ public final class OciProcess {
             throw new RuntimeFailure(
                     RuntimeFailure.Kind.INVALID,
                     spec.getCommandCount() > 0
-                            ? "no command specified: without the image's entrypoint, the service must name a command"
-                            : "no command specified: the image has neither entrypoint nor command, so the service must"
-                                    + " name one");
+                            ? "no command specified: without the image's entrypoint, the service must specify a command"
+                            : "no command specified: the image has neither entrypoint nor command, so the service"
+                                    + " must specify one");
         }
         return result;
     }

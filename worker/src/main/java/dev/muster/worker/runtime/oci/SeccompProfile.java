@@ -163,7 +163,7 @@ final class SeccompProfile {
             names.add(rule.get("name").asText());
         }
         if (names.isEmpty() || !rule.path("action").isTextual()) {
-            throw invalid("a rule of the seccomp profile lacks names or action: " + rule);
+            throw invalid("a rule of the seccomp profile is missing names or action: " + rule);
         }
         ObjectNode result = JsonNodeFactory.instance.objectNode();
         result.set("names", OciProcess.strings(names));

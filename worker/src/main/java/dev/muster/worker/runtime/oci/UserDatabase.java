@@ -100,7 +100,7 @@ public record UserDatabase(List<User> users, List<Group> groups) {
         return new RuntimeFailure(
                 RuntimeFailure.Kind.INVALID,
                 "unable to find " + what + " " + name + ": no matching entries in the image's /etc/" + file
-                        + "; use a name that is there, or a number from 0 to " + MAX_ID);
+                        + "; use a name from that file, or a number from 0 to " + MAX_ID);
     }
 
     private static Optional<Long> number(String text) {

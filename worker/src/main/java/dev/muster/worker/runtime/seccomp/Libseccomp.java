@@ -59,7 +59,7 @@ final class Libseccomp implements AutoCloseable {
             throw unchecked(e);
         }
         if (context.equals(MemorySegment.NULL)) {
-            throw failure("libseccomp does not take the seccomp profile's default action");
+            throw failure("libseccomp rejects the seccomp profile's default action");
         }
     }
 
@@ -103,7 +103,7 @@ final class Libseccomp implements AutoCloseable {
         try {
             int result = (int) library().addArchitecture.invokeExact(context, architecture);
             if (result != -EEXIST) {
-                check(result, "take an architecture");
+                check(result, "add an architecture");
             }
         } catch (Throwable e) {
             throw unchecked(e);
@@ -127,7 +127,7 @@ final class Libseccomp implements AutoCloseable {
                 offset += CONDITION_BYTES;
             }
             int result = (int) library().addRule.invokeExact(context, action, number, conditions.size(), array);
-            check(result, "take a rule for " + systemCall);
+            check(result, "add a rule for " + systemCall);
         } catch (Throwable e) {
             throw unchecked(e);
         }
@@ -153,7 +153,8 @@ final class Libseccomp implements AutoCloseable {
 
     private static void check(int result, String what) {
         if (result < 0) {
-            throw failure("a seccomp filter cannot be made: libseccomp does not " + what + " (error " + -result + ")");
+            throw failure(
+                    "a seccomp filter cannot be created: libseccomp could not " + what + " (error " + -result + ")");
         }
     }
 

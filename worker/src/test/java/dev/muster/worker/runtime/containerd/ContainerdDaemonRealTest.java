@@ -73,7 +73,7 @@ class ContainerdDaemonRealTest {
                 ContainerdConfig.privateOne(temporary.resolve("data"), temporary.resolve("run"), Optional.empty());
         assertThatThrownBy(() -> ContainerdDaemon.start(config, System::nanoTime))
                 .isInstanceOf(RuntimeFailure.class)
-                .hasMessageContaining("containerd did not come up")
+                .hasMessageContaining("containerd did not start")
                 .hasMessageContaining("not a directory");
     }
 
@@ -88,7 +88,7 @@ class ContainerdDaemonRealTest {
                 Optional.empty(),
                 Optional.empty());
         assertThatThrownBy(() -> ContainerdDaemon.start(nobody, System::nanoTime))
-                .hasMessageContaining("no containerd answers at")
+                .hasMessageContaining("containerd does not respond at")
                 .hasMessageContaining("--containerd");
         ContainerdConfig deep =
                 ContainerdConfig.privateOne(temporary, temporary.resolve("x".repeat(100)), Optional.empty());

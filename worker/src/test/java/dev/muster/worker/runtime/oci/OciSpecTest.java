@@ -149,7 +149,7 @@ class OciSpecTest {
                 .as("an empty entrypoint drops the image's")
                 .containsExactly("sh", "-c");
         spec.clearArgs();
-        refuses("without the image's entrypoint, the service must name a command");
+        refuses("without the image's entrypoint, the service must specify a command");
         spec = ContainerSpec.newBuilder();
         image = image(List.of(), List.of(), List.of(), "", "");
         refuses("the image has neither entrypoint nor command");

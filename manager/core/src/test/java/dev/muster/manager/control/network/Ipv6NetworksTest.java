@@ -24,14 +24,14 @@ class Ipv6NetworksTest {
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", quoteCharacter = '"', textBlock = """
         ipam { configs { subnet: 'fd00::/64' } } => needs --ipv6
-        ipv6: true ingress: true => published ports answer over IPv6 without it
+        ipv6: true ingress: true => published ports work over IPv6 without it
         ipv6: true driver { options { key: 'com.docker.network.driver.mtu' value: '1279' } } => at least 1280, not 1279
         ipv6: true ipam { configs { subnet: 'fd00::/64' } configs { subnet: 'fd01::/64' } } => at most one IPv6 subnet
         ipv6: true ipam { configs { subnet: 'fd00::' } } => invalid subnet fd00::
         ipv6: true ipam { configs { subnet: 'fd00::5/64' } } => it should be fd00::/64
         ipv6: true ipam { configs { subnet: 'fe80::/64' } } => part of 2000::/3 or fc00::/7
         ipv6: true ipam { configs { subnet: 'fd00::/8' } } => which published ports use
-        ipv6: true ipam { configs { subnet: 'fd00::/64' range: 'fd00::/80' } } => follow from the IPv4 addresses
+        ipv6: true ipam { configs { subnet: 'fd00::/64' range: 'fd00::/80' } } => are derived from the IPv4 addresses
         ipv6: true ipam { configs { subnet: 'fd00::/64' gateway: 'fd00::2' } } => it is fd00::1, not fd00::2
         ipv6: true ipam { configs { subnet: 'fd00::/120' } configs { subnet: '10.1.0.0/23' } } => 512 IPv4 addresses
         """)

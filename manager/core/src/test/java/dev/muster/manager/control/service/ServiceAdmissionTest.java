@@ -253,7 +253,8 @@ class ServiceAdmissionTest {
     void aConfigThatCannotBeReadAsATemplateIsRefused() {
         assertThatThrownBy(() -> fixture.control.configs().create(config("{{ nosuch 1 }}")))
                 .hasMessageStartingWith(
-                        "invalid config: template: in {{nosuch 1}}: function \"nosuch\" not defined; there are and,"
+                        "invalid config: template: in {{nosuch 1}}: function \"nosuch\" not defined; valid"
+                                + " functions are and,"
                                 + " config,");
     }
 

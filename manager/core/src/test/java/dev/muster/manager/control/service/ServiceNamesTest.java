@@ -84,6 +84,6 @@ class ServiceNamesTest {
                         .services()
                         .create(CreateServiceRequest.newBuilder().setSpec(spec).build())
                         .getWarningsList())
-                .contains("/var/lib/docker has nothing of Muster: Muster's data is in /var/lib/muster");
+                .contains("/var/lib/docker is not used by Muster: Muster's data is in /var/lib/muster");
     }
 }

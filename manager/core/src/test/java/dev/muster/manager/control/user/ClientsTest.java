@@ -80,6 +80,6 @@ class ClientsTest {
     void aKeyOfAnotherKindIsRefused() {
         var request = request("ann", "viewer").setPublicKey(ByteString.copyFromUtf8("none"));
 
-        assertThatThrownBy(() -> clients.create(request.build())).hasMessageContaining("none on an elliptic curve");
+        assertThatThrownBy(() -> clients.create(request.build())).hasMessageContaining("not an elliptic curve key");
     }
 }
