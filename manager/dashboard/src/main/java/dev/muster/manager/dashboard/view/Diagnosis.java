@@ -5,7 +5,6 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceVersion;
 import dev.muster.api.Task;
-import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.service.ServiceHistory;
 import dev.muster.manager.monitoring.health.Cause;
@@ -55,7 +54,7 @@ public record Diagnosis(
         String often =
                 times > 1 ? ", " + Words.times(times) + " since " + new Age(health.since(), model.now()).clock() : "";
         return Optional.of(new Diagnosis(
-                task.filter(Diagnosis::hasRun).map(Task::getId).orElse(""),
+                task.filter(Problem::hasRun).map(Task::getId).orElse(""),
                 task.map(one -> where(model, one)).orElse(""),
                 Words.sentence((shown ? cause.brief() : cause.text()) + often),
                 hint(state, service, health),
@@ -64,13 +63,8 @@ public record Diagnosis(
                 cause.is(Code.CONSTRAINTS) ? MissingLabel.of(state, service) : Optional.empty()));
     }
 
-    /** A rejected task had no container, and so has no log. */
-    static boolean hasRun(Task task) {
-        return task.getStatus().getState() != TaskState.TASK_REJECTED;
-    }
-
     private static String where(PageModel model, Task task) {
-        String node = SlotView.hostname(model.state(), task.getNodeId());
+        String node = Nodes.hostname(model.state(), task.getNodeId());
         return (task.getSlot() == 0 ? "" : "slot " + task.getSlot() + " ") + (node.isEmpty() ? "" : "on " + node)
                 + ", ended " + model.age(task.getStatus().getTimestamp()).text() + " ago";
     }

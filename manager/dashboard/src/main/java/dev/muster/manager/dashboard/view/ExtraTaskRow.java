@@ -22,7 +22,7 @@ public record ExtraTaskRow(String id, String name, Mark mark, String status, Str
     static List<ExtraTaskRow> of(PageModel model, Service service) {
         return model.state().taskQueries().extraTasks(service.getId()).stream()
                 .sorted(Comparator.comparing(
-                                (Task task) -> !TaskGrid.dot(task).mark().isTrouble())
+                                (Task task) -> !TaskMark.of(task).mark().isTrouble())
                         .thenComparing(task -> !TaskStates.active(task))
                         .thenComparingLong(Task::getSlot))
                 .limit(MAX_ROWS)
@@ -32,14 +32,14 @@ public record ExtraTaskRow(String id, String name, Mark mark, String status, Str
 
     private static ExtraTaskRow row(PageModel model, Service service, Task task) {
         ClusterState state = model.state();
-        TaskGrid.Dot dot = TaskGrid.dot(task);
+        TaskMark dot = TaskMark.of(task);
         String error = task.getStatus().getErr();
         if (ExitTexts.isFailure(state, task)) {
-            dot = new TaskGrid.Dot(Mark.BAD, ExitTexts.failed(ExitTexts.brief(state, task), 1));
+            dot = new TaskMark(Mark.BAD, ExitTexts.failed(ExitTexts.brief(state, task), 1));
         } else if (TaskStates.stopRequested(task) && !TaskStates.ended(task)) {
-            dot = new TaskGrid.Dot(Mark.OFF, "stopping");
+            dot = new TaskMark(Mark.OFF, "stopping");
         } else if (TaskStates.active(task) && !error.isEmpty()) {
-            dot = new TaskGrid.Dot(
+            dot = new TaskMark(
                     Mark.WARN,
                     Dependencies.isWaiting(task)
                             ? error
@@ -47,7 +47,7 @@ public record ExtraTaskRow(String id, String name, Mark mark, String status, Str
         } else if (task.getPurpose() == Task.Purpose.STANDBY
                 && dot.mark() == Mark.OK
                 && service.getCanary().hasKeepUntil()) {
-            dot = new TaskGrid.Dot(
+            dot = new TaskMark(
                     Mark.OK,
                     "kept for a rollback until "
                             + model.age(service.getCanary().getKeepUntil()).clock());
@@ -62,7 +62,7 @@ public record ExtraTaskRow(String id, String name, Mark mark, String status, Str
                                 .getTask()
                                 .getContainer()
                                 .getImage()) + ", revision " + task.getRevision(),
-                SlotView.hostname(state, task.getNodeId()),
+                Nodes.hostname(state, task.getNodeId()),
                 model.age(task.getStatus().getTimestamp()));
     }
 }

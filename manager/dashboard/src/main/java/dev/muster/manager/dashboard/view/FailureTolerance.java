@@ -124,7 +124,7 @@ public record FailureTolerance(Kind kind, String node, String service) {
             if (!TaskStates.active(task) || task.getNodeId().isEmpty()) {
                 continue;
             }
-            String node = SlotView.hostname(state, task.getNodeId());
+            String node = Nodes.hostname(state, task.getNodeId());
             if (Failover.volume(state, service, task).isPresent()) {
                 return Optional.of(new FailureTolerance(Kind.VOLUME, node, name));
             }

@@ -145,7 +145,7 @@ public record NodeColumns(List<Zone> zones, int tasksPerDot, int more, List<Stri
                 continue;
             }
             boolean same = task.getServiceName().equals(layout.highlighted());
-            Mark mark = TaskGrid.dot(task).mark();
+            Mark mark = TaskMark.of(task).mark();
             if (mark != Mark.OK) {
                 troubled.add(new Dot(mark, layout.number(task), same));
             } else if (same || layout.tasksPerDot() == 1) {

@@ -53,7 +53,7 @@ public final class NodeEvents {
     private static Optional<Event> of(ClusterState all, Task task, Instant now) {
         TaskState state = task.getStatus().getState();
         String name = task.getServiceName() + (task.getSlot() == 0 ? "" : "." + task.getSlot());
-        Mark mark = TaskGrid.dot(task).mark();
+        Mark mark = TaskMark.of(task).mark();
         String text = switch (state) {
             case TASK_RUNNING -> " runs";
             case TASK_FAILED, TASK_REJECTED -> " " + ExitTexts.failed(ExitTexts.brief(all, task), 1);

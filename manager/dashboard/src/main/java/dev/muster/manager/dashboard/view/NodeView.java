@@ -94,8 +94,8 @@ public record NodeView(
                         task.getId(),
                         task.getServiceName(),
                         task.getSlot() == 0 ? "" : Long.toString(task.getSlot()),
-                        TaskGrid.dot(task).mark(),
-                        TaskGrid.dot(task).word(),
+                        TaskMark.of(task).mark(),
+                        TaskMark.of(task).word(),
                         model.age(task.getStatus().getTimestamp())))
                 .sorted(Comparator.comparing((Task task) -> task.mark() == Mark.OK)
                         .thenComparing(Task::service))
@@ -184,7 +184,7 @@ public record NodeView(
         var platform = description.getPlatform();
         return new Facts()
                 .add("id", node.getId())
-                .add("role", TaskGrid.role(node))
+                .add("role", Nodes.role(node))
                 .add("address", node.getStatus().getAddress())
                 .add("version", description.getEngineVersion())
                 .add("platform", platform.getOs() + " " + platform.getArchitecture())

@@ -27,8 +27,20 @@ final class Nodes {
         return node.getDescription().getHostname();
     }
 
+    /** The name of a node, or its id if it has been removed. */
+    static String hostname(ClusterState state, String nodeId) {
+        return state.node(nodeId).map(Nodes::name).orElse(nodeId);
+    }
+
     static List<String> names(List<Node> nodes) {
         return nodes.stream().map(Nodes::name).toList();
+    }
+
+    static String role(Node node) {
+        if (!node.hasManagerStatus()) {
+            return "worker";
+        }
+        return node.getManagerStatus().getLeader() ? "leader" : "manager";
     }
 
     static Mark mark(Node node) {

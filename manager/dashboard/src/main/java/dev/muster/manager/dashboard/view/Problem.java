@@ -4,6 +4,7 @@ import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.Problems;
@@ -98,9 +99,14 @@ public record Problem(
             fixes.add(Fix.rollBack(health.name()));
         }
         fixes.addAll(Fix.of(state, service, slot, cause));
-        var logged = failed.filter(Diagnosis::hasRun);
+        var logged = failed.filter(Problem::hasRun);
         logged.ifPresent(_ -> fixes.add(Fix.logs(health.name())));
         return logged.filter(_ -> cause.is(Code.EXITED)).map(Task::getId).orElse("");
+    }
+
+    /** A rejected task had no container, and so has no log. */
+    static boolean hasRun(Task task) {
+        return task.getStatus().getState() != TaskState.TASK_REJECTED;
     }
 
     Problem withoutLine() {

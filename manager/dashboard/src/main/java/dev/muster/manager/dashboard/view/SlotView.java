@@ -86,13 +86,13 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
 
     /** The slot's number; the node's name for a global service. */
     static String name(ClusterState state, Task task) {
-        return task.getSlot() == 0 ? hostname(state, task.getNodeId()) : Long.toString(task.getSlot());
+        return task.getSlot() == 0 ? Nodes.hostname(state, task.getNodeId()) : Long.toString(task.getSlot());
     }
 
     private static Now now(PageModel model, Task task, List<Task> former) {
         ClusterState state = model.state();
         var status = task.getStatus();
-        TaskGrid.Dot dot = dot(state, task, former);
+        TaskMark dot = dot(state, task, former);
         String image = state.revision(task).getTask().getContainer().getImage();
         var usage = model.usage().task(task);
         return new Now(
@@ -105,7 +105,7 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
                                 : ""),
                 Images.version(image),
                 Images.name(image),
-                hostname(state, task.getNodeId()),
+                Nodes.hostname(state, task.getNodeId()),
                 TaskView.ownAddress(state, task),
                 model.age(status.getTimestamp()),
                 usage.map(use -> use.cpuPercent() + " %").orElse("–"),
@@ -113,8 +113,8 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
     }
 
     /** The dot for a task, given its predecessors. A task that keeps restarting is shown as failed, not as starting. */
-    static TaskGrid.Dot dot(ClusterState state, Task task, Collection<Task> former) {
-        TaskGrid.Dot dot = TaskGrid.dot(task);
+    static TaskMark dot(ClusterState state, Task task, Collection<Task> former) {
+        TaskMark dot = TaskMark.of(task);
         boolean afterFailure = former.stream()
                 .filter(before -> !TaskStates.active(before) && before.getRevision() == task.getRevision())
                 .min(NEWEST_FIRST)
@@ -122,14 +122,14 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
                 .isPresent();
         boolean waits = task.getStatus().getState() == TaskState.TASK_PENDING
                 && !task.getStatus().getErr().isEmpty();
-        return dot.mark() != Mark.OK && afterFailure && !waits ? new TaskGrid.Dot(Mark.BAD, "failed") : dot;
+        return dot.mark() != Mark.OK && afterFailure && !waits ? new TaskMark(Mark.BAD, "failed") : dot;
     }
 
     private static String again(Task task, Instant now) {
         Duration left = Duration.between(now, Timestamps.instant(task.getStartNotBefore()));
         boolean waits = task.hasStartNotBefore()
                 && left.isPositive()
-                && !TaskGrid.dot(task).mark().equals(Mark.OK);
+                && !TaskMark.of(task).mark().equals(Mark.OK);
         return waits ? ", starts again in " + Math.max(1, left.toSeconds()) + " s" : "";
     }
 
@@ -142,18 +142,14 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
         Optional<Task> last = former.stream().findFirst();
         if (last.filter(task -> task.getStatus().getState() == TaskState.TASK_ORPHANED)
                 .isPresent()) {
-            return "lost with " + hostname(state, last.get().getNodeId());
+            return "lost with " + Nodes.hostname(state, last.get().getNodeId());
         }
         return former.isEmpty() ? "" : former.size() + " ended";
     }
 
     private static String where(ClusterState state, Task task) {
-        String node = hostname(state, task.getNodeId());
+        String node = Nodes.hostname(state, task.getNodeId());
         return (node.isEmpty() ? "" : "on " + node + ", ")
                 + Images.version(state.revision(task).getTask().getContainer().getImage());
-    }
-
-    static String hostname(ClusterState state, String nodeId) {
-        return state.node(nodeId).map(Nodes::name).orElse(nodeId);
     }
 }

@@ -46,9 +46,6 @@ public record TaskGrid(List<Column> columns, List<Row> rows, Meter.Host total, i
     /** A task in the table. */
     public record Square(String task, Mark mark, String word) {}
 
-    /** The state of a task. */
-    public record Dot(Mark mark, String word) {}
-
     /**
      * Builds the table.
      *
@@ -81,7 +78,8 @@ public record TaskGrid(List<Column> columns, List<Row> rows, Meter.Host total, i
         for (var slot : state.slots(service.id()).values()) {
             for (Task task : slot.values()) {
                 if (ended || TaskStates.active(task)) {
-                    Dot dot = TaskStates.active(task) ? SlotView.dot(state, task, slot.values()) : dot(task);
+                    TaskMark dot =
+                            TaskStates.active(task) ? SlotView.dot(state, task, slot.values()) : TaskMark.of(task);
                     byNode.computeIfAbsent(task.getNodeId(), _ -> new ArrayList<>())
                             .add(new Square(task.getId(), dot.mark(), dot.word()));
                 }
@@ -96,16 +94,6 @@ public record TaskGrid(List<Column> columns, List<Row> rows, Meter.Host total, i
                 service.name().equals(highlighted));
     }
 
-    static Dot dot(Task task) {
-        return switch (task.getStatus().getState()) {
-            case TASK_RUNNING -> task.getAwaitsNode() ? new Dot(Mark.WARN, "unknown") : new Dot(Mark.OK, "running");
-            case TASK_NEW, TASK_PENDING -> new Dot(Mark.WARN, "waiting");
-            case TASK_FAILED, TASK_REJECTED, TASK_ORPHANED -> new Dot(Mark.BAD, "failed");
-            case TASK_COMPLETE, TASK_SHUTDOWN -> new Dot(Mark.OFF, "ended");
-            default -> new Dot(Mark.RUN, "starting");
-        };
-    }
-
     private static Column column(PageModel model, Node node) {
         boolean down = node.getStatus().getState() == NodeState.NODE_DOWN;
         String since = model.age(node.getStatus().getSince()).minute();
@@ -113,7 +101,7 @@ public record TaskGrid(List<Column> columns, List<Row> rows, Meter.Host total, i
         return new Column(
                 node.getId(),
                 Nodes.name(node),
-                role(node),
+                Nodes.role(node),
                 Nodes.mark(node),
                 Nodes.status(node),
                 down ? "down since " + since + moved(model.state(), node) : "",
@@ -136,12 +124,5 @@ public record TaskGrid(List<Column> columns, List<Row> rows, Meter.Host total, i
             return ", " + Words.count(left, "task has", "tasks have") + " not moved";
         }
         return replaced.getOrDefault(true, 0L) > 0 ? ", its tasks moved" : "";
-    }
-
-    static String role(Node node) {
-        if (!node.hasManagerStatus()) {
-            return "worker";
-        }
-        return node.getManagerStatus().getLeader() ? "leader" : "manager";
     }
 }

@@ -50,7 +50,7 @@ public record TaskSteps(List<Step> steps, String note) {
         }
         var last = new Age(entered.getLast().at(), now);
         steps.add(new Step(
-                TaskGrid.dot(task).mark(), entered.getLast().name(), last, ended ? "" : last.text() + " so far"));
+                TaskMark.of(task).mark(), entered.getLast().name(), last, ended ? "" : last.text() + " so far"));
         return new TaskSteps(
                 steps,
                 incomplete

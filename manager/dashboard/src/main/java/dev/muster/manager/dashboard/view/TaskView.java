@@ -82,7 +82,7 @@ public record TaskView(
                 task,
                 name,
                 service.map(_ -> task.getServiceName()).orElse(""),
-                placed ? SlotView.hostname(state, task.getNodeId()) : "",
+                placed ? Nodes.hostname(state, task.getNodeId()) : "",
                 Images.name(state.revision(task).getTask().getContainer().getImage()),
                 task.getRevision()
                         + (current == task.getRevision() ? "" : " (the service has revision " + current + ")"),
@@ -134,7 +134,7 @@ public record TaskView(
     private static Summary summary(PageModel model, Task task, String name) {
         ClusterState state = model.state();
         var status = task.getStatus();
-        String on = task.getNodeId().isEmpty() ? "" : " on " + SlotView.hostname(state, task.getNodeId());
+        String on = task.getNodeId().isEmpty() ? "" : " on " + Nodes.hostname(state, task.getNodeId());
         Age since = model.age(status.getTimestamp());
         String error = status.getErr().isEmpty()
                 ? ""
@@ -188,7 +188,7 @@ public record TaskView(
                 task.getId(),
                 TaskStates.ended(task)
                         ? ExitTexts.how(state, task)
-                        : TaskGrid.dot(task).word());
+                        : TaskMark.of(task).word());
     }
 
     private static Address address(ClusterState state, NetworkAttachment attachment) {

@@ -107,7 +107,7 @@ public record Timeline(List<Event> events) {
     private static Occurrence occurrence(ClusterState state, Task task, long failures) {
         Instant at = Timestamps.instant(task.getStatus().getTimestamp());
         String who = task.getSlot() == 0 ? "the task" : "slot " + task.getSlot();
-        String node = SlotView.hostname(state, task.getNodeId());
+        String node = Nodes.hostname(state, task.getNodeId());
         String where = node.isEmpty() ? "" : "on " + node;
         String version =
                 Images.version(state.revision(task).getTask().getContainer().getImage());

@@ -104,14 +104,14 @@ public record UpdateView(
                 .max(Comparator.comparing((Task task) -> TaskStates.active(task))
                         .thenComparing(task -> Timestamps.instant(task.getMeta().getCreatedAt())))
                 .orElseThrow();
-        String name = newest.getSlot() == 0 ? SlotView.hostname(state, newest.getNodeId()) : "slot " + newest.getSlot();
+        String name = newest.getSlot() == 0 ? Nodes.hostname(state, newest.getNodeId()) : "slot " + newest.getSlot();
         if (Dirtiness.dirty(service, newest, state.revision(newest), state.node(newest.getNodeId()))) {
             String image = state.revision(newest).getTask().getContainer().getImage();
             boolean sameImage =
                     image.equals(service.getSpec().getTask().getContainer().getImage());
             return new Slot(name, Mark.NEUTRAL, sameImage ? "as before" : "still " + Images.version(image));
         }
-        TaskGrid.Dot dot = SlotView.dot(state, newest, tasks);
+        TaskMark dot = SlotView.dot(state, newest, tasks);
         return new Slot(
                 name,
                 dot.mark(),
