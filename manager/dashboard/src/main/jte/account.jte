@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.session.Reader.Way
-@import dev.muster.manager.dashboard.view.AccountView
+@import dev.muster.manager.dashboard.view.user.AccountView
 @import dev.muster.manager.dashboard.view.Frame
 @param Frame frame
 @param AccountView view

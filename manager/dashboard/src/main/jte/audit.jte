@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.AuditView
+@import dev.muster.manager.dashboard.view.user.AuditView
 @import dev.muster.manager.dashboard.view.Frame
 @param Frame frame
 @param AuditView view

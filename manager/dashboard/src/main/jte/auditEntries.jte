@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.AuditView
+@import dev.muster.manager.dashboard.view.user.AuditView
 @import java.util.List
 @param List<AuditView.Entry> entries
 <table class="responsive">

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.VolumeCopies
+@import dev.muster.manager.dashboard.view.volume.VolumeCopies
 @param VolumeCopies copies
 <label>
   Backup

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.CanaryView
+@import dev.muster.manager.dashboard.view.service.CanaryView
 @param CanaryView canary
 @param String since
 <section class="section">

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.UsageCharts
+@import dev.muster.manager.dashboard.view.task.UsageCharts
 @param UsageCharts.Chart chart
 <figure>
   <figcaption>

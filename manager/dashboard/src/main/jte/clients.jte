@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.ClientList
+@import dev.muster.manager.dashboard.view.user.ClientList
 @import java.util.Map
 @param ClientList list
 <section class="section" id="clients">

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.CopiesView
+@import dev.muster.manager.dashboard.view.volume.CopiesView
 @import dev.muster.manager.monitoring.health.Mark
 @param CopiesView copies
 <section class="section">

@@ -1,5 +1,5 @@
-@import dev.muster.manager.dashboard.view.Definition.Topic
-@import dev.muster.manager.dashboard.view.ServiceView
+@import dev.muster.manager.dashboard.view.service.Definition.Topic
+@import dev.muster.manager.dashboard.view.service.ServiceView
 @param ServiceView view
 @param boolean may
 <section class="section" id="definition">

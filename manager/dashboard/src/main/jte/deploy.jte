@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.DeployView
+@import dev.muster.manager.dashboard.view.deploy.DeployView
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.rpc.UserRole
 @param Frame frame

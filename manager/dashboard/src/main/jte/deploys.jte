@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.DeployRow
+@import dev.muster.manager.dashboard.view.stack.DeployRow
 @import java.util.List
 @param List<DeployRow> deploys
 @param boolean may

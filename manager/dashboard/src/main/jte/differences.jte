@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.PlanView
+@import dev.muster.manager.dashboard.view.deploy.PlanView
 @import java.util.List
 @param List<PlanView.Field> fields
 <dl class="diff">

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.TaskGrid
+@import dev.muster.manager.dashboard.view.cluster.TaskGrid
 @import java.util.List
 @param List<TaskGrid.Square> dots
 <%-- Tab leaves them out: the service's page has the same links. --%>

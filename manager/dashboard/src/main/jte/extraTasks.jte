@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.ExtraTaskRow
+@import dev.muster.manager.dashboard.view.task.ExtraTaskRow
 @import java.util.List
 @param List<ExtraTaskRow> tasks
 <section class="section">

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.HealthView
+@import dev.muster.manager.dashboard.view.cluster.HealthView
 @import dev.muster.manager.monitoring.health.Mark
 @import dev.muster.rpc.UserRole
 @param Frame frame

@@ -1,5 +1,5 @@
 @import dev.muster.api.ClusterName
-@import dev.muster.manager.dashboard.view.HealthView
+@import dev.muster.manager.dashboard.view.cluster.HealthView
 @param HealthView view
 @template.dialog(
   id = "worker-token",

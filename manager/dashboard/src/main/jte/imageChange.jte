@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.ServiceView
+@import dev.muster.manager.dashboard.view.service.ServiceView
 @param ServiceView view
 @template.dialog(
   id = "new-image",

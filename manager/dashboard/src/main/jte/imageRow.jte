@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.ImagesView
+@import dev.muster.manager.dashboard.view.image.ImagesView
 @param ImagesView.Row row
 @param boolean may
 <tr>

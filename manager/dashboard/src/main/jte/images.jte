@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.ImagesView
+@import dev.muster.manager.dashboard.view.image.ImagesView
 @import dev.muster.rpc.UserRole
 @import java.util.Map
 @param Frame frame

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.LogsView
+@import dev.muster.manager.dashboard.view.logs.LogsView
 @param Frame frame
 @param LogsView view
 @template.frame(frame = frame, content = @`

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.NetworkView
+@import dev.muster.manager.dashboard.view.network.NetworkView
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param NetworkView view

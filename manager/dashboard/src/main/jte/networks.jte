@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.NetworksView
+@import dev.muster.manager.dashboard.view.network.NetworksView
 @import dev.muster.rpc.UserRole
 @import java.util.Map
 @param Frame frame

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.NodeView
+@import dev.muster.manager.dashboard.view.node.NodeView
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param NodeView view

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.NodeColumns
+@import dev.muster.manager.dashboard.view.cluster.NodeColumns
 @param NodeColumns nodeColumns
 <div class="zones" id="node-columns" data-names="${String.join(" ", nodeColumns.names())}">
   @for(var zone : nodeColumns.zones())

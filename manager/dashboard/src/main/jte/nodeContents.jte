@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.ContentsView
+@import dev.muster.manager.dashboard.view.node.ContentsView
 @param ContentsView view
 @param String node
 @param boolean may

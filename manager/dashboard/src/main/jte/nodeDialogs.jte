@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.NodeView
+@import dev.muster.manager.dashboard.view.node.NodeView
 @param NodeView view
 @template.dialog(
   id = "drain",

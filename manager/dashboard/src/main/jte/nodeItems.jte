@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.ContentsView
+@import dev.muster.manager.dashboard.view.node.ContentsView
 @import java.util.Map
 @param String title
 @param ContentsView.Table table

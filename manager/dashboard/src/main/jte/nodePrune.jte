@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.PruneView
+@import dev.muster.manager.dashboard.view.node.PruneView
 @import java.util.Map
 @param PruneView view
 @param Map<String, String> fields

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.PruneView
+@import dev.muster.manager.dashboard.view.node.PruneView
 @param PruneView view
 <h2>${view.title()}</h2>
 <p>${view.note()}</p>

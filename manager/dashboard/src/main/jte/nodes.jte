@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.NodesView
+@import dev.muster.manager.dashboard.view.node.NodesView
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param NodesView view

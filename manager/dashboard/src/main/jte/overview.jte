@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.Overview
+@import dev.muster.manager.dashboard.view.cluster.Overview
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param Overview view

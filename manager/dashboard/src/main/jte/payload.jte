@@ -1,6 +1,6 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.LineDifference.Change
-@import dev.muster.manager.dashboard.view.PayloadView
+@import dev.muster.manager.dashboard.view.payload.LineDifference.Change
+@import dev.muster.manager.dashboard.view.payload.PayloadView
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param PayloadView view

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.PayloadsView
+@import dev.muster.manager.dashboard.view.payload.PayloadsView
 @import dev.muster.rpc.UserRole
 @import java.util.Map
 @param Frame frame

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.PlanView
+@import dev.muster.manager.dashboard.view.deploy.PlanView
 @param PlanView plan
 !{var empty = plan.previewed().isEmpty() && plan.changes().isEmpty() && plan.notes().isEmpty()
   && plan.lost().isEmpty();}

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.RegistriesView
+@import dev.muster.manager.dashboard.view.image.RegistriesView
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param RegistriesView view

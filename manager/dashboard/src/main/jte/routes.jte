@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.RoutesView
+@import dev.muster.manager.dashboard.view.network.RoutesView
 @param Frame frame
 @param RoutesView view
 @template.frame(frame = frame, content = @`

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.RunRow
+@import dev.muster.manager.dashboard.view.service.RunRow
 @import java.util.List
 @param List<RunRow> runs
 <section class="section">

@@ -1,6 +1,6 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.monitoring.health.Mark
-@import dev.muster.manager.dashboard.view.ServiceView
+@import dev.muster.manager.dashboard.view.service.ServiceView
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param ServiceView view

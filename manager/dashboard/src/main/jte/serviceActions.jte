@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.ServiceView
+@import dev.muster.manager.dashboard.view.service.ServiceView
 @param ServiceView view
 @param boolean may
 @param boolean mayChange

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.ServiceFormView
+@import dev.muster.manager.dashboard.view.service.ServiceFormView
 @param Frame frame
 @param ServiceFormView view
 !{var back = view.name().isEmpty() ? "/services" : "/services/" + view.name();}

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.ServicePlanView
+@import dev.muster.manager.dashboard.view.service.ServicePlanView
 @param ServicePlanView plan
 <dialog id="service-plan" aria-labelledby="service-plan-h" data-service="${plan.name()}">
   <h2 id="service-plan-h">${plan.title()}</h2>

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.form.Input
-@import dev.muster.manager.dashboard.view.ServiceFormView
+@import dev.muster.manager.dashboard.view.service.ServiceFormView
 @param ServiceFormView view
 @param Input.Row row
 @param String noun

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.ServicesView
+@import dev.muster.manager.dashboard.view.service.ServicesView
 @param ServicesView.Row row
 !{var health = row.health();}
 @if(health.mark().isTrouble())

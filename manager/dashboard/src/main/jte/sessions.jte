@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.SessionList
+@import dev.muster.manager.dashboard.view.user.SessionList
 @import dev.muster.manager.security.login.SessionLists
 @param SessionList list
 @param String path

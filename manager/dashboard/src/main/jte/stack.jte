@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.StackView
+@import dev.muster.manager.dashboard.view.stack.StackView
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param StackView view

@@ -1,5 +1,5 @@
-@import dev.muster.manager.dashboard.view.StackInputsView
-@import dev.muster.manager.dashboard.view.StackInputsView.Source
+@import dev.muster.manager.dashboard.view.deploy.StackInputsView
+@import dev.muster.manager.dashboard.view.deploy.StackInputsView.Source
 @param StackInputsView inputs
 <div data-inputs>
   @if(!inputs.files().isEmpty())

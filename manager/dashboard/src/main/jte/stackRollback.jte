@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.PlanView
+@import dev.muster.manager.dashboard.view.deploy.PlanView
 @import java.util.Map
 @param String stack
 @param long to

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.StacksView
+@import dev.muster.manager.dashboard.view.stack.StacksView
 @param Frame frame
 @param StacksView view
 @template.frame(

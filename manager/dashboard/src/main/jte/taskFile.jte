@@ -3,7 +3,7 @@
 @import dev.muster.api.TaskFileRequest
 @import dev.muster.api.Timestamps
 @import dev.muster.manager.text.Age
-@import dev.muster.manager.dashboard.view.TaskFilesView
+@import dev.muster.manager.dashboard.view.task.TaskFilesView
 @import java.time.Instant
 @param TaskFileRequest request
 @param TaskFile file

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.TaskFilesView
+@import dev.muster.manager.dashboard.view.task.TaskFilesView
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param TaskFilesView view

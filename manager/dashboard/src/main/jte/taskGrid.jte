@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.TaskGrid
+@import dev.muster.manager.dashboard.view.cluster.TaskGrid
 @param TaskGrid grid
 <table class="task-grid">
   <colgroup>

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.MissingTaskView
+@import dev.muster.manager.dashboard.view.task.MissingTaskView
 @param Frame frame
 @param MissingTaskView view
 @template.frame(

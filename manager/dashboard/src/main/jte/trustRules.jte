@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.TrustView
+@import dev.muster.manager.dashboard.view.image.TrustView
 @import java.util.Map
 @param TrustView view
 @param boolean may

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Meter
-@import dev.muster.manager.dashboard.view.TaskGrid
+@import dev.muster.manager.dashboard.view.cluster.TaskGrid
 @import java.util.function.Function
 @param String name
 @param TaskGrid grid

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.UserView
+@import dev.muster.manager.dashboard.view.user.UserView
 @param Frame frame
 @param UserView view
 @template.frame(

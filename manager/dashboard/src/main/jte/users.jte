@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.UsersView
+@import dev.muster.manager.dashboard.view.user.UsersView
 @import java.util.Map
 @param Frame frame
 @param UsersView view

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.VolumeView
+@import dev.muster.manager.dashboard.view.volume.VolumeView
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param VolumeView view

@@ -1,5 +1,5 @@
 @import dev.muster.manager.monitoring.health.Mark
-@import dev.muster.manager.dashboard.view.VolumeCopies
+@import dev.muster.manager.dashboard.view.volume.VolumeCopies
 @param VolumeCopies copies
 @param String name
 @param String suffix

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.VolumeCopies
+@import dev.muster.manager.dashboard.view.volume.VolumeCopies
 @import java.util.Map
 @param VolumeCopies copies
 @param String name

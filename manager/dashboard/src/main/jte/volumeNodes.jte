@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.VolumesView
+@import dev.muster.manager.dashboard.view.volume.VolumesView
 @param VolumesView.Row row
 @if(row.nodes().isEmpty())
   <span class="muted">no node</span>

@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.VolumeSize
+@import dev.muster.manager.dashboard.view.volume.VolumeSize
 @param VolumeSize size
 <h2>${size.sentence()}</h2>
 @template.facts(facts = size.facts())

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.VolumesView
+@import dev.muster.manager.dashboard.view.volume.VolumesView
 @param Frame frame
 @param VolumesView view
 @template.frame(frame = frame, content = @`

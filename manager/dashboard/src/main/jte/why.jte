@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.Diagnosis
+@import dev.muster.manager.dashboard.view.service.Diagnosis
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.rpc.UserRole
 @param Frame frame

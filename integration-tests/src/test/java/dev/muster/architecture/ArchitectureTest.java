@@ -319,7 +319,16 @@ class ArchitectureTest {
 
     @Test
     void packagesHaveNoCycles() {
-        for (String module : List.of("manager", "worker", "net", "stack", "cli", "docker", "node", "manager.control")) {
+        for (String module : List.of(
+                "manager",
+                "worker",
+                "net",
+                "stack",
+                "cli",
+                "docker",
+                "node",
+                "manager.control",
+                "manager.dashboard.view")) {
             slices().matching("dev.muster." + module + ".(*)..")
                     .should()
                     .beFreeOfCycles()

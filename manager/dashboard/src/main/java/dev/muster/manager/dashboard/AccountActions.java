@@ -6,7 +6,7 @@ import dev.muster.api.RemoveClientRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
-import dev.muster.manager.dashboard.view.ClientList;
+import dev.muster.manager.dashboard.view.user.ClientList;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;

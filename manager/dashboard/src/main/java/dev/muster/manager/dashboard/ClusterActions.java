@@ -21,7 +21,7 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtetokensGenerated;
-import dev.muster.manager.dashboard.view.ClusterSettingsView;
+import dev.muster.manager.dashboard.view.cluster.ClusterSettingsView;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;

@@ -6,7 +6,7 @@ import dev.muster.http.Exchange;
 import dev.muster.http.Gzip;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.page.JtenodeContentsGenerated;
-import dev.muster.manager.dashboard.view.ContentsView;
+import dev.muster.manager.dashboard.view.node.ContentsView;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
-import dev.muster.manager.dashboard.view.ServiceView;
+import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.rpc.UserRole;
 
 /** Gives a service another image and changes nothing else, as a deployer may; and unshares images. One request. */

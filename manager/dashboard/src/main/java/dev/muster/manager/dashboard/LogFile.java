@@ -10,7 +10,7 @@ import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.dashboard.view.LogSearch;
+import dev.muster.manager.dashboard.view.logs.LogSearch;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;

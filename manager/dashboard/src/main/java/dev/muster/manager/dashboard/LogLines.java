@@ -11,7 +11,7 @@ import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.dashboard.view.LogSearch;
+import dev.muster.manager.dashboard.view.logs.LogSearch;
 import dev.muster.rpc.Responses;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

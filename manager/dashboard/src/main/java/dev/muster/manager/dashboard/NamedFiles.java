@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard;
 import com.google.protobuf.ByteString;
 import dev.muster.api.NamedFile;
 import dev.muster.manager.control.stack.KeptStack;
-import dev.muster.manager.dashboard.view.StackInputsView.Source;
+import dev.muster.manager.dashboard.view.deploy.StackInputsView.Source;
 import dev.muster.stack.load.FileReader;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -16,7 +16,7 @@ import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtevolumeRemoveGenerated;
 import dev.muster.manager.dashboard.page.JtevolumeSizeGenerated;
-import dev.muster.manager.dashboard.view.VolumeSize;
+import dev.muster.manager.dashboard.view.volume.VolumeSize;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;

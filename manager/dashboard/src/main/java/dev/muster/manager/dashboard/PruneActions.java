@@ -12,7 +12,7 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtenodePruneGenerated;
 import dev.muster.manager.dashboard.page.JtenodePrunedGenerated;
-import dev.muster.manager.dashboard.view.PruneView;
+import dev.muster.manager.dashboard.view.node.PruneView;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JteservicePlanGenerated;
 import dev.muster.manager.dashboard.view.FormFields;
-import dev.muster.manager.dashboard.view.ServicePlanView;
+import dev.muster.manager.dashboard.view.service.ServicePlanView;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;
 import java.util.Map;

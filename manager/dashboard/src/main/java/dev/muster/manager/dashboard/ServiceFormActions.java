@@ -15,7 +15,7 @@ import dev.muster.manager.dashboard.form.ServiceForm;
 import dev.muster.manager.dashboard.page.JteserviceMistakesGenerated;
 import dev.muster.manager.dashboard.page.JteservicePlanGenerated;
 import dev.muster.manager.dashboard.view.FormFields;
-import dev.muster.manager.dashboard.view.ServicePlanView;
+import dev.muster.manager.dashboard.view.service.ServicePlanView;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.rpc.Rule;

@@ -11,8 +11,8 @@ import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JteplanGenerated;
 import dev.muster.manager.dashboard.page.JtestackInputsGenerated;
 import dev.muster.manager.dashboard.page.JtestackRollbackGenerated;
-import dev.muster.manager.dashboard.view.PlanView;
 import dev.muster.manager.dashboard.view.Stacks;
+import dev.muster.manager.dashboard.view.deploy.PlanView;
 import dev.muster.rpc.Recorded;
 import java.util.List;
 

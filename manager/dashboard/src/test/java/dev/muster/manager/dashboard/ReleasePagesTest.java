@@ -24,7 +24,7 @@ import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.dashboard.view.PageModel;
-import dev.muster.manager.dashboard.view.ServiceView;
+import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.node.usage.ClusterUsage;
 import dev.muster.manager.node.usage.LeaderUsage;
 import dev.muster.manager.node.usage.UsageStore;

@@ -9,14 +9,14 @@ public final class Facts {
 
     private final List<Fact> facts = new ArrayList<>();
 
-    Facts add(String name, String value) {
+    public Facts add(String name, String value) {
         if (!value.isBlank()) {
             facts.add(new Fact(name, value));
         }
         return this;
     }
 
-    List<Fact> list() {
+    public List<Fact> list() {
         return List.copyOf(facts);
     }
 }

@@ -108,7 +108,7 @@ public record Fix(String label, String address, String dialog, UserRole role) {
     }
 
     /** The changes that address a cause, and a restart if the slot gets no further task by itself. */
-    static List<Fix> of(ClusterState state, Service service, Optional<SlotHealth> failing, Cause cause) {
+    public static List<Fix> of(ClusterState state, Service service, Optional<SlotHealth> failing, Cause cause) {
         String name = service.getSpec().getAnnotations().getName();
         List<Fix> fixes = new ArrayList<>(of(state, service, cause));
         if (failing.filter(slot -> slot.isGivenUp(state, service)).isPresent()) {

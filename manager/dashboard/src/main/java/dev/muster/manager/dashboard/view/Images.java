@@ -1,24 +1,24 @@
 package dev.muster.manager.dashboard.view;
 
 /** Image names for display. Pure. */
-final class Images {
+public final class Images {
     private Images() {}
 
     /** The name without the digest, which means nothing to readers. */
-    static String name(String reference) {
+    public static String name(String reference) {
         int digest = reference.indexOf('@');
         return digest < 0 ? reference : reference.substring(0, digest);
     }
 
     /** The tag; the whole name if it has none. */
-    static String version(String reference) {
+    public static String version(String reference) {
         String name = name(reference);
         int tag = name.lastIndexOf(':');
         return tag > name.lastIndexOf('/') ? name.substring(tag + 1) : name;
     }
 
     /** The name without tag and digest. */
-    static String repository(String reference) {
+    public static String repository(String reference) {
         return name(reference).replaceFirst(":[^/:]*$", "");
     }
 }

@@ -18,7 +18,7 @@ public record Meter(boolean known, int used, int reserved) {
     /** CPU, memory and disk of a node. */
     public record Host(Meter cpu, Meter memory, Meter disk) {}
 
-    static Host of(ClusterState state, UsageView usage, Node node) {
+    public static Host of(ClusterState state, UsageView usage, Node node) {
         var load = state.load(node.getId());
         var has = node.getDescription().getResources();
         boolean known = usage.node(node.getId()).isPresent();
@@ -36,7 +36,7 @@ public record Meter(boolean known, int used, int reserved) {
     }
 
     /** The usage of those nodes that have reported theirs. Reservations are left out. */
-    static Host total(UsageView usage, List<Node> nodes) {
+    public static Host total(UsageView usage, List<Node> nodes) {
         long cpu = 0;
         long cpus = 0;
         long memory = 0;
@@ -61,7 +61,7 @@ public record Meter(boolean known, int used, int reserved) {
         return new Meter(all != 0, percent(used, all), 0);
     }
 
-    static int percent(long part, long whole) {
+    public static int percent(long part, long whole) {
         return whole <= 0 ? 0 : (int) Math.min(100, Math.round(100.0 * part / whole));
     }
 }

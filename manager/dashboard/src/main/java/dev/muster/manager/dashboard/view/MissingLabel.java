@@ -24,7 +24,7 @@ public record MissingLabel(String label, List<Candidate> nodes, boolean more) {
     /** A node, with the fields of the form that gives it the label. */
     public record Candidate(String name, Map<String, String> fields) {}
 
-    static Optional<MissingLabel> of(ClusterState state, Service service) {
+    public static Optional<MissingLabel> of(ClusterState state, Service service) {
         return service.getSpec().getTask().getPlacement().getConstraintsList().stream()
                 .map(WANTED::matcher)
                 .filter(Matcher::matches)

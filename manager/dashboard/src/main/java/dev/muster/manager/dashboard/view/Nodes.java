@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Describes the state of nodes in words. */
-final class Nodes {
+public final class Nodes {
     /**
      * Certificates are renewed long before the last tenth of their lifetime. Reaching it means that renewal is failing.
      */
@@ -23,27 +23,27 @@ final class Nodes {
 
     private Nodes() {}
 
-    static String name(Node node) {
+    public static String name(Node node) {
         return node.getDescription().getHostname();
     }
 
     /** The name of a node, or its id if it has been removed. */
-    static String hostname(ClusterState state, String nodeId) {
+    public static String hostname(ClusterState state, String nodeId) {
         return state.node(nodeId).map(Nodes::name).orElse(nodeId);
     }
 
-    static List<String> names(List<Node> nodes) {
+    public static List<String> names(List<Node> nodes) {
         return nodes.stream().map(Nodes::name).toList();
     }
 
-    static String role(Node node) {
+    public static String role(Node node) {
         if (!node.hasManagerStatus()) {
             return "worker";
         }
         return node.getManagerStatus().getLeader() ? "leader" : "manager";
     }
 
-    static Mark mark(Node node) {
+    public static Mark mark(Node node) {
         return switch (node.getStatus().getState()) {
             case NODE_READY ->
                 node.getSpec().getAvailability() == Availability.AVAILABILITY_ACTIVE ? Mark.OK : Mark.OFF;
@@ -52,7 +52,7 @@ final class Nodes {
         };
     }
 
-    static String status(Node node) {
+    public static String status(Node node) {
         NodeState state = node.getStatus().getState();
         if (state != NodeState.NODE_READY) {
             return state == NodeState.NODE_DOWN ? "down" : "not connected";
@@ -65,11 +65,11 @@ final class Nodes {
     }
 
     /** Why it is down, as a sentence; empty if it is not. */
-    static String reason(Node node, Instant now) {
+    public static String reason(Node node, Instant now) {
         return mark(node).isTrouble() ? NodeHealth.why(node, now) : "";
     }
 
-    static Age since(Node node, Instant now) {
+    public static Age since(Node node, Instant now) {
         return new Age(Timestamps.instant(node.getStatus().getSince()), now);
     }
 
@@ -77,7 +77,7 @@ final class Nodes {
      * The node's name in commands: its host name, or its id if other nodes have the same name. Users paste commands
      * into their shells, and a host can choose any name.
      */
-    static String reference(ClusterState state, Node node) {
+    public static String reference(ClusterState state, Node node) {
         String name = node.getDescription().getHostname();
         return name.matches("[A-Za-z0-9][A-Za-z0-9._-]*")
                         && state.nodesCalled(name).size() == 1
@@ -85,7 +85,7 @@ final class Nodes {
                 : node.getId();
     }
 
-    static List<String> labels(Node node) {
+    public static List<String> labels(Node node) {
         return node.getSpec().getAnnotations().getLabelsMap().entrySet().stream()
                 .map(label -> label.getKey() + (label.getValue().isEmpty() ? "" : "=" + label.getValue()))
                 .sorted()
@@ -93,14 +93,14 @@ final class Nodes {
     }
 
     /** When the node's certificate expires; empty if the node has not reported it. */
-    static Optional<Age> certificateEnd(Node node, Instant now) {
+    public static Optional<Age> certificateEnd(Node node, Instant now) {
         return node.getDescription().hasCertificateExpiresAt()
                 ? Optional.of(new Age(Timestamps.instant(node.getDescription().getCertificateExpiresAt()), now))
                 : Optional.empty();
     }
 
     /** Whether the certificate should have been renewed by now. */
-    static boolean endsSoon(ClusterState state, Age certificate) {
+    public static boolean endsSoon(ClusterState state, Age certificate) {
         Duration lifetime = state.cluster()
                 .map(cluster -> ClusterSettings.certificateLifetime(cluster.getSpec()))
                 .orElse(ClusterSettings.CERTIFICATE_LIFETIME);

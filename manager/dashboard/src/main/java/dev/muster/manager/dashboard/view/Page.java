@@ -14,7 +14,7 @@ public record Page<T>(List<T> rows, int found, int number, String filter) {
     private static final int ROWS = 100;
 
     /** @param text the text of a row that the filter searches */
-    static <T> Page<T> of(List<T> all, Function<T, String> text, Query query) {
+    public static <T> Page<T> of(List<T> all, Function<T, String> text, Query query) {
         String wanted = LetterCase.lower(query.text("q"));
         List<T> found = wanted.isEmpty()
                 ? all
@@ -24,7 +24,7 @@ public record Page<T>(List<T> rows, int found, int number, String filter) {
         return of(found, query.text("q"), query.page());
     }
 
-    static <T> Page<T> of(List<T> found, String filter, int number) {
+    public static <T> Page<T> of(List<T> found, String filter, int number) {
         int last = Math.max(1, (found.size() + ROWS - 1) / ROWS);
         int shown = Math.clamp(number, 1, last);
         int from = (shown - 1) * ROWS;

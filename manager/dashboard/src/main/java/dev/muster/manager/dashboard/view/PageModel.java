@@ -58,7 +58,7 @@ public record PageModel(
     }
 
     /** The worst of those problems that a page is about. */
-    List<Problem> problems(Predicate<HealthProblem> shown) {
+    public List<Problem> problems(Predicate<HealthProblem> shown) {
         return health.problems().stream()
                 .filter(shown)
                 .limit(MAX_PROBLEMS)
@@ -66,12 +66,12 @@ public record PageModel(
                 .toList();
     }
 
-    List<Problem> problems(Topic... topics) {
+    public List<Problem> problems(Topic... topics) {
         return problems(problem -> List.of(topics).contains(problem.getTopic()));
     }
 
     /** The problems of one object. */
-    List<Problem> problems(String id, Topic... topics) {
+    public List<Problem> problems(String id, Topic... topics) {
         return Stream.of(topics)
                 .flatMap(topic -> health.problems(topic, id).stream())
                 .map(problem -> Problem.of(this, problem))
@@ -89,12 +89,12 @@ public record PageModel(
         return byMark * 4 + (service.isShort() ? 0 : 2) + (service.mark() == Mark.OK ? 0 : 1);
     }
 
-    Age age(Timestamp at) {
+    public Age age(Timestamp at) {
         return new Age(Timestamps.instant(at), now());
     }
 
     /** The failures of one service. */
-    Failures failures(String serviceId) {
+    public Failures failures(String serviceId) {
         return failures.getOrDefault(serviceId, Failures.NONE);
     }
 }

@@ -35,7 +35,7 @@ public record Problem(
         List<Fix> fixes,
         String task,
         String dismissal) {
-    Problem(Age since, Mark mark, String name, String link, String text, String reason) {
+    public Problem(Age since, Mark mark, String name, String link, String text, String reason) {
         this(since, mark, name, link, text, reason, List.of(), "", "");
     }
 
@@ -105,11 +105,11 @@ public record Problem(
     }
 
     /** A rejected task had no container, and so has no log. */
-    static boolean hasRun(Task task) {
+    public static boolean hasRun(Task task) {
         return task.getStatus().getState() != TaskState.TASK_REJECTED;
     }
 
-    Problem withoutLine() {
+    public Problem withoutLine() {
         return new Problem(since, mark, name, link, text, reason, fixes, "", dismissal);
     }
 }

@@ -8,12 +8,12 @@ import dev.muster.manager.text.Words;
 import java.util.List;
 
 /** What pages show of the repository that a stack follows: never its variables or its webhook. Pure. */
-final class Repository {
+public final class Repository {
 
     private Repository() {}
 
     /** @param seesValues whether the reader may see texts that can quote the stack's files and variables */
-    static List<Facts.Fact> facts(PageModel model, FollowedStack stack, boolean seesValues) {
+    public static List<Facts.Fact> facts(PageModel model, FollowedStack stack, boolean seesValues) {
         var source = stack.getSource();
         var deployed = stack.getDeployed();
         var failure = stack.getFailure();
@@ -39,7 +39,7 @@ final class Repository {
     }
 
     /** The warning for changes by hand; empty if the stack follows no repository. */
-    static String undone(ClusterState state, String stack) {
+    public static String undone(ClusterState state, String stack) {
         return UndoneChanges.ofStack(state, stack).map(Words::sentence).orElse("");
     }
 }

@@ -5,7 +5,7 @@ import dev.muster.api.Annotations;
 /** To which stack objects belong. Pure. */
 public final class Stacks {
     /** The label that names an object's stack. */
-    static final String LABEL = "com.docker.stack.namespace";
+    public static final String LABEL = "com.docker.stack.namespace";
 
     private Stacks() {}
 

@@ -16,7 +16,7 @@ public record Summary(Mark mark, String sentence, String more, String title) {
      *
      * @param problems worst first
      */
-    Summary with(List<Problem> problems) {
+    public Summary with(List<Problem> problems) {
         if (problems.isEmpty()) {
             return this;
         }
@@ -31,7 +31,7 @@ public record Summary(Mark mark, String sentence, String more, String title) {
                         Words.count(problems.size(), "problem", "problems"));
     }
 
-    static String further(long problems) {
+    public static String further(long problems) {
         return problems == 0
                 ? ""
                 : problems == 1 ? "There is 1 more problem." : "There are " + problems + " more problems.";

@@ -15,19 +15,19 @@ import java.util.List;
 public record UsedBy(List<String> services, int more) {
     private static final int MAX = 6;
 
-    static UsedBy of(Collection<String> services) {
+    public static UsedBy of(Collection<String> services) {
         List<String> sorted = services.stream().distinct().sorted().toList();
         return new UsedBy(sorted.stream().limit(MAX).toList(), Math.max(0, sorted.size() - MAX));
     }
 
-    static UsedBy of(ClusterState state, ObjectKey key) {
+    public static UsedBy of(ClusterState state, ObjectKey key) {
         return of(state.servicesUsing(key).values().stream()
                 .filter(service -> !service.getPendingDelete())
                 .map(UsedBy::name)
                 .toList());
     }
 
-    static String name(Service service) {
+    public static String name(Service service) {
         return service.getSpec().getAnnotations().getName();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Node;
 import dev.muster.manager.dashboard.view.Freshness.Contact;
 import dev.muster.manager.dashboard.view.Freshness.Peer;
+import dev.muster.manager.dashboard.view.cluster.HealthView;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;

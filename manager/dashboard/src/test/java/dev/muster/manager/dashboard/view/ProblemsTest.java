@@ -7,6 +7,8 @@ import dev.muster.api.NodeState;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.dashboard.view.cluster.Overview;
+import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.NodeState;
 import dev.muster.api.TaskState;
+import dev.muster.manager.dashboard.view.cluster.Overview;
+import dev.muster.manager.dashboard.view.node.NodesView;
+import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;

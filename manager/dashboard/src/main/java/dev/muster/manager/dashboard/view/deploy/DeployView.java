@@ -1,0 +1,61 @@
+package dev.muster.manager.dashboard.view.deploy;
+
+import dev.muster.api.Stack;
+import dev.muster.api.StackFile;
+import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.PageView;
+import dev.muster.manager.dashboard.view.Repository;
+import dev.muster.manager.dashboard.view.Summary;
+import dev.muster.manager.monitoring.health.Mark;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The deploy page: the files of the last deploy, for editing. Pure.
+ *
+ * @param files at least one; the first one is empty if nothing is known
+ * @param version of the last deploy; 0 if there is none
+ * @param note says when the files were deployed; empty if they are new
+ * @param missing why a file has no text; empty if all have
+ * @param undone the warning that a commit undoes changes; empty if the stack follows no repository
+ */
+public record DeployView(
+        Summary summary, String stack, List<StackFile> files, long version, String note, String missing, String undone)
+        implements PageView {
+
+    /**
+     * The files of the last deploy, or an empty one.
+     *
+     * @param reads whether the reader may see values of environment variables
+     */
+    public static DeployView of(PageModel model, String name, boolean reads) {
+        Optional<Stack> record = Optional.ofNullable(model.state().stacks().get(name))
+                .filter(stack -> reads && stack.getFilesCount() > 0);
+        List<StackFile> files = record.map(Stack::getFilesList).orElse(List.of());
+        String missing = files.stream()
+                .filter(file -> !file.getLeftOut().isEmpty())
+                .findFirst()
+                .map(file ->
+                        file.getName() + " is not kept here, as " + file.getLeftOut() + ". Paste or choose it again.")
+                .orElse("");
+        return new DeployView(
+                new Summary(
+                        Mark.NEUTRAL,
+                        name.isEmpty() ? "What do you want to deploy?" : "What is to change in " + name + "?",
+                        "Nothing changes before you have seen what will.",
+                        "deploy"),
+                name,
+                files.isEmpty()
+                        ? List.of(StackFile.newBuilder().setName("stack.yml").build())
+                        : files,
+                record.map(stack -> stack.getMeta().getVersion()).orElse(0L),
+                record.map(stack -> "as deployed at "
+                                + model.age(stack.getMeta().getUpdatedAt()).clock()
+                                + (stack.getActor().getName().isEmpty()
+                                        ? ""
+                                        : " by " + stack.getActor().getName()))
+                        .orElse(""),
+                missing,
+                Repository.undone(model.state(), name));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.muster.manager.dashboard.view.deploy;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * The editor's fields for the files and variables that stack files name. It has no contents and no values.
+ *
+ * @param kept whether the cluster will keep the variables and env files
+ */
+public record StackInputsView(List<Input> files, List<Input> variables, boolean kept) {
+
+    /** Where the content or value comes from. */
+    public enum Source {
+        /** From this form. */
+        GIVEN,
+        /** From the cluster. */
+        KEPT,
+        /** The cluster has a value, and the user removes it. */
+        REMOVED,
+        /** There is none, and the stack cannot be deployed without. */
+        NEEDED,
+        /** There is none, and it may stay so. */
+        NONE
+    }
+
+    /**
+     * A file or a variable.
+     *
+     * @param key the absolute path, or the variable's name
+     * @param label the path from the stack's directory, or the variable's name
+     */
+    public record Input(String key, String label, Source source) {
+        public String status(String none) {
+            return switch (source) {
+                case GIVEN -> "new";
+                case KEPT -> "kept";
+                case REMOVED -> "will be removed";
+                case NEEDED -> "needed";
+                case NONE -> none;
+            };
+        }
+
+        /** The key, as part of an element's id. */
+        public String id() {
+            return URLEncoder.encode(key, StandardCharsets.UTF_8);
+        }
+
+        public boolean removable() {
+            return source == Source.KEPT || source == Source.REMOVED;
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.muster.manager.dashboard.view.logs;
+
+import dev.muster.api.LogPlace;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.monitoring.health.ExitTexts;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.state.ClusterState;
+import java.util.Optional;
+
+/**
+ * The marker for a task's end among the log lines. Pure.
+ *
+ * @param place after all lines that the task wrote until then
+ */
+public record TaskEnd(LogPlace place, String text, Mark mark) {
+
+    /** Empty if it has not ended. */
+    public static Optional<TaskEnd> of(ClusterState cluster, Task task) {
+        TaskState state = task.getStatus().getState();
+        if (!TaskStates.terminal(state)) {
+            return Optional.empty();
+        }
+        String how = ExitTexts.brief(cluster, task);
+        return Optional.of(new TaskEnd(
+                LogPlace.newBuilder()
+                        .setTime(task.getStatus().getTimestamp())
+                        .setTaskId(task.getId())
+                        .setPosition(Long.MAX_VALUE)
+                        .build(),
+                how.startsWith("exit code") ? "ended with " + how : how,
+                state == TaskState.TASK_COMPLETE || state == TaskState.TASK_SHUTDOWN ? Mark.OFF : Mark.BAD));
+    }
+}

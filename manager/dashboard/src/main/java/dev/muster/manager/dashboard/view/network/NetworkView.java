@@ -1,0 +1,106 @@
+package dev.muster.manager.dashboard.view.network;
+
+import dev.muster.api.IpamConfig;
+import dev.muster.api.Network;
+import dev.muster.api.Service;
+import dev.muster.manager.dashboard.view.Facts;
+import dev.muster.manager.dashboard.view.Facts.Fact;
+import dev.muster.manager.dashboard.view.FormFields;
+import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.PageView;
+import dev.muster.manager.dashboard.view.Stacks;
+import dev.muster.manager.dashboard.view.Summary;
+import dev.muster.manager.dashboard.view.UsedBy;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NetworkUse;
+import dev.muster.manager.text.Words;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** A network's page: its members and their addresses. Pure. */
+public record NetworkView(
+        Summary summary, NetworksView.Row network, Map<String, String> fields, List<Member> members, List<Fact> facts)
+        implements PageView {
+    private static final int MAX_MEMBERS = 200;
+
+    /**
+     * A service in the network.
+     *
+     * @param address the address at which other services reach it; empty if only its tasks have addresses
+     */
+    public record Member(String service, String address, long tasks) {}
+
+    /** Empty if there is no such network. */
+    public static Optional<NetworkView> of(PageModel model, String nameOrId) {
+        return model.state()
+                .networkNamed(nameOrId)
+                .or(() -> model.state().network(nameOrId))
+                .filter(network -> !network.getPendingDelete())
+                .map(network -> of(model, network));
+    }
+
+    private static NetworkView of(PageModel model, Network network) {
+        ClusterState state = model.state();
+        var row = NetworksView.row(state, network);
+        return new NetworkView(
+                summary(row),
+                row,
+                FormFields.of(network.getId(), network.getMeta()),
+                members(state, network),
+                facts(model, network));
+    }
+
+    private static Summary summary(NetworksView.Row row) {
+        if (!row.error().isEmpty()) {
+            return new Summary(Mark.BAD, row.name() + " has no subnet.", Words.sentence(row.error()), row.name());
+        }
+
+        String free = row.addresses().all() == 0
+                ? "Each node gives out its own addresses."
+                : Words.count(row.addresses().free(), "address is", "addresses are") + " free.";
+        return new Summary(
+                row.mark(),
+                row.users().isNone()
+                        ? "No service uses " + row.name() + "."
+                        : row.name() + " connects " + Words.count(row.users().count(), "service", "services") + ".",
+                free,
+                row.name());
+    }
+
+    private static List<Member> members(ClusterState state, Network network) {
+        Map<String, Long> tasks = state.tasksByNetwork(network.getId()).values().stream()
+                .collect(Collectors.groupingBy(task -> task.getServiceId(), Collectors.counting()));
+        return tasks.entrySet().stream()
+                .flatMap(entry -> state.service(entry.getKey()).stream()
+                        .map(service -> new Member(UsedBy.name(service), address(service, network), entry.getValue())))
+                .sorted(Comparator.comparing(Member::service))
+                .limit(MAX_MEMBERS)
+                .toList();
+    }
+
+    private static String address(Service service, Network network) {
+        return service.getEndpoint().getVirtualIpsList().stream()
+                .filter(ip -> ip.getNetworkId().equals(network.getId()))
+                .map(ip -> NetworkUse.bare(ip.getAddress()))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static List<Fact> facts(PageModel model, Network network) {
+        var config = network.getIpam().getConfigsList().stream().findFirst().orElse(IpamConfig.getDefaultInstance());
+        return new Facts()
+                .add("id", network.getId())
+                .add("subnet", config.getSubnet())
+                .add("range", config.getRange())
+                .add("gateway", config.getGateway())
+                .add("IPv6 subnet", network.getSubnet6())
+                .add("kind", NetworksView.kind(network))
+                .add("stack", Stacks.of(network.getSpec().getAnnotations()))
+                .add("created", model.age(network.getMeta().getCreatedAt()).dateTime())
+                .list();
+    }
+}

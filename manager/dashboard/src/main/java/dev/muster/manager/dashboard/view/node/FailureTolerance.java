@@ -1,0 +1,188 @@
+package dev.muster.manager.dashboard.view.node;
+
+import dev.muster.api.Node;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.dashboard.view.Nodes;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.NodeHealth;
+import dev.muster.manager.orchestrator.slot.Mode;
+import dev.muster.manager.service.placement.HostAccess;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeLoad;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Whether the cluster can tolerate one more node failure. Pure.
+ *
+ * @param node a node whose failure would stop something, if there is one
+ * @param service a service that would lose a task with that node
+ */
+public record FailureTolerance(Kind kind, String node, String service) {
+    /** The maximum number of distinct constraint lists to check. Most services have the same constraints, or none. */
+    private static final int MAX_CONSTRAINTS = 64;
+
+    /** The effect of another failure. */
+    public enum Kind {
+        /** No lasting effect: all tasks find another node, and a majority of managers is left. */
+        NOTHING,
+        /** A service fits no other node. */
+        PINNED,
+        /** A task needs a volume that is on the node. */
+        VOLUME,
+        /** A task is not replaced, because of its restart policy. */
+        NO_RESTART,
+        /** Not everything was checked. */
+        UNKNOWN,
+        /** No other node has room for the reservations of the node's tasks. */
+        FULL,
+        /** The managers lose their majority. */
+        MAJORITY,
+        /** There is no other node that takes tasks. */
+        ALONE
+    }
+
+    public static FailureTolerance of(ClusterState state) {
+        List<Node> ready = state.nodes().values().stream()
+                .filter(node -> Nodes.mark(node) == Mark.OK)
+                .toList();
+        if (ready.size() < 2) {
+            return new FailureTolerance(Kind.ALONE, "", "");
+        }
+        FailureTolerance pinned = pinned(state, ready);
+        if (pinned.kind() != Kind.NOTHING) {
+            return pinned;
+        }
+        FailureTolerance full = full(state, ready);
+        if (full.kind() != Kind.NOTHING) {
+            return full;
+        }
+        boolean majority =
+                NodeHealth.answeringManagers(state) > state.managers().size() / 2 + 1;
+        return new FailureTolerance(majority ? Kind.NOTHING : Kind.MAJORITY, "", "");
+    }
+
+    /** The first service by name that depends on one node. */
+    private static FailureTolerance pinned(ClusterState state, List<Node> ready) {
+        Map<List<Object>, List<Node>> fitting = new HashMap<>();
+        Kind otherwise = Kind.NOTHING;
+        Optional<FailureTolerance> first = Optional.empty();
+        for (Service service : state.services().values()) {
+            String name = service.getSpec().getAnnotations().getName();
+            if (service.getPendingDelete()
+                    || service.hasStopped()
+                    || Mode.of(service).job()
+                    || (first.isPresent() && first.get().service().compareTo(name) < 0)) {
+                continue;
+            }
+            var task = service.getSpec().getTask();
+            List<Object> needs = List.of(
+                    task.getPlacement().getConstraintsList(),
+                    task.getPlacement().getPlatformsList(),
+                    HostAccess.isWanted(task));
+            if (fitting.size() >= MAX_CONSTRAINTS && !fitting.containsKey(needs)) {
+                otherwise = Kind.UNKNOWN;
+                continue;
+            }
+            var found = pinned(state, service, fitting.computeIfAbsent(needs, _ -> Failover.fitting(task, ready)));
+            if (found.isPresent()) {
+                first = found;
+            }
+            if (task.getResources().getReservations().getGenericCount() > 0) {
+                otherwise = Kind.UNKNOWN;
+            }
+        }
+        return first.orElse(new FailureTolerance(otherwise, "", ""));
+    }
+
+    private static Optional<FailureTolerance> pinned(ClusterState state, Service service, List<Node> fitting) {
+        String name = service.getSpec().getAnnotations().getName();
+        long replicas = Replicas.of(service.getSpec());
+        if (fitting.size() == 1 && replicas > 0) {
+            return Optional.of(new FailureTolerance(
+                    Kind.PINNED, fitting.getFirst().getDescription().getHostname(), name));
+        }
+        if (service.getSpec().hasGlobal() || fitting.isEmpty()) {
+            return Optional.empty();
+        }
+        // Most services: any other node can take all of their tasks.
+        boolean mayMove = Failover.restarts(service)
+                && service.getSpec().getTask().getContainer().getMountsCount() == 0;
+        if (mayMove
+                && Failover.room(state, service, fitting.getFirst()) >= replicas
+                && Failover.room(state, service, fitting.getLast()) >= replicas) {
+            return Optional.empty();
+        }
+        Set<String> checked = new HashSet<>();
+        for (Task task : state.tasksByService(service.getId())) {
+            if (!TaskStates.active(task) || task.getNodeId().isEmpty()) {
+                continue;
+            }
+            String node = Nodes.hostname(state, task.getNodeId());
+            if (Failover.volume(state, service, task).isPresent()) {
+                return Optional.of(new FailureTolerance(Kind.VOLUME, node, name));
+            }
+            if (!Failover.restarts(service)) {
+                return Optional.of(new FailureTolerance(Kind.NO_RESTART, node, name));
+            }
+            if (checked.add(task.getNodeId())
+                    && !Failover.hasRoom(
+                            state,
+                            service,
+                            fitting,
+                            task.getNodeId(),
+                            state.load(task.getNodeId()).activeOf(service.getId()))) {
+                return Optional.of(new FailureTolerance(Kind.PINNED, node, name));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static FailureTolerance full(ClusterState state, List<Node> ready) {
+        long freeCpus = 0;
+        long freeBytes = 0;
+        List<NodeLoad> loads =
+                ready.stream().map(node -> state.load(node.getId())).toList();
+        for (int i = 0; i < ready.size(); i++) {
+            freeCpus += freeCpus(ready.get(i), loads.get(i));
+            freeBytes += freeBytes(ready.get(i), loads.get(i));
+        }
+        for (int i = 0; i < ready.size(); i++) {
+            Node node = ready.get(i);
+            NodeLoad load = loads.get(i);
+            if (load.nanoCpus() > freeCpus - freeCpus(node, load)
+                    || load.memoryBytes() > freeBytes - freeBytes(node, load)) {
+                return new FailureTolerance(Kind.FULL, Nodes.name(node), "");
+            }
+        }
+        return new FailureTolerance(Kind.NOTHING, "", "");
+    }
+
+    private static long freeCpus(Node node, NodeLoad load) {
+        return Math.max(0, node.getDescription().getResources().getNanoCpus() - load.nanoCpus());
+    }
+
+    private static long freeBytes(Node node, NodeLoad load) {
+        return Math.max(0, node.getDescription().getResources().getMemoryBytes() - load.memoryBytes());
+    }
+
+    /** @param again whether something has failed already */
+    public String text(boolean again) {
+        return switch (kind) {
+            case NOTHING -> again ? "One more node may fail." : "If one node fails, its tasks can run on the others.";
+            case PINNED -> "If " + node + " fails, " + service + " has nowhere to go.";
+            case VOLUME -> "If " + node + " fails, " + service + " stops: its volume is there.";
+            case NO_RESTART -> "If " + node + " fails, " + service + " stops: its restart policy is none.";
+            case FULL -> "If " + node + " fails, the others have no room for its tasks.";
+            case MAJORITY -> again ? "If one more manager fails, nothing can be changed until it is back." : "";
+            case ALONE, UNKNOWN -> "";
+        };
+    }
+}

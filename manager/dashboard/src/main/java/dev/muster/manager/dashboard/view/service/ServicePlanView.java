@@ -1,0 +1,141 @@
+package dev.muster.manager.dashboard.view.service;
+
+import dev.muster.api.Canaries;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.TaskTurnover;
+import dev.muster.manager.control.service.PreparedChange;
+import dev.muster.manager.dashboard.form.ServiceForm;
+import dev.muster.manager.dashboard.view.Stacks;
+import dev.muster.manager.dashboard.view.deploy.PlanView;
+import dev.muster.manager.text.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the form of a service, a restart or a rollback would do. Pure.
+ *
+ * @param tasks sentences on what happens to the tasks
+ * @param stack the stack whose next deploy undoes the change; empty if there is none, or if a warning says it
+ * @param notes on the command
+ * @param path the action that applies the plan, with {@code fields}
+ */
+public record ServicePlanView(
+        String name,
+        String title,
+        List<PlanView.Field> changes,
+        String tasks,
+        List<String> warnings,
+        String stack,
+        String command,
+        List<String> notes,
+        String cancel,
+        String button,
+        String path,
+        Map<String, String> fields) {
+    private static final int MAX_NAMES = 10;
+
+    public static ServicePlanView of(
+            PreparedChange.Plan plan, ServiceForm.Result form, boolean creates, Map<String, String> fields) {
+        var annotations = form.spec().getAnnotations();
+        boolean stops = !creates && form.changed().containsKey("replicas") && Replicas.slots(form.spec()) == 0;
+        return new ServicePlanView(
+                annotations.getName(),
+                (creates ? "Create " : stops ? "Stop all tasks of " : "Change ") + annotations.getName() + "?",
+                plan.changes().stream().map(PlanView::field).toList(),
+                tasks(plan, creates),
+                warnings(plan),
+                creates || plan.followed() ? "" : Stacks.of(annotations),
+                form.command(),
+                form.notes(),
+                "Back to the form",
+                creates ? "Create" : stops ? "Change and stop" : "Change",
+                creates ? "/do/create-service" : "/do/change",
+                fields);
+    }
+
+    public static ServicePlanView ofRestart(PreparedChange.Plan plan, Service service, Map<String, String> fields) {
+        String name = service.getSpec().getAnnotations().getName();
+        return new ServicePlanView(
+                name,
+                "Restart " + name + "?",
+                List.of(),
+                tasks(plan, false),
+                warnings(plan),
+                "",
+                "muster service update --force " + name,
+                List.of(),
+                "Cancel",
+                "Restart",
+                "/do/restart",
+                fields);
+    }
+
+    /** Revision 0 stands for the previous spec. */
+    public static ServicePlanView ofRollback(
+            PreparedChange.Plan plan, Service service, long revision, Map<String, String> fields) {
+        var annotations = service.getSpec().getAnnotations();
+        String name = annotations.getName();
+        String extraTasks = "";
+        if (Canaries.isOpen(service) && plan.tasks().getCanaries() == 0) {
+            extraTasks = "The canaries are removed. ";
+        } else if (service.getCanary().hasKeepUntil() && revision == 0) {
+            extraTasks = "All new connections go to the old tasks that were kept. ";
+        }
+        return new ServicePlanView(
+                name,
+                "Roll " + name + " back to " + (revision == 0 ? ServiceView.previous(service) : "revision " + revision)
+                        + "?",
+                plan.changes().stream().map(PlanView::field).toList(),
+                extraTasks + tasks(plan, false),
+                warnings(plan),
+                plan.followed() ? "" : Stacks.of(annotations),
+                "muster service rollback " + (revision == 0 ? "" : "--to " + revision + " ") + name,
+                List.of(),
+                "Cancel",
+                "Roll back",
+                "/do/rollback",
+                fields);
+    }
+
+    private static List<String> warnings(PreparedChange.Plan plan) {
+        return plan.warnings().stream().map(Words::sentence).toList();
+    }
+
+    private static String tasks(PreparedChange.Plan plan, boolean creates) {
+        TaskTurnover tasks = plan.tasks();
+        List<String> sentences = new ArrayList<>();
+        if (tasks.getReplacedTotal() > 0) {
+            boolean named = tasks.getReplacedCount() > 0 && tasks.getReplacedCount() <= MAX_NAMES;
+            sentences.add(Words.count(tasks.getReplacedTotal(), "task restarts", "tasks restart") + pace(tasks)
+                    + (named ? ": " + Words.list(tasks.getReplacedList()) : "") + ".");
+        } else if (!creates && tasks.getStopped() == 0) {
+            sentences.add("No task restarts.");
+        }
+        if (tasks.getStopped() > 0) {
+            sentences.add(Words.count(tasks.getStopped(), "task stops.", "tasks stop."));
+        }
+        if (tasks.getStarted() > 0) {
+            sentences.add(Words.count(tasks.getStarted(), "task starts.", "tasks start."));
+        } else if (creates) {
+            sentences.add("No task starts.");
+        }
+        sentences.addAll(PlanView.first(tasks));
+        if (tasks.getWaitsForCount() > 0) {
+            sentences.add("New tasks wait for " + Words.list(tasks.getWaitsForList()) + ".");
+        }
+        if (!plan.dependents().isEmpty()) {
+            sentences.add("The tasks of " + Words.list(plan.dependents()) + " restart too.");
+        }
+        return String.join(" ", sentences);
+    }
+
+    private static String pace(TaskTurnover tasks) {
+        long atOnce = tasks.getUpdate().getParallelism();
+        if (tasks.getReplacedTotal() == 1) {
+            return "";
+        }
+        return atOnce == 0 || atOnce >= tasks.getReplacedTotal() ? ", all at once" : ", " + atOnce + " at a time";
+    }
+}

@@ -1,0 +1,152 @@
+package dev.muster.manager.dashboard.view.volume;
+
+import dev.muster.api.Volume;
+import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.PageView;
+import dev.muster.manager.dashboard.view.Problem;
+import dev.muster.manager.dashboard.view.Summary;
+import dev.muster.manager.dashboard.view.UsedBy;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.service.placement.NewestCopy;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.VolumeGroup;
+import dev.muster.manager.text.Words;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A volume's page: where its data is, and which services need it. Pure.
+ *
+ * @param locations nodes on which it has content or is mounted
+ * @param more the number of such nodes that are not shown
+ * @param copies one, or one for each node that has its own volume of the name and a record of it
+ */
+public record VolumeView(
+        Summary summary,
+        String name,
+        String driver,
+        UsedBy users,
+        List<Location> locations,
+        int more,
+        List<Problem> problems,
+        List<VolumeCopies> copies)
+        implements PageView {
+    private static final int MAX_LOCATIONS = 100;
+    private static final int MAX_RECORDS = 20;
+
+    /**
+     * The volume on one node.
+     *
+     * @param unused whether the node only has data of that name, while the volume's home is elsewhere
+     * @param fields the fields that a form sends for it
+     */
+    public record Location(VolumesView.Location node, boolean unused, Map<String, String> fields) {}
+
+    /** Empty if no node has such a volume, no service uses one, and there is no record of one. */
+    public static Optional<VolumeView> of(PageModel model, String name) {
+        ClusterState state = model.state();
+        var use = VolumesView.uses(state).getOrDefault(name, new VolumesView.Use());
+        List<VolumesView.Location> locations = VolumesView.locations(state, name, use);
+        if (use.services().isEmpty() && locations.isEmpty() && use.records().isEmpty()) {
+            return Optional.empty();
+        }
+        var row = VolumesView.row(model, name, use);
+        var all = Stream.concat(
+                        locations.stream(),
+                        state.nodesWithVolume(name).stream()
+                                .flatMap(id -> state.node(id).stream())
+                                .map(VolumesView.Location::of))
+                .distinct()
+                .toList();
+        var rejoined = use.records().stream()
+                .flatMap(volume -> NewestCopy.of(state, volume).rejoined().stream())
+                .toList();
+        var uses = VolumeGroup.uses(state);
+        return Optional.of(new VolumeView(
+                summary(row, locations, advice(state, use)).with(row.problems()),
+                name,
+                row.driver(),
+                row.users(),
+                all.stream()
+                        .limit(MAX_LOCATIONS)
+                        .map(node -> location(row, node, !locations.contains(node) && !rejoined.contains(node.id())))
+                        .toList(),
+                Math.max(0, all.size() - MAX_LOCATIONS),
+                row.problems(),
+                records(row, use)
+                        .limit(MAX_RECORDS)
+                        .map(volume -> VolumeCopies.of(model, volume, uses))
+                        .toList()));
+    }
+
+    /** A local volume on one node can be backed up and moved before it has a record. */
+    private static Stream<Volume> records(VolumesView.Row row, VolumesView.Use use) {
+        return use.records().isEmpty()
+                        && row.nodes().size() == 1
+                        && row.driver().equals("local")
+                ? Stream.of(Volume.newBuilder()
+                        .setId(row.name())
+                        .setName(row.name())
+                        .setHome(row.nodes().getFirst().id())
+                        .setHomeName(row.nodes().getFirst().name())
+                        .build())
+                : use.records().stream();
+    }
+
+    private static Location location(VolumesView.Row row, VolumesView.Location node, boolean unused) {
+        String needed =
+                unused || row.users().isNone() ? "" : "service " + row.users().text();
+        return new Location(
+                node, unused, Map.of("node", node.id(), "host", node.name(), "volume", row.name(), "needed", needed));
+    }
+
+    private static Optional<String> advice(ClusterState state, VolumesView.Use use) {
+        return use.records().stream()
+                .flatMap(volume -> NewestCopy.of(state, volume).advice().stream())
+                .findFirst();
+    }
+
+    private static Summary summary(VolumesView.Row row, List<VolumesView.Location> locations, Optional<String> advice) {
+        if (advice.isPresent()) {
+            return new Summary(Mark.BAD, row.name() + " is not available.", Words.sentence(advice.get()), row.name());
+        }
+        if (row.driver().startsWith("local")
+                && !locations.isEmpty()
+                && locations.stream().allMatch(location -> location.mark() == Mark.BAD)) {
+            var nodes =
+                    Words.few(locations.stream().map(VolumesView.Location::name).toList());
+            return new Summary(
+                    Mark.BAD,
+                    row.name() + " is not available.",
+                    "It is on " + nodes + ", which " + (locations.size() == 1 ? "is" : "are") + " down.",
+                    row.name());
+        }
+        String where = !row.driver().startsWith("local")
+                ? "The driver " + row.driver() + " keeps the data of " + row.name() + "."
+                : locations.isEmpty()
+                        ? row.name() + " is empty on every node."
+                        : row.name() + " is on "
+                                + (locations.size() <= 3
+                                        ? Words.list(locations.stream()
+                                                .map(VolumesView.Location::name)
+                                                .toList())
+                                        : locations.size() + " nodes")
+                                + ".";
+        Mark mark = !locations.isEmpty()
+                        && locations.stream()
+                                .allMatch(location -> location.mark().isTrouble())
+                ? Mark.WARN
+                : locations.isEmpty() ? Mark.NEUTRAL : Mark.OK;
+        return new Summary(
+                mark,
+                where,
+                row.users().isNone()
+                        ? "No service uses it."
+                        : row.users().text()
+                                + (row.users().count() == 1 ? " uses it." : " use it.")
+                                + (locations.size() > 1 ? " Each node has data of its own." : ""),
+                row.name());
+    }
+}
