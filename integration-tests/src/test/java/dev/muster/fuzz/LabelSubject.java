@@ -1,12 +1,12 @@
 package dev.muster.fuzz;
 
-import dev.muster.api.CsiLabel;
 import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.label.CsiLabel;
+import dev.muster.api.label.ReleaseLabels;
+import dev.muster.api.label.RouteLabels;
 import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.storage.VolumePolicies;
-import dev.muster.stack.label.ReleaseLabels;
-import dev.muster.stack.label.RouteLabels;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;

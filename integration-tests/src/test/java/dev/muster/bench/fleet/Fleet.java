@@ -1,9 +1,9 @@
 package dev.muster.bench.fleet;
 
 import dev.muster.api.Availability;
-import dev.muster.api.IngressLabel;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.Resources;
+import dev.muster.api.label.IngressLabel;
 import dev.muster.pki.Enrollment;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;

@@ -1,7 +1,7 @@
 package dev.muster.bench.fleet;
 
-import dev.muster.api.IngressLabel;
 import dev.muster.api.NodeDescription;
+import dev.muster.api.label.IngressLabel;
 import dev.muster.pki.ManagerAddress;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.NodeIdentity;

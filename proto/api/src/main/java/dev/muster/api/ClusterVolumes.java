@@ -1,5 +1,6 @@
 package dev.muster.api;
 
+import dev.muster.api.label.CsiLabel;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.util.List;

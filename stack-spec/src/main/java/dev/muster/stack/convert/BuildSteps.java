@@ -1,10 +1,10 @@
 package dev.muster.stack.convert;
 
+import dev.muster.api.SyntaxFailure;
 import dev.muster.stack.convert.ImageBuild.Option;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.ByteSize;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

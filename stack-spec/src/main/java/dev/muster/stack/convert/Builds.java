@@ -2,13 +2,13 @@ package dev.muster.stack.convert;
 
 import dev.muster.api.ImageReference;
 import dev.muster.api.LetterCase;
+import dev.muster.api.Spelling;
 import dev.muster.stack.convert.ImageBuild.Option;
 import dev.muster.stack.document.Problem;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.load.BuildContexts;
 import dev.muster.stack.load.LoadContext;
-import dev.muster.stack.schema.Suggestions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -125,7 +125,7 @@ public final class Builds {
                     problems.add(
                             build.keyAt(key),
                             "build." + key + " is not supported, and the image could be wrong without it",
-                            Suggestions.nearest(key, List.copyOf(new TreeSet<>(KEYS)))
+                            Spelling.nearest(key, List.copyOf(new TreeSet<>(KEYS)))
                                     .map(near -> "did you mean " + near + "?")
                                     .orElse("remove it"));
                 }

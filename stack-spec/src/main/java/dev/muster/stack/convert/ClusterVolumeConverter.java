@@ -3,11 +3,11 @@ package dev.muster.stack.convert;
 import dev.muster.api.ClusterVolumeSpec;
 import dev.muster.api.ClusterVolumes;
 import dev.muster.api.CsiTopology;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.ByteSize;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.List;
 import java.util.Optional;
 

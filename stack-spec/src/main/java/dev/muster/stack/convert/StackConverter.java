@@ -2,10 +2,10 @@ package dev.muster.stack.convert;
 
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
+import dev.muster.api.label.LabelPlace;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Value;
-import dev.muster.stack.label.LabelPlace;
 import dev.muster.stack.load.LoadContext;
 import java.util.Map;
 import java.util.Set;

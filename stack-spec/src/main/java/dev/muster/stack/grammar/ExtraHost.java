@@ -1,5 +1,7 @@
 package dev.muster.stack.grammar;
 
+import dev.muster.api.SyntaxFailure;
+
 /**
  * A name that containers can resolve in addition to those of their networks: {@code NAME:ADDRESS} or
  * {@code NAME=ADDRESS}.

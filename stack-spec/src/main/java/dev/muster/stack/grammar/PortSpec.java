@@ -4,6 +4,7 @@ import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
+import dev.muster.api.SyntaxFailure;
 import java.net.InetAddress;
 import java.util.AbstractList;
 import java.util.List;

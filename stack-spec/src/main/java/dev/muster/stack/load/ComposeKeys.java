@@ -1,9 +1,9 @@
 package dev.muster.stack.load;
 
+import dev.muster.api.SyntaxFailure;
 import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.ByteSize;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.muster.stack.load;
 
 import dev.muster.api.Hooks;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.host.DurationText;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Value;
@@ -8,7 +9,6 @@ import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.ExtraHost;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.ShellWords;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

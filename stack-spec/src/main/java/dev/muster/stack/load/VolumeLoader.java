@@ -1,11 +1,11 @@
 package dev.muster.stack.load;
 
 import dev.muster.api.LetterCase;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.api.container.MountRules;
 import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.ByteSize;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

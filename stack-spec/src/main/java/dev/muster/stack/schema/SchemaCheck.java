@@ -1,10 +1,11 @@
 package dev.muster.stack.schema;
 
+import dev.muster.api.Spelling;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.PortSpec;
-import dev.muster.stack.grammar.SyntaxFailure;
 import dev.muster.stack.schema.Shape.Either;
 import dev.muster.stack.schema.Shape.Keyed;
 import dev.muster.stack.schema.Shape.ListOf;
@@ -72,7 +73,7 @@ public final class SchemaCheck {
             problems.add(
                     value.at(),
                     path + " must be one of the following: " + words,
-                    Suggestions.near(meant.text(), shape.words()));
+                    Spelling.near(meant.text(), shape.words()));
         }
         format(meant, shape.format(), path);
         return meant;

@@ -1,15 +1,15 @@
 package dev.muster.stack.schema;
 
+import dev.muster.api.Spelling;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.schema.Shape.Plain;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Suggested replacements for a key or a value that is not allowed. */
-public final class Suggestions {
+final class Suggestions {
 
     /** More keys than this are not listed: nobody reads them. */
     private static final int FEW = 12;
@@ -27,7 +27,7 @@ public final class Suggestions {
         if (joined.matches()) {
             return "a space is missing after " + joined.group(1) + ":";
         }
-        String near = near(name, allowed);
+        String near = Spelling.near(name, allowed);
         if (!near.isEmpty()) {
             return near;
         }
@@ -84,50 +84,5 @@ public final class Suggestions {
                         && mapping.text(name).startsWith("/")
                 ? "write it without a space: " + name + ":" + mapping.text(name)
                 : "";
-    }
-
-    /** {@code did you mean "X"?}, or empty if no word is similar. */
-    public static String near(String word, Collection<String> words) {
-        return nearest(word, words)
-                .map(best -> "did you mean \"" + best + "\"?")
-                .orElse("");
-    }
-
-    /** The word with the most similar spelling, if any is similar. */
-    public static Optional<String> nearest(String word, Collection<String> words) {
-        int bound = word.length() <= 3 ? 1 : word.length() <= 7 ? 2 : 3;
-        String best = "";
-        for (String candidate : words) {
-            boolean comparable = Math.abs(word.length() - candidate.length()) <= bound;
-            int distance = comparable ? distance(word, candidate) : Integer.MAX_VALUE;
-            if (distance <= bound) {
-                best = candidate;
-                bound = distance - 1;
-            }
-        }
-        return best.isEmpty() ? Optional.empty() : Optional.of(best);
-    }
-
-    /** The edit distance between two words: insertions, deletions, replacements and swaps of neighbours. */
-    private static int distance(String from, String to) {
-        int[][] edits = new int[from.length() + 1][to.length() + 1];
-        for (int i = 0; i <= from.length(); i++) {
-            for (int j = 0; j <= to.length(); j++) {
-                if (i == 0 || j == 0) {
-                    edits[i][j] = i + j;
-                    continue;
-                }
-                int replace = from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1;
-                edits[i][j] = Math.min(Math.min(edits[i - 1][j], edits[i][j - 1]) + 1, edits[i - 1][j - 1] + replace);
-                boolean swapped = i > 1
-                        && j > 1
-                        && from.charAt(i - 1) == to.charAt(j - 2)
-                        && from.charAt(i - 2) == to.charAt(j - 1);
-                if (swapped) {
-                    edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
-                }
-            }
-        }
-        return edits[from.length()][to.length()];
     }
 }

@@ -1,7 +1,7 @@
 package dev.muster.worker.csi;
 
 import dev.muster.api.CsiDriver;
-import dev.muster.api.CsiLabel;
+import dev.muster.api.label.CsiLabel;
 import dev.muster.worker.volume.FileTrees;
 import java.io.IOException;
 import java.lang.System.Logger;

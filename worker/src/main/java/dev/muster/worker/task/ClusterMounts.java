@@ -1,9 +1,9 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
-import dev.muster.api.CsiLabel;
 import dev.muster.api.Mount;
 import dev.muster.api.Reason.Code;
+import dev.muster.api.label.CsiLabel;
 import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.runtime.ContainerMount;
 import java.util.ArrayList;

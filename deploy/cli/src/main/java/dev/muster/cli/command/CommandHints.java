@@ -1,6 +1,6 @@
 package dev.muster.cli.command;
 
-import dev.muster.stack.schema.Suggestions;
+import dev.muster.api.Spelling;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ final class CommandHints {
         // Short words are all similar, so only those with the same first letter are suggested.
         List<String> likely =
                 known.stream().filter(word -> word.charAt(0) == last.charAt(0)).toList();
-        String near = Suggestions.near(last, likely);
+        String near = Spelling.near(last, likely);
         return near.isEmpty() ? "" : "\n" + Character.toUpperCase(near.charAt(0)) + near.substring(1);
     }
 }

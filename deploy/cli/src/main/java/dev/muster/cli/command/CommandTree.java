@@ -1,5 +1,6 @@
 package dev.muster.cli.command;
 
+import dev.muster.api.SyntaxFailure;
 import dev.muster.api.gotemplate.TemplateFailure;
 import dev.muster.cli.console.CallerText;
 import dev.muster.cli.console.Console;
@@ -11,7 +12,6 @@ import dev.muster.cli.flag.UsageFailure;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;

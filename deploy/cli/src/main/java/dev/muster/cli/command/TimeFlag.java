@@ -1,7 +1,7 @@
 package dev.muster.cli.command;
 
+import dev.muster.api.SyntaxFailure;
 import dev.muster.stack.grammar.Moment;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.time.Instant;
 import java.util.Optional;
 

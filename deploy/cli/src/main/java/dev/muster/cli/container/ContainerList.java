@@ -1,6 +1,7 @@
 package dev.muster.cli.container;
 
 import dev.muster.api.Filter;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
@@ -12,7 +13,6 @@ import dev.muster.cli.output.Words;
 import dev.muster.cli.settings.ClientSettings;
 import dev.muster.host.DurationText;
 import dev.muster.host.SizeText;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -2,11 +2,11 @@ package dev.muster.cli.container;
 
 import dev.muster.api.DeviceLimit;
 import dev.muster.api.KernelSettings;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.value.Pairs;
 import dev.muster.stack.grammar.ByteSize;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.function.ToLongFunction;
 
 /** The flags for a stand-alone container's namespaces, its cgroup and its block devices. */

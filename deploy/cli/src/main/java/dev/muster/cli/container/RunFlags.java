@@ -1,12 +1,12 @@
 package dev.muster.cli.container;
 
+import dev.muster.api.SyntaxFailure;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.value.MountOption;
 import dev.muster.cli.value.NetworkOption;
 import dev.muster.cli.value.Pairs;
 import dev.muster.cli.value.PublishOption;
 import dev.muster.stack.grammar.ByteSize;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.List;
 
 /** The flags that describe a stand-alone container, with Docker's names. */

@@ -2,7 +2,7 @@ package dev.muster.cli.flag;
 
 import dev.muster.api.Filter;
 import dev.muster.api.LetterCase;
-import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.api.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

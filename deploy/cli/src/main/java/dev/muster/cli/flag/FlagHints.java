@@ -1,6 +1,6 @@
 package dev.muster.cli.flag;
 
-import dev.muster.stack.schema.Suggestions;
+import dev.muster.api.Spelling;
 import java.util.Map;
 
 /** Suggestions for flags that a command does not have. */
@@ -40,8 +40,7 @@ final class FlagHints {
         if (flags.named(same).isPresent()) {
             return ": use --" + same;
         }
-        String near =
-                Suggestions.near(name, flags.all().stream().map(Flag::name).toList());
+        String near = Spelling.near(name, flags.all().stream().map(Flag::name).toList());
         return near.isEmpty() ? "" : ": " + near.replace("\"", "").replace("mean ", "mean --");
     }
 

@@ -1,6 +1,6 @@
 package dev.muster.cli.flag;
 
-import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.api.SyntaxFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.muster.cli.flag;
 
+import dev.muster.api.SyntaxFailure;
 import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.NanoCpus;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,10 +2,10 @@ package dev.muster.cli.service;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ListServicesRequest;
+import dev.muster.api.Spelling;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
-import dev.muster.stack.schema.Suggestions;
 import java.util.List;
 
 /** Suggests a service for a name that does not exist: users leave out the stack's name, or mistype. */
@@ -27,7 +27,7 @@ public final class LikelyService {
                 .filter(known -> known.endsWith("_" + name))
                 .findFirst()
                 .map(known -> "did you mean \"" + known + "\"?")
-                .orElseGet(() -> Suggestions.near(name, names));
+                .orElseGet(() -> Spelling.near(name, names));
         return hint.isEmpty() ? "" : "; " + hint;
     }
 

@@ -3,13 +3,13 @@ package dev.muster.cli.service;
 import dev.muster.api.Dependency;
 import dev.muster.api.Device;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.api.container.DeviceRules;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Outline;
 import dev.muster.cli.value.DependencyOption;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.List;
 

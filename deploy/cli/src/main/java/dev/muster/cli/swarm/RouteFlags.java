@@ -1,10 +1,10 @@
 package dev.muster.cli.swarm;
 
 import dev.muster.api.ClusterSpec;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import dev.muster.stack.grammar.ByteSize;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -6,13 +6,13 @@ import dev.muster.api.InitResponse;
 import dev.muster.api.LocalNodeState;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoRequest;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.node.NodeCommands;
 import dev.muster.cli.transport.DaemonFailure;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.net.InetAddress;
 import java.util.List;
 

@@ -4,6 +4,7 @@ import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ListAuditRequest;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.api.Timestamps;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
@@ -13,7 +14,6 @@ import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import dev.muster.stack.grammar.Moment;
-import dev.muster.stack.grammar.SyntaxFailure;
 
 /** {@code muster audit}: shows the audit log. */
 public final class AuditCommand {

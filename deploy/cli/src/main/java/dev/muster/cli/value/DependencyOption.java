@@ -2,7 +2,7 @@ package dev.muster.cli.value;
 
 import dev.muster.api.Dependency;
 import dev.muster.api.LetterCase;
-import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.api.SyntaxFailure;
 import java.util.Arrays;
 import java.util.List;
 

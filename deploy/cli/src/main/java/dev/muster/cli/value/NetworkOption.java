@@ -2,7 +2,7 @@ package dev.muster.cli.value;
 
 import dev.muster.api.LetterCase;
 import dev.muster.api.NetworkAttachmentConfig;
-import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.api.SyntaxFailure;
 
 /** {@code --network NAME} or {@code name=NAME,alias=…,ip=…,driver-opt=K=V}. */
 public final class NetworkOption {

@@ -2,9 +2,9 @@ package dev.muster.cli.value;
 
 import dev.muster.api.CredentialSpec;
 import dev.muster.api.GenericResource;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.api.Ulimit;
 import dev.muster.stack.grammar.ExtraHost;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package dev.muster.cli.volume;
 
+import dev.muster.api.label.LabelPlace;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
@@ -14,7 +15,6 @@ import dev.muster.cli.output.Prune;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.transport.Route;
 import dev.muster.cli.value.Pairs;
-import dev.muster.stack.label.LabelPlace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

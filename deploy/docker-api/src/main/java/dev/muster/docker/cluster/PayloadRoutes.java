@@ -11,10 +11,10 @@ import dev.muster.api.RemoveConfigRequest;
 import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateSecretRequest;
+import dev.muster.api.label.LabelPlace;
 import dev.muster.docker.form.ClusterForms;
 import dev.muster.docker.request.WarningLog;
 import dev.muster.rpc.Rule;
-import dev.muster.stack.label.LabelPlace;
 
 /** Secrets and configs. */
 final class PayloadRoutes {

@@ -8,10 +8,10 @@ import dev.muster.api.ListNodesRequest;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateNodeRequest;
+import dev.muster.api.label.LabelPlace;
 import dev.muster.docker.form.ClusterForms;
 import dev.muster.docker.request.WarningLog;
 import dev.muster.rpc.UserRole;
-import dev.muster.stack.label.LabelPlace;
 
 /** The routes that managers serve for the cluster itself and for its nodes. */
 final class SwarmRoutes {

@@ -1,9 +1,9 @@
 package dev.muster.docker.request;
 
 import dev.muster.api.Filter;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.http.HttpFailure;
 import dev.muster.stack.grammar.Moment;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.muster.node.api;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.NodeInfoResponse;
-import dev.muster.api.VolumeLabels;
+import dev.muster.api.label.VolumeLabels;
 import dev.muster.host.SearchPath;
 import dev.muster.host.Tool;
 import dev.muster.manager.control.git.Remote;

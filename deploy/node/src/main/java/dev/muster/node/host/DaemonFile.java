@@ -1,10 +1,10 @@
 package dev.muster.node.host;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.api.label.LabelPlace;
 import dev.muster.node.host.DaemonKeys.Setting;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.SourceText;
-import dev.muster.stack.label.LabelPlace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,8 +1,8 @@
 package dev.muster.node.host;
 
-import dev.muster.api.IngressLabel;
 import dev.muster.api.check.ContainerSpecCheck;
 import dev.muster.api.container.NameRules;
+import dev.muster.api.label.IngressLabel;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.net.OverlayConfig;
 import java.nio.file.Path;

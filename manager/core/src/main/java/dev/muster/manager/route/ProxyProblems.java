@@ -1,9 +1,9 @@
 package dev.muster.manager.route;
 
-import dev.muster.api.IngressLabel;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.ShownText;
+import dev.muster.api.label.IngressLabel;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.muster.manager.route;
 
 import dev.muster.api.Cluster;
-import dev.muster.api.IngressLabel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.RouteSettings;
+import dev.muster.api.label.IngressLabel;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;

@@ -1,13 +1,13 @@
 package dev.muster.manager.state;
 
 import com.google.protobuf.Message;
-import dev.muster.api.IngressLabel;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.label.IngressLabel;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

@@ -22,7 +22,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
-import dev.muster.api.VolumeLabels;
+import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.loop.ControlLoop;

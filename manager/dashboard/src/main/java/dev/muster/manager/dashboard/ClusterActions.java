@@ -15,6 +15,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Node;
 import dev.muster.api.Reachability;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
@@ -26,7 +27,6 @@ import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
 import dev.muster.stack.grammar.GoDuration;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.TreeMap;
 
 /** Actions on the cluster itself. One request. */

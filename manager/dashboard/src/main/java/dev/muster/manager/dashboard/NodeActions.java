@@ -9,11 +9,11 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.NodeSpec;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateNodeRequest;
+import dev.muster.api.label.LabelPlace;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.view.FormFields;
-import dev.muster.stack.label.LabelPlace;
 import java.util.List;
 import java.util.stream.Collectors;
 

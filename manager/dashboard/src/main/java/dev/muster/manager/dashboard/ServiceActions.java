@@ -18,6 +18,7 @@ import dev.muster.api.StartServiceRequest;
 import dev.muster.api.StopServiceRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceResponse;
+import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.request.ControlFailure;
@@ -29,7 +30,6 @@ import dev.muster.manager.dashboard.view.service.UpdateView;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
-import dev.muster.stack.label.AutoscaleSpec;
 import java.util.Map;
 
 /** Actions on a service. One request. */

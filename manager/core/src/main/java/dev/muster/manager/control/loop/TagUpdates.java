@@ -6,6 +6,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.label.FollowSpec;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.service.ImagePins;
@@ -19,7 +20,6 @@ import dev.muster.manager.control.service.Services;
 import dev.muster.manager.service.placement.Platforms;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.write.CurrentActor;
-import dev.muster.stack.label.FollowSpec;
 import java.util.List;
 import java.util.Optional;
 

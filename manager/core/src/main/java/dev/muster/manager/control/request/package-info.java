@@ -3,7 +3,7 @@
  * warnings of changes that will be undone.
  *
  * <p>May depend on {@code state}, {@code write}, {@code settings}, {@code registry}, {@code dev.muster.api.check},
- * {@code dev.muster.stack.label} and {@code dev.muster.rpc}. Start reading at {@code Transactions}.
+ * {@code dev.muster.api.label} and {@code dev.muster.rpc}. Start reading at {@code Transactions}.
  */
 @NullMarked
 package dev.muster.manager.control.request;

@@ -4,9 +4,9 @@ import dev.muster.api.Hooks;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;
-import dev.muster.stack.label.AutoscaleSpec;
 import java.util.Optional;
 
 /** Requests do not set the number of replicas of an autoscaled service, except the first. Pure. */

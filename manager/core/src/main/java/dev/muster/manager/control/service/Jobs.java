@@ -6,11 +6,11 @@ import dev.muster.api.JobRuns;
 import dev.muster.api.Service;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.label.ScheduleOptions;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.stack.label.ScheduleOptions;
 
 /** Runs of jobs that users ask for. Pure. */
 final class Jobs {

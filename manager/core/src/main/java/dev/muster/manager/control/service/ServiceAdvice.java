@@ -1,13 +1,13 @@
 package dev.muster.manager.control.service;
 
-import dev.muster.api.CsiLabel;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
+import dev.muster.api.label.CsiLabel;
+import dev.muster.api.label.RouteLabels;
+import dev.muster.api.label.ScheduleOptions;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.stack.label.RouteLabels;
-import dev.muster.stack.label.ScheduleOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.api.Timestamps;
-import dev.muster.api.VolumeLabels;
+import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package dev.muster.manager.monitoring.notify;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.Secret;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.dial.HttpDialer;
 import dev.muster.dial.Outbound;
 import dev.muster.manager.route.RouteSecrets;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

@@ -3,13 +3,13 @@ package dev.muster.manager.route.certificates;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.api.CertificateIssuer;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.dial.HostAuthorities;
 import dev.muster.dial.Outbound;
 import dev.muster.manager.route.ExternalAccount;
 import dev.muster.pki.ApiCertificates;
 import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;

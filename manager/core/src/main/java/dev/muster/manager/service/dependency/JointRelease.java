@@ -5,10 +5,10 @@ import dev.muster.api.Hooks;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.TaskStates;
+import dev.muster.api.label.CanarySpec;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.service.revision.PreStarts;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.stack.label.CanarySpec;
 
 /**
  * Ties a service's revision to the revision of a dependency that the same deploy has created. If that one must first

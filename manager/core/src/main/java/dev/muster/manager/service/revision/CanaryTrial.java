@@ -7,7 +7,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
-import dev.muster.stack.label.CanarySpec;
+import dev.muster.api.label.CanarySpec;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -9,10 +9,10 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.label.RouteLabels;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.Platforms;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.stack.label.RouteLabels;
 import java.util.Optional;
 
 /**

@@ -2,7 +2,7 @@ package dev.muster.manager.service.revision;
 
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.stack.label.FollowSpec;
+import dev.muster.api.label.FollowSpec;
 import java.util.LinkedHashSet;
 
 /** Remembers the digests that were rolled back, so that following a tag does not bring them back. Pure. */

@@ -16,8 +16,8 @@ import dev.muster.api.ResourceRequirements;
 import dev.muster.api.Resources;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.TmpfsOptions;
-import dev.muster.api.VolumeLabels;
 import dev.muster.api.VolumeOptions;
+import dev.muster.api.label.VolumeLabels;
 import java.time.Duration;
 
 /**

@@ -6,12 +6,12 @@ import static dev.muster.manager.node.dispatcher.Cluster3.INGRESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Assignment;
-import dev.muster.api.IngressLabel;
 import dev.muster.api.Kind;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.label.IngressLabel;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.Touched;
 import java.util.List;

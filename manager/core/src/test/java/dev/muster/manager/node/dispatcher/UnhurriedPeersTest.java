@@ -2,7 +2,7 @@ package dev.muster.manager.node.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.IngressLabel;
+import dev.muster.api.label.IngressLabel;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -3,10 +3,10 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Kind;
 import dev.muster.api.LetterCase;
+import dev.muster.api.Spelling;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.stack.schema.Suggestions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +79,7 @@ public record NotFoundView(Summary summary, String list, List<String> similar) i
     private static List<String> similar(String name, List<String> names) {
         String wanted = LetterCase.lower(name);
         return Stream.concat(
-                        Suggestions.nearest(name, names).stream(),
+                        Spelling.nearest(name, names).stream(),
                         names.stream()
                                 .filter(other -> LetterCase.lower(other).contains(wanted)
                                         || wanted.contains(LetterCase.lower(other))))

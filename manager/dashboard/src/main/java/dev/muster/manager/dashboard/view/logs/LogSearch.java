@@ -2,10 +2,10 @@ package dev.muster.manager.dashboard.view.logs;
 
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.api.Timestamps;
 import dev.muster.api.log.LogPattern;
 import dev.muster.manager.text.Words;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

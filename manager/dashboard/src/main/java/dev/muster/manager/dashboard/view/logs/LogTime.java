@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.view.logs;
 
+import dev.muster.api.SyntaxFailure;
 import dev.muster.stack.grammar.Moment;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneOffset;

@@ -1,11 +1,11 @@
-package dev.muster.stack.label;
+package dev.muster.api.label;
 
 import dev.muster.api.Mount;
 import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.api.container.MountRules;
-import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.Optional;
 
 /** The labels that the scheduler reads. */

@@ -1,4 +1,4 @@
-package dev.muster.stack.label;
+package dev.muster.api.label;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.Durations;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSyntax;
-import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.api.SyntaxFailure;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;

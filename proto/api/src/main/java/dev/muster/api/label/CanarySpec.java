@@ -1,4 +1,4 @@
-package dev.muster.stack.label;
+package dev.muster.api.label;
 
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.Mount;
@@ -6,7 +6,7 @@ import dev.muster.api.PublishMode;
 import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
-import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.api.SyntaxFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

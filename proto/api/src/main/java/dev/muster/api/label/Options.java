@@ -1,10 +1,10 @@
-package dev.muster.stack.label;
+package dev.muster.api.label;
 
 import dev.muster.api.Durations;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ShownText;
-import dev.muster.stack.grammar.SyntaxFailure;
-import dev.muster.stack.schema.Suggestions;
+import dev.muster.api.Spelling;
+import dev.muster.api.SyntaxFailure;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class Options {
                 throw invalid("option", part, "write NAME=VALUE; known are " + String.join(", ", known));
             }
             if (!known.contains(name)) {
-                var near = Suggestions.near(name, known);
+                var near = Spelling.near(name, known);
                 throw invalid("option", name, near.isEmpty() ? "known are " + String.join(", ", known) : near);
             }
             if (values.put(name, pair[1].strip()) != null) {

@@ -1,15 +1,12 @@
-package dev.muster.stack.label;
+package dev.muster.api.label;
 
 import dev.muster.api.Annotations;
-import dev.muster.api.CsiLabel;
 import dev.muster.api.ImageBuilds;
-import dev.muster.api.IngressLabel;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
-import dev.muster.api.VolumeLabels;
-import dev.muster.stack.schema.Suggestions;
+import dev.muster.api.Spelling;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -77,7 +74,7 @@ public enum LabelPlace {
                 .filter(place -> place.has(key))
                 .findFirst()
                 .map(place -> ": " + place.advice)
-                .or(() -> Suggestions.nearest(key, all).map(near -> ": did you mean " + near + "?"))
+                .or(() -> Spelling.nearest(key, all).map(near -> ": did you mean " + near + "?"))
                 .orElse("");
     }
 

@@ -1,8 +1,8 @@
-package dev.muster.stack.label;
+package dev.muster.api.label;
 
 import dev.muster.api.ImageReference;
 import dev.muster.api.ServiceSpec;
-import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.api.SyntaxFailure;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,17 +1,17 @@
-package dev.muster.stack.label;
+package dev.muster.api.label;
 
-import static dev.muster.stack.label.Options.invalid;
-import static dev.muster.stack.label.Options.isFirst;
-import static dev.muster.stack.label.Options.number;
+import static dev.muster.api.label.Options.invalid;
+import static dev.muster.api.label.Options.isFirst;
+import static dev.muster.api.label.Options.number;
 
 import dev.muster.api.Durations;
 import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSyntax;
+import dev.muster.api.Spelling;
 import dev.muster.api.Subnet;
-import dev.muster.stack.grammar.SyntaxFailure;
-import dev.muster.stack.schema.Suggestions;
+import dev.muster.api.SyntaxFailure;
 import java.net.IDN;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -110,7 +110,7 @@ public final class RouteSpec {
             case "users" -> route.setUsersSecret(secret(value));
             case "timeout" -> route.setTimeout(Durations.of(Options.duration(name, value, "1s", "24h")));
             default -> {
-                var near = Suggestions.near(name, OPTIONS);
+                var near = Spelling.near(name, OPTIONS);
                 throw invalid("option", name, near.isEmpty() ? "known are " + String.join(", ", OPTIONS) : near);
             }
         }

@@ -1,9 +1,9 @@
-package dev.muster.stack.label;
+package dev.muster.api.label;
 
 import dev.muster.api.Route;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
-import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.api.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.muster.api;
+package dev.muster.api.label;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package dev.muster.stack.grammar;
+package dev.muster.api;
 
 /** A text that does not follow its grammar. The message is for the user who wrote it. */
 public final class SyntaxFailure extends RuntimeException {

@@ -1,5 +1,7 @@
-package dev.muster.api;
+package dev.muster.api.label;
 
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.TaskSpec;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,7 +18,7 @@ import java.util.regex.Pattern;
 public record CsiLabel(String name, Path socket, boolean controller) {
     public static final String KEY = "muster.csi";
 
-    static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,62}");
+    public static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,62}");
     private static final Pattern SOCKET = Pattern.compile("(/\\w[\\w.-]{0,39}){2,8}");
 
     /** Empty if the text is invalid. */

@@ -1,7 +1,7 @@
-package dev.muster.stack.label;
+package dev.muster.api.label;
 
 import dev.muster.api.ServiceSpec;
-import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.api.SyntaxFailure;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;

@@ -1,5 +1,6 @@
-package dev.muster.api;
+package dev.muster.api.label;
 
+import dev.muster.api.Node;
 import java.util.Map;
 import java.util.Optional;
 

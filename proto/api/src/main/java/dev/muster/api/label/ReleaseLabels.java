@@ -1,4 +1,4 @@
-package dev.muster.stack.label;
+package dev.muster.api.label;
 
 import java.util.List;
 

@@ -1,9 +1,9 @@
-package dev.muster.stack.label;
+package dev.muster.api.label;
 
 import dev.muster.api.Replicas;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.api.ServiceSpec;
-import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.api.SyntaxFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
