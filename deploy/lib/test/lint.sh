@@ -55,7 +55,7 @@ test_monitoring() {
 test_other_languages() {
     local tests=$tree/integration-tests/src/test
     step "Python and JavaScript: format, types and mistakes"
-    if black -q --check -l 120 "$tests/python" "$tree/integration-tests/images"; then pass; else fail "black"; fi
+    if black -q --check -l 120 "$tests/python" "$tree/integration-tests/images" "$deploy/lib/site"; then pass; else fail "black"; fi
     if mypy --strict --ignore-missing-imports --cache-dir /dev/null "$tests"/python/*.py >&2; then pass; else fail "mypy"; fi
     if pylint --max-line-length 120 --disable missing-function-docstring "$tests"/python/*.py >&2; then pass; else fail "pylint"; fi
     if npm run --silent --prefix "$tests/javascript" check >&2; then pass; else fail "npm run check"; fi

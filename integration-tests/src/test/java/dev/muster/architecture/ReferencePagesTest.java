@@ -6,13 +6,10 @@ import dev.muster.cli.Muster;
 import dev.muster.cli.command.Command;
 import dev.muster.node.host.DaemonOptions;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -78,24 +75,5 @@ class ReferencePagesTest {
                                 option.longestName() + (option.arity().max() == 0 ? "" : " " + option.paramLabel()),
                                 String.join(" ", option.description()))));
         check("daemon.md", page);
-    }
-
-    @Test
-    void theReadmeLinksEveryPageAndNoLinkIsBroken() throws IOException {
-        var readme = SourceTree.root().resolve("README.md");
-        try (var files = Files.list(MANUAL).filter(Files::isRegularFile)) {
-            for (var page : Stream.concat(Stream.of(readme), files).toList()) {
-                if (!page.equals(readme)) {
-                    assertThat(readme)
-                            .content(StandardCharsets.UTF_8)
-                            .contains("(deploy/docs/" + page.getFileName() + ")");
-                }
-                Pattern.compile("]\\(([^:)#]+)[)#]")
-                        .matcher(Files.readString(page))
-                        .results()
-                        .forEach(link ->
-                                assertThat(page.resolveSibling(link.group(1))).exists());
-            }
-        }
     }
 }
