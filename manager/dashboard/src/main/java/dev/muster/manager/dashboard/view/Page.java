@@ -13,7 +13,7 @@ import java.util.function.Function;
 public record Page<T>(List<T> rows, int found, int number, String filter) {
     private static final int ROWS = 100;
 
-    /** @param text the text of a row that the filter searches */
+    /** The page that the query asks for. The filter searches the {@code text} of each row. */
     public static <T> Page<T> of(List<T> all, Function<T, String> text, Query query) {
         String wanted = LetterCase.lower(query.text("q"));
         List<T> found = wanted.isEmpty()

@@ -12,7 +12,7 @@ public final class Repository {
 
     private Repository() {}
 
-    /** @param seesValues whether the reader may see texts that can quote the stack's files and variables */
+    /** The facts for a reader. Only one who {@code seesValues} gets texts that can quote the stack's files and variables. */
     public static List<Facts.Fact> facts(PageModel model, FollowedStack stack, boolean seesValues) {
         var source = stack.getSource();
         var deployed = stack.getDeployed();

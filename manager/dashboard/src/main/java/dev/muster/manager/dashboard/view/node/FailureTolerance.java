@@ -173,7 +173,7 @@ public record FailureTolerance(Kind kind, String node, String service) {
         return Math.max(0, node.getDescription().getResources().getMemoryBytes() - load.memoryBytes());
     }
 
-    /** @param again whether something has failed already */
+    /** The finding as a sentence. With {@code again}, something has failed already. */
     public String text(boolean again) {
         return switch (kind) {
             case NOTHING -> again ? "One more node may fail." : "If one node fails, its tasks can run on the others.";

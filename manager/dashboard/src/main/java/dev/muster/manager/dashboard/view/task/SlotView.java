@@ -66,7 +66,7 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
                 .isEmpty();
     }
 
-    /** @param tasks the tasks of one slot, at least one */
+    /** The view of the tasks of one slot, at least one. */
     public static SlotView of(PageModel model, Collection<Task> tasks) {
         ClusterState state = model.state();
         List<Task> newestFirst = tasks.stream().sorted(NEWEST_FIRST).toList();
