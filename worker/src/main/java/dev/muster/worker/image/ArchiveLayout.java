@@ -7,7 +7,6 @@ import dev.muster.tar.TarFailure;
 import dev.muster.tar.TarFile;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.ImageFailure.Kind;
-import dev.muster.worker.image.RegistryRepository.Document;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

@@ -5,7 +5,6 @@ import dev.muster.tar.TarFile;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress.Phase;
-import dev.muster.worker.image.RegistryRepository.Document;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -6,7 +6,6 @@ import dev.muster.blob.BlobStore;
 import dev.muster.containerd.images.Image;
 import dev.muster.worker.image.ImageDocuments.Configuration;
 import dev.muster.worker.image.ImageFailure.Kind;
-import dev.muster.worker.image.RegistryRepository.Document;
 import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.ContainerdClient;

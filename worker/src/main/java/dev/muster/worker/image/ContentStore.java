@@ -11,7 +11,6 @@ import dev.muster.containerd.content.WriteAction;
 import dev.muster.containerd.content.WriteContentRequest;
 import dev.muster.containerd.content.WriteContentResponse;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
-import dev.muster.worker.image.RegistryRepository.Document;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
 import io.grpc.Status;

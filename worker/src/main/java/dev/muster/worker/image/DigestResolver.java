@@ -2,7 +2,6 @@ package dev.muster.worker.image;
 
 import dev.muster.api.ImageReference;
 import dev.muster.api.Platform;
-import dev.muster.worker.image.RegistryRepository.Document;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -7,7 +7,6 @@ import dev.muster.api.ImageReference;
 import dev.muster.tar.TarEntry;
 import dev.muster.tar.TarWriter;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
-import dev.muster.worker.image.RegistryRepository.Document;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

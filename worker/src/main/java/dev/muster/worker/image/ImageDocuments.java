@@ -41,7 +41,7 @@ final class ImageDocuments {
     record Configuration(ImageConfig config, ImagePlatform platform, List<String> diffIds) {}
 
     /** A document's media type. Its own field takes precedence over the HTTP header. */
-    static String mediaType(RegistryRepository.Document document) {
+    static String mediaType(Document document) {
         JsonNode json = parse(document.bytes());
         String inside = json.path("mediaType").asText();
         if (!inside.isEmpty()) {
@@ -112,7 +112,7 @@ final class ImageDocuments {
     }
 
     /** A new OCI manifest. */
-    static RegistryRepository.Document manifestOf(byte[] configuration, List<Descriptor> layers) throws IOException {
+    static Document manifestOf(byte[] configuration, List<Descriptor> layers) throws IOException {
         ObjectNode manifest = JSON.createObjectNode().put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_MANIFEST);
         write(
                 new Descriptor(OCI_CONFIGURATION, Digests.of(configuration, "sha256"), configuration.length),
@@ -120,7 +120,7 @@ final class ImageDocuments {
         var entries = manifest.putArray("layers");
         layers.forEach(layer -> write(layer, entries.addObject()));
         byte[] bytes = JSON.writeValueAsBytes(manifest);
-        return new RegistryRepository.Document(MediaTypes.OCI_MANIFEST, Digests.of(bytes, "sha256"), bytes);
+        return new Document(MediaTypes.OCI_MANIFEST, Digests.of(bytes, "sha256"), bytes);
     }
 
     private static void write(Descriptor descriptor, ObjectNode json) {

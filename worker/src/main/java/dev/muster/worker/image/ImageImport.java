@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.Digests;
 import dev.muster.api.ImageReference;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
-import dev.muster.worker.image.RegistryRepository.Document;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

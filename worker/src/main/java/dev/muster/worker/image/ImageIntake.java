@@ -3,7 +3,6 @@ package dev.muster.worker.image;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress.Phase;
-import dev.muster.worker.image.RegistryRepository.Document;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -3,7 +3,6 @@ package dev.muster.worker.image;
 import dev.muster.api.ImageReference;
 import dev.muster.containerd.images.Image;
 import dev.muster.worker.image.ImageFailure.Kind;
-import dev.muster.worker.image.RegistryRepository.Document;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
 import java.io.IOException;
 import java.util.List;

@@ -3,7 +3,6 @@ package dev.muster.worker.image;
 import dev.muster.api.ImageReference;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.PullProgress.Phase;
-import dev.muster.worker.image.RegistryRepository.Document;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;

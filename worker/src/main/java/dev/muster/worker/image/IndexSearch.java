@@ -3,7 +3,6 @@ package dev.muster.worker.image;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.ImageDocuments.IndexEntry;
 import dev.muster.worker.image.ImageFailure.Kind;
-import dev.muster.worker.image.RegistryRepository.Document;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

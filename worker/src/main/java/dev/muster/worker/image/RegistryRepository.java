@@ -62,10 +62,6 @@ final class RegistryRepository {
         this.configuration = configuration;
     }
 
-    /** A document as the registry gave it; its digest is that of its bytes. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared, and handed on without copying
-    record Document(String mediaType, String digest, byte[] bytes) {}
-
     /** @param offset where the stream begins; 0 if the registry does not support range requests */
     record BlobStream(InputStream body, long offset) {}
 

@@ -2,7 +2,6 @@ package dev.muster.worker.image;
 
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.RegistryEndpoint.Capability;
-import dev.muster.worker.image.RegistryRepository.Document;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

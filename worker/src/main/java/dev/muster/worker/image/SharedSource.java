@@ -6,7 +6,6 @@ import dev.muster.blob.BlobStore;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress.Phase;
-import dev.muster.worker.image.RegistryRepository.Document;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;

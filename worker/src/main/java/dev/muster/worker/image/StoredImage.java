@@ -4,7 +4,6 @@ import dev.muster.api.Digests;
 import dev.muster.containerd.types.Descriptor;
 import dev.muster.worker.image.ImageDocuments.Configuration;
 import dev.muster.worker.image.ImageDocuments.Manifest;
-import dev.muster.worker.image.RegistryRepository.Document;
 import java.util.List;
 import java.util.Optional;
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Digests;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
-import dev.muster.worker.image.RegistryRepository.Document;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashMap;

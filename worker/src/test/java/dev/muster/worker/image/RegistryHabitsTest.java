@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ImageReference;
-import dev.muster.worker.image.RegistryRepository.Document;
 import dev.muster.worker.image.ScriptedRegistry.Answer;
 import java.io.IOException;
 import java.net.URI;
