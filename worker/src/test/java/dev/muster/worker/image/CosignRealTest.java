@@ -50,7 +50,7 @@ class CosignRealTest {
         RealContainerd.require();
         registry = TestRegistry.start(work);
         noService = new ScriptedRegistry();
-        client = new RegistryClient(new RegistryHosts(registry.hostsDirectory()), () -> 0, _ -> {}, Map.of());
+        client = ScriptedRegistry.client(registry.hostsDirectory());
         cosign("generate-key-pair --output-key-prefix " + work.resolve("cosign"));
         key = publicKey("cosign");
         otherKey = SigningKeys.parse(pem(
@@ -182,7 +182,7 @@ class CosignRealTest {
     }
 
     private static String signerAt(ScriptedRegistry other, ImageReference image) throws Exception {
-        try (var plain = new RegistryClient(new RegistryHosts(other.plainHttp(work)), () -> 0, _ -> {}, Map.of())) {
+        try (var plain = ScriptedRegistry.client(other.plainHttp(work))) {
             return new ImageSignatures(plain)
                     .verify(ImageReference.parse(other.host() + "/app@" + image.reference()), List.of(key), "")
                     .getKeyId();

@@ -106,4 +106,9 @@ final class ScriptedRegistry implements AutoCloseable {
     public void close() {
         server.stop(0);
     }
+
+    /** A client that uses no proxy and does not wait between attempts. */
+    static RegistryClient client(Path hostsDirectory) {
+        return new RegistryClient(new RegistryHosts(hostsDirectory), () -> 0, _ -> {}, Map.of());
+    }
 }
