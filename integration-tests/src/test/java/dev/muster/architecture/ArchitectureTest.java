@@ -322,6 +322,7 @@ class ArchitectureTest {
         for (String module : List.of(
                 "manager",
                 "worker",
+                "worker.image",
                 "net",
                 "stack",
                 "cli",

@@ -11,7 +11,7 @@ import dev.muster.rpc.RpcFailure;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.image.ImageFailure;
-import dev.muster.worker.image.UserImage;
+import dev.muster.worker.image.local.UserImage;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.volume.VolumeFailure;

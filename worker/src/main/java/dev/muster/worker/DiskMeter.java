@@ -1,8 +1,8 @@
 package dev.muster.worker;
 
 import dev.muster.worker.container.Containers;
-import dev.muster.worker.image.UserImage;
-import dev.muster.worker.image.UserImages;
+import dev.muster.worker.image.local.UserImage;
+import dev.muster.worker.image.local.UserImages;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.ContainerdClient;

@@ -1,6 +1,6 @@
 package dev.muster.worker;
 
-import dev.muster.worker.image.UserImage;
+import dev.muster.worker.image.local.UserImage;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.volume.Volume;
 import java.util.List;

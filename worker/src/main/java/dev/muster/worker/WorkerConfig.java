@@ -3,7 +3,7 @@ package dev.muster.worker;
 import dev.muster.api.GenericResource;
 import dev.muster.net.EgressSubnet;
 import dev.muster.net.OverlayConfig;
-import dev.muster.worker.image.RegistrySettings;
+import dev.muster.worker.image.registry.RegistrySettings;
 import dev.muster.worker.runtime.containerd.ContainerdConfig;
 import dev.muster.worker.task.ContainerDefaults;
 import java.nio.file.Path;

@@ -34,7 +34,7 @@ public final class ClusterImages {
         ManagedChannel connect(BlobSource source);
     }
 
-    record Answer(Leader leader, FindSourceResponse response) {}
+    public record Answer(Leader leader, FindSourceResponse response) {}
 
     private volatile Map<String, Blob> assigned = Map.of();
     private final StateLock lock = new StateLock();
@@ -86,8 +86,8 @@ public final class ClusterImages {
         }
     }
 
-    /** Waits until a leader answers. {@link PullWatch} limits the wait. */
-    Answer find(FindSourceRequest request) throws InterruptedException {
+    /** Waits until a leader answers. {@code PullWatch} limits the wait. */
+    public Answer find(FindSourceRequest request) throws InterruptedException {
         while (true) {
             Leader asked;
             try (var _ = lock.hold()) {
@@ -103,7 +103,7 @@ public final class ClusterImages {
     }
 
     /** Sets the state of a layer on this node. */
-    void report(LayerReport layer) {
+    public void report(LayerReport layer) {
         lock.update(() -> {
             if (layer.getStateCase() != LayerReport.StateCase.STATE_NOT_SET) {
                 layers.put(layer.getDigest(), layer);

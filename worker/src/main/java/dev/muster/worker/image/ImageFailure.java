@@ -54,7 +54,7 @@ public final class ImageFailure extends RuntimeException {
     }
 
     /** A failure for a registry that accepts no requests until the pause is over. */
-    ImageFailure(String message, Duration pause) {
+    public ImageFailure(String message, Duration pause) {
         super(message);
         this.kind = Kind.UNREACHABLE;
         this.pause = pause;

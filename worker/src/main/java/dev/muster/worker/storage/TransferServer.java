@@ -4,7 +4,7 @@ import dev.muster.host.ProgramFailure;
 import dev.muster.pki.Caller;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
-import dev.muster.worker.image.LayerCache;
+import dev.muster.worker.image.pull.LayerCache;
 import dev.muster.worker.lock.StateLock;
 import io.grpc.BindableService;
 import io.grpc.Context;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.tar.TarEntry;
 import dev.muster.tar.TarWriter;
-import dev.muster.worker.image.DiskReserve;
+import dev.muster.worker.image.local.DiskReserve;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.Architectures;
 import dev.muster.api.Digests;
+import dev.muster.worker.image.format.MediaTypes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +40,7 @@ public final class TestImage {
     }
 
     /** The same files with a small stand-in for the program, for images that never run. Its first layer is unique. */
-    static TestImage small(Path work) throws IOException {
+    public static TestImage small(Path work) throws IOException {
         return withProgram(work, work.toString().getBytes(StandardCharsets.UTF_8));
     }
 

@@ -51,7 +51,7 @@ public final class TestRegistry implements AutoCloseable {
     }
 
     /** Speaks plain HTTP. */
-    static TestRegistry startPlain(Path directory) throws IOException, InterruptedException {
+    public static TestRegistry startPlain(Path directory) throws IOException, InterruptedException {
         return start(directory, false);
     }
 
@@ -163,7 +163,7 @@ public final class TestRegistry implements AutoCloseable {
         return ImageReference.parse(host() + "/" + name);
     }
 
-    static String run(List<String> command) throws IOException, InterruptedException {
+    public static String run(List<String> command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(new ArrayList<>(command))
                 .redirectErrorStream(true)
                 .start();

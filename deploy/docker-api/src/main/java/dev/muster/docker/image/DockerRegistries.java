@@ -10,7 +10,7 @@ import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
 import dev.muster.worker.image.ImageFailure;
-import dev.muster.worker.image.ResolvedImage;
+import dev.muster.worker.image.registry.ResolvedImage;
 import java.io.IOException;
 import java.util.Base64;
 

@@ -5,7 +5,7 @@ import dev.muster.api.ImageReference;
 import dev.muster.docker.request.Pruning;
 import dev.muster.docker.volume.VolumeFilter;
 import dev.muster.http.HttpFailure;
-import dev.muster.worker.image.UserImage;
+import dev.muster.worker.image.local.UserImage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

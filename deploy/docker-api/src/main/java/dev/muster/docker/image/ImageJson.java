@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ImageReference;
 import dev.muster.docker.request.DockerJson;
-import dev.muster.worker.image.UserImage;
+import dev.muster.worker.image.local.UserImage;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.http.Access;
 import dev.muster.http.HttpServer;
 import dev.muster.http.Router;
-import dev.muster.worker.image.ResolvedImage;
+import dev.muster.worker.image.registry.ResolvedImage;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.Filter;
-import dev.muster.worker.image.UserImage;
+import dev.muster.worker.image.local.UserImage;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

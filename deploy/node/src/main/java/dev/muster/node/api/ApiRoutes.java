@@ -40,7 +40,7 @@ import dev.muster.rpc.RpcCode;
 import dev.muster.worker.WorkerNode;
 import dev.muster.worker.image.ClusterLogins;
 import dev.muster.worker.image.ImageService;
-import dev.muster.worker.image.ResolvedImage;
+import dev.muster.worker.image.registry.ResolvedImage;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;

@@ -6,7 +6,7 @@ import dev.muster.manager.dashboard.session.GroupRoles;
 import dev.muster.manager.service.placement.AddressRange;
 import dev.muster.node.host.DaemonOptions;
 import dev.muster.node.host.DashboardOptions;
-import dev.muster.worker.image.RegistrySettings;
+import dev.muster.worker.image.registry.RegistrySettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import dev.muster.api.TrustRule;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.state.TrustedImages;
-import dev.muster.worker.image.NodeTrust;
+import dev.muster.worker.image.local.NodeTrust;
 import java.util.Optional;
 
 /** Answers from a manager's state when its node checks the signature of a stand-alone container's image. Pure. */

@@ -1,7 +1,7 @@
 package dev.muster.node.host;
 
 import dev.muster.api.Subnet;
-import dev.muster.worker.image.RegistrySettings;
+import dev.muster.worker.image.registry.RegistrySettings;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.muster.worker.runtime.containerd;
 
 import dev.muster.api.Architectures;
-import dev.muster.worker.image.ContainerdImages;
-import dev.muster.worker.image.RegistryClient;
-import dev.muster.worker.image.RegistryHosts;
 import dev.muster.worker.image.TestImage;
 import dev.muster.worker.image.TestRegistry;
+import dev.muster.worker.image.local.ContainerdImages;
+import dev.muster.worker.image.registry.RegistryClient;
+import dev.muster.worker.image.registry.RegistryHosts;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

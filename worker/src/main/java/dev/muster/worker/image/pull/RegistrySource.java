@@ -1,0 +1,21 @@
+package dev.muster.worker.image.pull;
+
+import dev.muster.worker.image.PullProgress;
+import dev.muster.worker.image.format.ImageDocuments.Descriptor;
+import dev.muster.worker.image.format.IndexSearch;
+import dev.muster.worker.image.registry.RegistryRepository;
+import dev.muster.worker.image.store.ContentStore;
+import dev.muster.worker.image.store.ImageIntake;
+
+/** An image at its registry. */
+public record RegistrySource(ContentStore store, RegistryRepository registry) implements ImageIntake.Source {
+    @Override
+    public IndexSearch.Source<InterruptedException> documents() {
+        return registry.documents();
+    }
+
+    @Override
+    public void fetch(Descriptor layer, String lease, PullProgress progress) throws InterruptedException {
+        new LayerDownload(store, registry, layer, lease, progress).run();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.muster.worker.image.registry;
+
+import dev.muster.worker.image.ImageFailure;
+import dev.muster.worker.image.ImageFailure.Kind;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpResponse;
+import java.util.List;
+
+/** Checks credentials at a registry. Mirrors are not asked. */
+final class RegistryLogin {
+    private final String registry;
+    private final List<RegistrySession> sessions;
+
+    /** @param sessions one for each possible address of the registry, with the credentials */
+    RegistryLogin(String registry, List<RegistrySession> sessions) {
+        this.registry = registry;
+        this.sessions = sessions;
+    }
+
+    /** @throws ImageFailure if the registry rejects the credentials or does not answer */
+    void check() throws InterruptedException {
+        String problem = "no address is configured for it";
+        for (RegistrySession session : sessions) {
+            if (!session.endpoint().own()) {
+                continue;
+            }
+            try {
+                HttpResponse<InputStream> response = session.enter();
+                if (response.statusCode() == 200) {
+                    response.body().close();
+                    return;
+                }
+                throw new RegistryRefusal(response.statusCode(), RegistryRefusal.reason(response));
+            } catch (RegistryRefusal e) {
+                if (e.status() == 401 || e.status() == 403) {
+                    throw new ImageFailure(
+                            Kind.UNAUTHORIZED,
+                            "login to " + registry + " refused (" + e.getMessage() + ")"
+                                    + (e.status() == 401 ? ": wrong username or password" : ""));
+                }
+                problem = String.valueOf(e.getMessage());
+            } catch (IOException e) {
+                problem = String.valueOf(e.getMessage());
+            }
+        }
+        throw new ImageFailure(Kind.UNREACHABLE, "cannot log in to " + registry + ": " + problem);
+    }
+}
