@@ -49,8 +49,7 @@ class UpgradeIT {
     private void isRefusedThrough(int host) {
         assertThat(cluster.type(host, NEW).err())
                 .as("through node-" + host)
-                .contains("and the cluster has level 5")
-                .contains("it rises by itself when every manager runs a version that knows it");
+                .contains("requires feature level 11: upgrade all managers first");
     }
 
     private int featureLevel() throws IOException {

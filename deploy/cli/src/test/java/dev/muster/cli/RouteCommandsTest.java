@@ -102,7 +102,7 @@ class RouteCommandsTest {
         daemon.on(ControlCalls.getCluster(), message("cluster { feature_level: 11 }", GetClusterResponse.class));
         for (var flag :
                 new String[] {"--acme-eab-secret s", "--route-max-header-size 64k", "--route-proxy-protocol ::1"}) {
-            assertThat(daemon.run("swarm update " + flag).err()).contains("needs feature level 12");
+            assertThat(daemon.run("swarm update " + flag).err()).contains("requires feature level 12");
         }
     }
 

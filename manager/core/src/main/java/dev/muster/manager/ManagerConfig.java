@@ -1,8 +1,8 @@
 package dev.muster.manager;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.manager.consensus.raft.RaftConfig;
 import dev.muster.manager.consensus.raft.RaftTimings;
-import dev.muster.manager.state.ClusterReducer;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import java.nio.file.Path;
  * @param raftAdvertise the HOST:PORT that other managers are told to use for Raft
  * @param timings how long managers wait for each other
  * @param snapshotEntries log entries after which a snapshot is taken
- * @param featureLevel the highest level that this manager announces, at most {@link ClusterReducer#FEATURE_LEVEL}
+ * @param featureLevel the highest level that this manager announces, at most {@link FeatureLevel#CURRENT}
  */
 public record ManagerConfig(
         Path directory,
@@ -29,9 +29,9 @@ public record ManagerConfig(
         long snapshotEntries,
         int featureLevel) {
     public ManagerConfig {
-        if (featureLevel < 0 || featureLevel > ClusterReducer.FEATURE_LEVEL) {
-            throw new IllegalArgumentException("this version knows the feature levels from 0 to "
-                    + ClusterReducer.FEATURE_LEVEL + ", not " + featureLevel);
+        if (featureLevel < 0 || featureLevel > FeatureLevel.CURRENT) {
+            throw new IllegalArgumentException(
+                    "this version supports feature levels from 0 to " + FeatureLevel.CURRENT + ", not " + featureLevel);
         }
     }
 
@@ -50,7 +50,7 @@ public record ManagerConfig(
                 raftAdvertise,
                 RaftTimings.STANDARD,
                 RaftConfig.DEFAULT_SNAPSHOT_ENTRIES,
-                ClusterReducer.FEATURE_LEVEL);
+                FeatureLevel.CURRENT);
     }
 
     /** A copy for a manager that announces at most this feature level. */

@@ -22,4 +22,9 @@ public final class FeatureLevel {
     public static final int CURRENT = V0_2_0;
 
     private FeatureLevel() {}
+
+    /** The message for a user who asks for a feature that the cluster's level does not include. */
+    public static String required(String feature, int level) {
+        return feature + " requires feature level " + level + ": upgrade all managers first";
+    }
 }

@@ -4,14 +4,6 @@ import java.util.Optional;
 
 /** The features that a network's spec requires of nodes and managers. Pure. */
 public final class NetworkFeatures {
-    /** The lowest feature level of agents that support encryption and several subnets. */
-    public static final int AGENT_LEVEL = 3;
-
-    /** The lowest feature level of agents that support IPv6 in networks. */
-    public static final int IPV6_AGENT_LEVEL = 4;
-
-    /** The lowest feature level of agents that run tasks in macvlan networks. */
-    private static final int MACVLAN_AGENT_LEVEL = 7;
 
     /** The driver option that chooses the VXLAN identifier. Docker has one for each subnet; the first applies. */
     public static final String VNI = "com.docker.network.driver.overlay.vxlanid_list";
@@ -36,11 +28,10 @@ public final class NetworkFeatures {
     /** The lowest feature level of agents that can join the network. */
     public static int agentLevel(NetworkSpec spec) {
         if (NetworkDriver.MACVLAN.drives(spec)) {
-            return MACVLAN_AGENT_LEVEL;
+            return FeatureLevel.V0_1_0;
         }
-        if (spec.getIpv6()) {
-            return IPV6_AGENT_LEVEL;
-        }
-        return encrypted(spec) || spec.getIpam().getConfigsCount() > 1 ? AGENT_LEVEL : 0;
+        return spec.getIpv6() || encrypted(spec) || spec.getIpam().getConfigsCount() > 1
+                ? FeatureLevel.DEV_BUILD_2_AGENT
+                : 0;
     }
 }

@@ -10,9 +10,6 @@ import java.util.stream.Collectors;
 /** Where published ports are open: on one address only, or on one node. Pure. */
 public final class PortAddresses {
 
-    /** The lowest feature level of agents that support such ports. */
-    public static final int AGENT_LEVEL = 3;
-
     private PortAddresses() {}
 
     /** Normalises an address. Every spelling of "all addresses" becomes the empty string. */

@@ -67,8 +67,7 @@ final class SwarmUpdate {
         flags.find("notify").ifPresent(spec::setNotifySecret);
         LEVELS.forEach((flag, level) -> {
             if (flags.has(flag) && cluster.getFeatureLevel() < level) {
-                throw new CommandFailure(
-                        "--" + flag + " needs feature level " + level + ": upgrade all managers first");
+                throw new CommandFailure(FeatureLevel.required("--" + flag, level));
             }
         });
         if (RouteFlags.areGiven(flags)) {

@@ -3,13 +3,13 @@ package dev.muster.docker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Secret;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.Touched;
 import java.time.Instant;
@@ -171,7 +171,7 @@ class ClusterEventsTest {
 
     @Test
     void anAutomaticActIsOneEventWithItsReason() {
-        var cluster = state().cluster().orElseThrow().toBuilder().setFeatureLevel(FeatureLevels.RELEASES);
+        var cluster = state().cluster().orElseThrow().toBuilder().setFeatureLevel(FeatureLevel.V0_1_0);
         change(MADE, changes -> service(changes).update(cluster.build()));
         var web = state().service("s1").orElseThrow();
         String event = text("service", "run_job", "s1", "\"name\":\"web\",\"reason\":\"due\"", CHANGED);

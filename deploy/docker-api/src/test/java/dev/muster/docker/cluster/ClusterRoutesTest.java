@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ipam;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
@@ -18,7 +19,6 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import java.io.IOException;
@@ -100,7 +100,7 @@ class ClusterRoutesTest {
         assertThat(log.propose(new ChangeSetBuilder(NOW, "test")
                                 .create(Cluster.newBuilder()
                                         .setId("c1")
-                                        .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
+                                        .setFeatureLevel(FeatureLevel.CURRENT)
                                         .build())
                                 .create(node.build())
                                 .build())

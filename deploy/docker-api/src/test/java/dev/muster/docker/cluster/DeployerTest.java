@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Hooks;
 import dev.muster.api.Mount;
 import dev.muster.api.Platform;
@@ -196,7 +197,8 @@ class DeployerTest {
         var change = new ChangeSetBuilder(fixture.now, "test")
                 .update(User.newBuilder().setId("u1").setRole("deployer").build())
                 .build();
-        assertThat(FeatureLevels.refusal(new ControlFixture(6).state(), change)).isPresent();
+        assertThat(FeatureLevels.refusal(new ControlFixture(FeatureLevel.DEV_BUILD_2).state(), change))
+                .isPresent();
         assertThat(FeatureLevels.refusal(fixture.state(), change)).isEmpty();
     }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ApiClient;
 import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.User;
@@ -121,7 +122,7 @@ class ResponderTest {
 
     @Test
     void nobodyGetsTheRoleWhileAManagerDoesNotKnowIt() {
-        var older = new ControlFixture(5).state();
+        var older = new ControlFixture(FeatureLevel.DEV_BUILD_2).state();
         var user = User.newBuilder().setId("u1").setRole("responder").build();
         var client = older.cluster().orElseThrow().toBuilder()
                 .addApiClients(ApiClient.newBuilder().setRole("responder"))

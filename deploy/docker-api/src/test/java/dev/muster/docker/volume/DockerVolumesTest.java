@@ -2,12 +2,12 @@ package dev.muster.docker.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.docker.request.ServedApi;
 import dev.muster.http.Access;
 import dev.muster.http.Router;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.volume.LocalVolumes;
 import dev.muster.worker.volume.NodeVolumes;
@@ -141,7 +141,7 @@ class DockerVolumesTest {
 
     @Test
     void aManagerAlsoHasClusterVolumes() throws IOException {
-        fixture = new ControlFixture(FeatureLevels.STORAGE);
+        fixture = new ControlFixture(FeatureLevel.V0_1_0);
         var body = """
             {"Name":"data","Driver":"san","ClusterVolumeSpec":{"Group":"g","AccessMode":{"Scope":"multi","Sharing":"all"}}}\
             """;

@@ -1,9 +1,9 @@
 package dev.muster.node.host;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.check.ContainerSpecCheck;
 import dev.muster.api.container.NameRules;
 import dev.muster.api.label.IngressLabel;
-import dev.muster.manager.state.ClusterReducer;
 import dev.muster.net.OverlayConfig;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -226,7 +226,7 @@ public final class DaemonOptions {
             paramLabel = "N",
             description = "As a manager, report no support for cluster features above this level: they stay"
                     + " off until all managers support them (default: ${DEFAULT-VALUE}, the highest).")
-    public int featureLevel = ClusterReducer.FEATURE_LEVEL;
+    public int featureLevel = FeatureLevel.CURRENT;
 
     @Option(names = "--label", paramLabel = "K=V", description = "An engine label of this node; may be repeated.")
     public Map<String, String> labels = Map.of();

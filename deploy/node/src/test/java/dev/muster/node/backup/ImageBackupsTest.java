@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Blob;
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Repository;
 import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
@@ -13,7 +14,6 @@ import dev.muster.manager.control.backup.TargetAddress;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.worker.backup.Restic;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -96,7 +96,7 @@ class ImageBackupsTest {
                 new ChangeSetBuilder(START, "test")
                         .create(Cluster.newBuilder()
                                 .setId("c1")
-                                .setFeatureLevel(FeatureLevels.IMAGES)
+                                .setFeatureLevel(FeatureLevel.V0_1_0)
                                 .build())
                         .build());
         return ClusterReducer.apply(

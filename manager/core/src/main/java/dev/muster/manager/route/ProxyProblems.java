@@ -1,11 +1,11 @@
 package dev.muster.manager.route;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.ShownText;
 import dev.muster.api.label.IngressLabel;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class ProxyProblems {
     private static final int MAX_SHOWN = 3;
     private static final String ALL_HOSTS = "";
-    private static final String PREVIEWS = "(previews)";
+
     private static final String TASK_TLS = "(TLS to tasks)";
 
     /** The names of the nodes, by virtual host and problem. */
@@ -44,11 +44,8 @@ final class ProxyProblems {
             } else if (!proxy.getRunning()) {
                 add(ALL_HOSTS, "the proxy has not started yet", node);
             }
-            if (RouteNodes.knowsRoutes(node) && node.getDescription().getFeatureLevel() < FeatureLevels.RELEASES) {
-                add(PREVIEWS, "its version of Muster serves no previews: upgrade it", node);
-            }
-            if (RouteNodes.knowsRoutes(node)
-                    && node.getDescription().getFeatureLevel() < FeatureLevels.ROUTE_PROTOCOLS) {
+
+            if (RouteNodes.knowsRoutes(node) && node.getDescription().getFeatureLevel() < FeatureLevel.V0_2_0) {
                 add(TASK_TLS, "its version of Muster has no TLS to tasks: upgrade it", node);
                 if (RouteNodes.settings(state).getProxyProtocolCount() > 0) {
                     add(ALL_HOSTS, "its version of Muster does not know the PROXY protocol: upgrade it", node);
@@ -82,10 +79,6 @@ final class ProxyProblems {
 
     List<String> of(String host) {
         return ofCluster.map(List::of).orElseGet(() -> joined(ALL_HOSTS, host));
-    }
-
-    List<String> ofPreviews() {
-        return joined(PREVIEWS);
     }
 
     List<String> ofTaskTls() {

@@ -1,13 +1,13 @@
 package dev.muster.manager.route;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.RouteSettings;
 import dev.muster.api.label.IngressLabel;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import java.util.List;
 
 /** Which nodes serve routes, and on which ports. Pure. */
@@ -50,7 +50,7 @@ public final class RouteNodes {
     }
 
     static boolean knowsRoutes(Node node) {
-        return node.getDescription().getFeatureLevel() >= FeatureLevels.ROUTES;
+        return node.getDescription().getFeatureLevel() >= FeatureLevel.V0_1_0;
     }
 
     /** A node outside the mesh does not know where the tasks are. */

@@ -118,9 +118,7 @@ public final class RouteStatuses {
         var shared = RouteStatus.newBuilder().setWorks(true);
         addCertificate(shared, claims.getFirst().route());
         proxies.of(host).forEach(problem -> fail(shared, problem));
-        if (claims.stream().allMatch(claim -> claim.route().getPreview())) {
-            proxies.ofPreviews().forEach(problem -> fail(shared, problem));
-        }
+
         return claims.stream()
                 .sorted(Comparator.comparing(claim -> claim.route().getPath()))
                 .map(claim -> status(shared.clone(), claim, claims));

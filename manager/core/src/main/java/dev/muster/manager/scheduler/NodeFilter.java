@@ -1,5 +1,6 @@
 package dev.muster.manager.scheduler;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkFeatures;
@@ -15,7 +16,6 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.Platforms;
 import dev.muster.manager.service.placement.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.SharedImages;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -88,15 +88,15 @@ record NodeFilter(
             filters.add(hostAccess(group));
         }
         if (group.runsHooks()) {
-            filters.add(version(FeatureLevels.RELEASES, "a hook"));
+            filters.add(version(FeatureLevel.V0_1_0, "a hook"));
         }
         if (!SharedImages.usedBy(state, group.revision().getTask().getContainer())
                 .isEmpty()) {
-            filters.add(version(FeatureLevels.IMAGES, "a shared image"));
+            filters.add(version(FeatureLevel.V0_1_0, "a shared image"));
         }
         if (PortAddresses.anyIn(group.ports())) {
             // An older node would open a port in host mode on all of its addresses.
-            filters.add(version(PortAddresses.AGENT_LEVEL, "a port on one address"));
+            filters.add(version(FeatureLevel.DEV_BUILD_2_AGENT, "a port on one address"));
         }
         for (var attached : group.networks()) {
             // An older node has no key for an encrypted network, and knows only the first IPv4 subnet.

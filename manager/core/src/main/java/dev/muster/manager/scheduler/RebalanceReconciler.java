@@ -1,6 +1,7 @@
 package dev.muster.manager.scheduler;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.label.PlacementLabels;
@@ -10,7 +11,6 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.RebalanceRule;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.Touched;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +61,7 @@ final class RebalanceReconciler implements ControlLoop {
 
     private static boolean mayBegin(ClusterState state, Service service) {
         return PlacementLabels.REBALANCE.of(service.getSpec()).orElse(false)
-                && state.featureLevel() >= FeatureLevels.RELEASES
+                && state.featureLevel() >= FeatureLevel.V0_1_0
                 && RebalanceRule.refusal(state, service).isEmpty();
     }
 

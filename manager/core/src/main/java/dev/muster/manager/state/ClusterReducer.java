@@ -10,17 +10,11 @@ import java.util.List;
 /**
  * The rule by which the log becomes state, the same on every manager: a pure function of state and entry. It sees no
  * clock, no randomness and no host. Each change set of an entry is taken whole or left out whole, one after the other;
- * {@link ChangeSetCheck} says which.
+ * {@link ChangeSetCheck} says which. A rule that is new in a {@link FeatureLevel} applies only when the state has that level.
  */
 public final class ClusterReducer {
     /** The form of entries that this reducer reads and that proposers write. */
     public static final int ENTRY_FORMAT = 1;
-
-    /**
-     * The greatest feature level whose rules are known here. The cluster's level is raised, by a change to the cluster
-     * object, only when all managers have reached it; a rule that is new in a level asks for the state's level.
-     */
-    public static final int FEATURE_LEVEL = FeatureLevel.CURRENT;
 
     private ClusterReducer() {}
 
@@ -83,9 +77,9 @@ public final class ClusterReducer {
     }
 
     static void requireKnownLevel(ClusterState state) {
-        if (state.featureLevel() > FEATURE_LEVEL) {
+        if (state.featureLevel() > FeatureLevel.CURRENT) {
             throw new UnreadableLogException("the cluster has feature level " + state.featureLevel()
-                    + ", this manager knows levels up to " + FEATURE_LEVEL + ": run a newer version");
+                    + ", but this manager supports only level " + FeatureLevel.CURRENT + ": run a newer version");
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.muster.manager.state;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Hook;
 import dev.muster.api.ImageReference;
 import dev.muster.api.ServiceSpec;
@@ -73,7 +74,7 @@ public final class TrustedImages {
     /** The names of the nodes that are too old to check their stand-alone containers. */
     public static List<String> olderNodes(ClusterState state) {
         return state.nodes().values().stream()
-                .filter(node -> node.hasDescription() && node.getDescription().getFeatureLevel() < FeatureLevels.IMAGES)
+                .filter(node -> node.hasDescription() && node.getDescription().getFeatureLevel() < FeatureLevel.V0_1_0)
                 .map(node -> NodeName.of(state, node.getId()))
                 .sorted()
                 .toList();

@@ -1,10 +1,10 @@
 package dev.muster.manager.storage;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ids;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -20,8 +20,8 @@ public final class OldCopies {
     /** The copy, once it is set aside now. Empty if its node is of an earlier version, which chooses the directory itself. */
     public static Optional<StandbyCopy> of(ClusterState state, StandbyCopy copy, Instant now, RandomGenerator random) {
         return state.node(copy.getNodeId())
-                .filter(node -> Math.min(node.getDescription().getFeatureLevel(), state.featureLevel())
-                        >= FeatureLevels.SAFE_DATA)
+                .filter(node ->
+                        Math.min(node.getDescription().getFeatureLevel(), state.featureLevel()) >= FeatureLevel.V0_2_0)
                 .map(_ -> copy.toBuilder()
                         .setAside(now.getEpochSecond() + "-" + Ids.create(random))
                         .setUnwantedSince(Timestamps.of(now))

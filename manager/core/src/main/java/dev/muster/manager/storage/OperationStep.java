@@ -4,6 +4,7 @@ import com.google.protobuf.Timestamp;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
 import dev.muster.api.Explained;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
@@ -24,7 +25,6 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -163,8 +163,7 @@ public final class OperationStep {
         int nodeLevel = state.node(operation.getTo())
                 .map(node -> node.getDescription().getFeatureLevel())
                 .orElse(0);
-        if (!StorageOperations.switches(operation)
-                || Math.min(nodeLevel, state.featureLevel()) < FeatureLevels.SAFE_DATA) {
+        if (!StorageOperations.switches(operation) || Math.min(nodeLevel, state.featureLevel()) < FeatureLevel.V0_2_0) {
             return List.of();
         }
         return VolumeRecords.users(state, StorageOperations.names(operation), operation.getFrom()).stream()
@@ -234,7 +233,7 @@ public final class OperationStep {
             return;
         }
         result.succeeded();
-        if (switches && state.featureLevel() >= FeatureLevels.SAFE_DATA) {
+        if (switches && state.featureLevel() >= FeatureLevel.V0_2_0) {
             step(next, Step.STARTING);
         } else {
             report.getBackupsMap().values().stream()

@@ -1,5 +1,6 @@
 package dev.muster.manager.storage;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ids;
 import dev.muster.api.Repository;
 import dev.muster.api.RetireWork;
@@ -15,7 +16,6 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.NodeName;
 import java.time.Instant;
 import java.util.Comparator;
@@ -151,7 +151,7 @@ public final class Operations {
         if (NodeEligibility.unreachable(node)) {
             return Optional.of(hostname(state, nodeId) + " is down");
         }
-        return node.get().getDescription().getFeatureLevel() < FeatureLevels.STORAGE
+        return node.get().getDescription().getFeatureLevel() < FeatureLevel.V0_1_0
                 ? Optional.of(hostname(state, nodeId) + " runs an earlier version: upgrade it")
                 : Optional.empty();
     }

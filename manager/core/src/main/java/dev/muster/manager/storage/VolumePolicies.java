@@ -3,6 +3,7 @@ package dev.muster.manager.storage;
 import dev.muster.api.AuditText;
 import dev.muster.api.Cluster;
 import dev.muster.api.Durations;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
 import dev.muster.api.NestedMounts;
 import dev.muster.api.Replicas;
@@ -16,7 +17,6 @@ import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.placement.HomeVolumes;
 import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -164,7 +164,7 @@ public final class VolumePolicies {
                 .build();
         gaps(state, spec, revision).map(CopyGap::warning).forEach(warnings::add);
         DeletedVolumes.warnings(state, revision, Replicas.of(spec)).forEach(warnings::add);
-        if (anyIn(spec) && state.featureLevel() < FeatureLevels.STORAGE) {
+        if (anyIn(spec) && state.featureLevel() < FeatureLevel.V0_1_0) {
             warnings.add("backups and standby copies begin when all managers are upgraded");
         }
         return warnings;

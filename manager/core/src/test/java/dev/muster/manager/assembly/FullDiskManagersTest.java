@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import dev.muster.api.FeatureLevel;
 import dev.muster.manager.ManagerFailure;
-import dev.muster.manager.state.ClusterReducer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ class FullDiskManagersTest {
         try {
             var failures = new CopyOnWriteArrayList<Throwable>();
             managers.onFailure(failures::add);
-            var first = managers.found("small/m1", ClusterReducer.FEATURE_LEVEL);
+            var first = managers.found("small/m1", FeatureLevel.CURRENT);
             var second = managers.join("m2", first);
             var third = managers.join("m3", first);
             await("all are reachable", () -> managers.running().stream().allMatch(one -> reachable(second, one.id())));

@@ -2,10 +2,10 @@ package dev.muster.manager.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.PruneSharedImagesRequest;
 import dev.muster.api.UnshareImageRequest;
 import dev.muster.manager.image.shared.TestLayer;
-import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.SharedImageList;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ class ImageManagersTest {
     @Test
     void anImageSharedThroughAFollowerReachesANewManagerAndIsPrunedEverywhere(@TempDir Path directory) {
         try (var managers = new TestNodes(directory)) {
-            var first = managers.found("m1/manager", ClusterReducer.FEATURE_LEVEL);
+            var first = managers.found("m1/manager", FeatureLevel.CURRENT);
             var second = managers.join("m2/manager", first);
             TestNodes.await("both vote", () -> TestNodes.reachable(second, second.id()));
             var control = second.manager().control();

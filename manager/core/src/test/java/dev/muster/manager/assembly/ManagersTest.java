@@ -11,10 +11,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.muster.api.ClusterSpec;
-import dev.muster.api.GetClusterRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.NodeRole;
 import dev.muster.api.RemoveNodeRequest;
-import dev.muster.api.UpdateClusterRequest;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerSuperseded;
@@ -115,35 +114,25 @@ class ManagersTest {
 
     @Test
     void managersOfTwoVersionsWorkTogetherAndTheLevelRisesWithTheLastOfThem() {
-        var first = managers.found(0);
+        var first = managers.found(FeatureLevel.DEV_BUILD_1);
         var second = managers.join("m2", first);
         createConfig(second, "both");
-        var rotate = first.manager()
-                .control()
-                .clusters()
-                .get(GetClusterRequest.getDefaultInstance())
-                .getCluster();
-        var request = UpdateClusterRequest.newBuilder()
-                .setVersion(rotate.getMeta().getVersion())
-                .setSpec(rotate.getSpec().toBuilder()
-                        .setCaForceRotate(rotate.getSpec().getCaForceRotate() + 1))
-                .build();
         for (var through : managers.running()) {
-            assertThatThrownBy(() -> through.manager().control().clusters().update(request))
+            assertThatThrownBy(() -> through.manager().control().dashboard().open())
                     .isInstanceOf(ControlFailure.class)
-                    .hasMessageContaining("feature level 1, and the cluster has level 0");
+                    .hasMessageContaining("this change requires feature level 5: upgrade all managers first");
         }
 
         managers.stop(first);
-        var upgraded = managers.restart(first, first.config().withFeatureLevel(1), TestNodes::fail);
-        await("the level rises", () -> upgraded.manager().states().current().featureLevel() == 1);
-        await("it rises everywhere", () -> second.manager().states().current().featureLevel() == 1);
+        var upgraded = managers.restart(first, first.config().withFeatureLevel(5), TestNodes::fail);
+        await("the level rises", () -> upgraded.manager().states().current().featureLevel() == 5);
+        await("it rises everywhere", () -> second.manager().states().current().featureLevel() == 5);
         assertThat(configs(upgraded)).containsExactly("both");
         assertRefused(
                 TestNodes.enroll(second),
-                managers.config("old").withFeatureLevel(0),
+                managers.config("old").withFeatureLevel(1),
                 second,
-                "the cluster has feature level 1",
+                "the cluster has feature level 5",
                 "run a newer version");
     }
 

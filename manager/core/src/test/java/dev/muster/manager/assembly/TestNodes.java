@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.Availability;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.CreateConfigRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetNodeRequest;
 import dev.muster.api.ListConfigsRequest;
@@ -23,7 +24,6 @@ import dev.muster.manager.ManagerKeys;
 import dev.muster.manager.consensus.raft.Closing;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
-import dev.muster.manager.state.ClusterReducer;
 import dev.muster.pki.Enrollment;
 import dev.muster.pki.NodeIdentity;
 import dev.muster.pki.TlsContexts;
@@ -145,7 +145,7 @@ final class TestNodes implements AutoCloseable {
     }
 
     Running found() {
-        return found(ClusterReducer.FEATURE_LEVEL);
+        return found(FeatureLevel.CURRENT);
     }
 
     Running found(int level) {

@@ -9,6 +9,7 @@ import dev.muster.api.CreateConfigRequest;
 import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.Node;
@@ -27,7 +28,6 @@ import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.control.service.ImageResolver.Resolution;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
@@ -76,7 +76,7 @@ public final class ControlFixture {
             new SecureRandom());
 
     public ControlFixture() {
-        this(ClusterReducer.FEATURE_LEVEL);
+        this(FeatureLevel.CURRENT);
     }
 
     /** With managers of an earlier version. */

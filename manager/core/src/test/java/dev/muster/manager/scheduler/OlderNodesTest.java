@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** A node with an earlier version of Muster gets no task that it would run wrongly. */
+/** A node with an earlier version of Muster gets no task that it would run wrongly. Released agents report 1, 4 or 11. */
 class OlderNodesTest {
     private final ClusterStateBuilder state = new ClusterStateBuilder();
     private final ServiceSpec.Builder spec = Specs.replicated("web", 1);
@@ -40,10 +40,10 @@ class OlderNodesTest {
         state.put(network.build());
         task.addNetworksBuilder().setNetworkId("n1").setAddress("10.0.1.5/24");
 
-        assertThat(scheduledWith("old", 2).getStatus().getErr())
+        assertThat(scheduledWith("old", 1).getStatus().getErr())
                 .isEqualTo(
                         "no suitable node (version too old on 1 node): network inside needs a newer Muster: upgrade the nodes");
-        assertThat(scheduledWith("new", 3).getNodeId()).isEqualTo("new");
+        assertThat(scheduledWith("new", 4).getNodeId()).isEqualTo("new");
     }
 
     @Test
@@ -54,7 +54,7 @@ class OlderNodesTest {
         state.put(network.build());
         task.addNetworksBuilder().setNetworkId("n1").setAddress("10.0.1.5/24");
 
-        assertThat(scheduledWith("old", 3).getStatus().getErr()).contains("network both needs a newer Muster");
+        assertThat(scheduledWith("old", 1).getStatus().getErr()).contains("network both needs a newer Muster");
         assertThat(scheduledWith("new", 4).getNodeId()).isEqualTo("new");
     }
 
@@ -67,10 +67,10 @@ class OlderNodesTest {
                 .setPublishedPort(8080)
                 .setTargetPort(80);
 
-        assertThat(scheduledWith("old", 2).getStatus().getErr())
+        assertThat(scheduledWith("old", 1).getStatus().getErr())
                 .isEqualTo(
                         "no suitable node (version too old on 1 node): a port on one address needs a newer Muster: upgrade the nodes");
-        assertThat(scheduledWith("new", 3).getNodeId()).isEqualTo("new");
+        assertThat(scheduledWith("new", 4).getNodeId()).isEqualTo("new");
     }
 
     @Test
@@ -79,7 +79,7 @@ class OlderNodesTest {
         state.put(SharedImage.newBuilder().setId(digest).build());
         spec.getTaskBuilder().getContainerBuilder().setImage("app:1@" + digest);
 
-        assertThat(scheduledWith("old", 10).getStatus().getErr()).contains("a shared image needs a newer Muster");
+        assertThat(scheduledWith("old", 4).getStatus().getErr()).contains("a shared image needs a newer Muster");
         assertThat(scheduledWith("new", 11).getNodeId()).isEqualTo("new");
     }
 

@@ -3,6 +3,7 @@ package dev.muster.manager.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Dependency;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.GlobalJobMode;
 import dev.muster.api.Hooks;
 import dev.muster.api.Mount;
@@ -289,13 +290,13 @@ class PreStartScenarioTest {
             cluster.node(
                     id,
                     node -> node.setDescription(
-                            node.getDescription().toBuilder().setFeatureLevel(9)));
+                            node.getDescription().toBuilder().setFeatureLevel(FeatureLevel.DEV_BUILD_2_AGENT)));
         }
         deployed(Specs.replicated("web", 1));
         release("v2", Duration.ofMinutes(11), "migrates");
         assertThat(message()).contains("it did not start within 10m0s", "a hook needs a newer Muster");
         var change = new ChangeSetBuilder(cluster.now(), "test").update(cluster.service("web"));
-        assertThat(FeatureLevels.needed(change.build())).isEqualTo(FeatureLevels.RELEASES);
+        assertThat(FeatureLevels.needed(change.build())).isEqualTo(FeatureLevel.V0_1_0);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.muster.manager.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Availability;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Network;
 import dev.muster.api.NodeState;
 import dev.muster.api.PortConfig;
@@ -244,7 +245,7 @@ class PreparedUpdateScenarioTest {
             cluster.node(
                     id,
                     node -> node.setDescription(
-                            node.getDescription().toBuilder().setFeatureLevel(4)));
+                            node.getDescription().toBuilder().setFeatureLevel(FeatureLevel.DEV_BUILD_2_AGENT)));
         }
         cluster.create(hostPort(Specs.replicated("web", 1), 80));
         cluster.run(A_WHILE);

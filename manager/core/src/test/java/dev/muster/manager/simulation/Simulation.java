@@ -6,6 +6,7 @@ import dev.muster.api.Availability;
 import dev.muster.api.CanaryCounts;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ids;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
@@ -32,7 +33,6 @@ import dev.muster.manager.scheduler.Schedulers;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
@@ -82,7 +82,7 @@ public final class Simulation {
         trace = new Trace(log.states());
         put(Cluster.newBuilder()
                 .setId("cluster")
-                .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
+                .setFeatureLevel(FeatureLevel.CURRENT)
                 .build());
         put(Network.newBuilder()
                 .setId("ingress")

@@ -4,6 +4,7 @@ import dev.muster.api.Annotations;
 import dev.muster.api.Availability;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Durations;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.GlobalMode;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.Node;
@@ -20,7 +21,6 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.UpdateConfig;
-import dev.muster.manager.state.ClusterReducer;
 import java.time.Duration;
 
 /** Short builders of services and nodes, for tests. */
@@ -104,7 +104,7 @@ public final class Specs {
                         .setAvailability(Availability.AVAILABILITY_ACTIVE))
                 .setDescription(NodeDescription.newBuilder()
                         .setHostname(id)
-                        .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
+                        .setFeatureLevel(FeatureLevel.CURRENT)
                         .setPlatform(Platform.newBuilder().setOs("linux").setArchitecture("x86_64"))
                         .setResources(Resources.newBuilder()
                                 .setNanoCpus(4_000_000_000L)

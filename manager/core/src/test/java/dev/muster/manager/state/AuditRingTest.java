@@ -50,6 +50,13 @@ class AuditRingTest {
     }
 
     @Test
+    void aLogThatWasWrittenAtALevelBetweenTwoReleasesKeepsItsEntries() {
+        apply(changes().create(cluster("c").toBuilder().setFeatureLevel(2).build()));
+        apply(changes().create(config("c1", "one")).audit(AuditEntry.getDefaultInstance()));
+        assertThat(state.audit()).hasSize(1);
+    }
+
+    @Test
     void scheduledRunsDoNotDisplaceARollback() {
         apply(changes().create(cluster("c")));
         apply(changes().automatic("RollbackService", Service.getDefaultInstance(), "errors"));

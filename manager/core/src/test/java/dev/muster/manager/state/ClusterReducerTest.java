@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Service;
@@ -150,8 +151,7 @@ class ClusterReducerTest {
                         .update(state.cluster().orElseThrow().toBuilder()
                                 .setFeatureLevel(0)
                                 .build()),
-                new Rejection.Illegal(
-                        key, "the feature level cannot go from " + ClusterReducer.FEATURE_LEVEL + " to 0"));
+                new Rejection.Illegal(key, "the feature level cannot go from " + FeatureLevel.CURRENT + " to 0"));
         reject(
                 changes().create(cluster("d")),
                 new Rejection.Illegal(ObjectKey.cluster("d"), "there is a cluster already"));
@@ -163,7 +163,7 @@ class ClusterReducerTest {
     @Test
     void stopsAtAFeatureLevelOrFormatThatIsNewer() {
         var future = cluster("c").toBuilder()
-                .setFeatureLevel(ClusterReducer.FEATURE_LEVEL + 1)
+                .setFeatureLevel(FeatureLevel.CURRENT + 1)
                 .build();
         assertThatThrownBy(() -> ClusterReducer.apply(
                         state, entry(0, 1, changes().create(future).build()), 1))

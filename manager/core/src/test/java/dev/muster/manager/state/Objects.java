@@ -8,6 +8,7 @@ import dev.muster.api.ClusterSpec;
 import dev.muster.api.Config;
 import dev.muster.api.ConfigSpec;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Fence;
 import dev.muster.api.Ids;
 import dev.muster.api.LogEntry;
@@ -43,7 +44,7 @@ final class Objects {
         return Cluster.newBuilder()
                 .setId(id)
                 .setSpec(ClusterSpec.newBuilder().setAnnotations(named("default")))
-                .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
+                .setFeatureLevel(FeatureLevel.CURRENT)
                 .build();
     }
 

@@ -9,6 +9,7 @@ import dev.muster.api.AuditText;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.CreateUserRequest;
 import dev.muster.api.DashboardState;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListedSession;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.gate.AskedExchange;
@@ -175,7 +176,7 @@ class AccountTest {
 
     @Test
     void nothingIsListedWhileAManagerIsOlder() {
-        var older = new ControlFixture(6);
+        var older = new ControlFixture(FeatureLevel.DEV_BUILD_2);
         var users = older.control.users();
         users.create(CreateUserRequest.newBuilder()
                 .setName("ann")

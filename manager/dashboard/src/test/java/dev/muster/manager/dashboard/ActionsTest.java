@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.Availability;
 import dev.muster.api.Cluster;
 import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.UpdateStatus;
@@ -25,7 +26,6 @@ import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import java.io.IOException;
@@ -98,8 +98,7 @@ class ActionsTest {
 
     @Test
     void aServiceIsStoppedAndStartedAloneOrMarked() {
-        var cluster =
-                states.current().cluster().orElseThrow().toBuilder().setFeatureLevel(ClusterReducer.FEATURE_LEVEL);
+        var cluster = states.current().cluster().orElseThrow().toBuilder().setFeatureLevel(FeatureLevel.CURRENT);
         log.propose(new ChangeSetBuilder(Simulation.START, "test")
                 .update(cluster.build())
                 .build());

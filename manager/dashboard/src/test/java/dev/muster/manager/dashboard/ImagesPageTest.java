@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
 import dev.muster.api.Blob;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.Platform;
@@ -17,7 +18,6 @@ import dev.muster.manager.image.registry.LoginCluster;
 import dev.muster.manager.monitoring.metrics.ImageMetrics;
 import dev.muster.manager.monitoring.metrics.Scraped;
 import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.ClusterReducer;
 import dev.muster.metrics.Families;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
@@ -32,7 +32,7 @@ class ImagesPageTest {
     private static final String OLD = "sha256:" + "a".repeat(64);
     private static final String NEW = "sha256:" + "b".repeat(64);
 
-    private final LoginCluster cluster = new LoginCluster(ClusterReducer.FEATURE_LEVEL);
+    private final LoginCluster cluster = new LoginCluster(FeatureLevel.CURRENT);
     private final LoginClusterPages pages = new LoginClusterPages(cluster);
 
     @BeforeEach

@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.Control;
@@ -19,7 +20,6 @@ import dev.muster.manager.node.usage.LeaderUsage;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
@@ -60,7 +60,7 @@ final class Managers {
         log.propose(new ChangeSetBuilder(now, "test")
                 .create(Cluster.newBuilder()
                         .setId("c1")
-                        .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
+                        .setFeatureLevel(FeatureLevel.CURRENT)
                         .build())
                 .build());
         sessions = sessions();

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import dev.muster.api.Cluster;
 import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.RootCa;
 import dev.muster.api.SecretReference;
 import dev.muster.api.channel.CallFrames;
@@ -27,7 +28,6 @@ import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
@@ -80,7 +80,7 @@ class ObjectActionsTest {
         log.propose(new ChangeSetBuilder(Simulation.START, "test")
                 .create(Cluster.newBuilder()
                         .setId("c")
-                        .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
+                        .setFeatureLevel(FeatureLevel.CURRENT)
                         .setRootCa(RootCa.newBuilder()
                                 .setCertificatePem(ByteString.copyFrom(root.certificatePem()))
                                 .setKeyPem(ByteString.copyFrom(root.keyPem()))

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.SigningKeys;
 import dev.muster.api.TrustedKey;
 import dev.muster.manager.image.registry.FakeRegistries;
 import dev.muster.manager.image.registry.LoginCluster;
-import dev.muster.manager.state.ClusterReducer;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.security.KeyPairGenerator;
@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RegistriesPageTest {
-    private final LoginCluster cluster = new LoginCluster(ClusterReducer.FEATURE_LEVEL);
+    private final LoginCluster cluster = new LoginCluster(FeatureLevel.CURRENT);
     private final LoginClusterPages pages = new LoginClusterPages(cluster);
 
     private String page(UserRole role, String query) throws IOException {

@@ -18,9 +18,6 @@ public final class LogOrder {
             .thenComparing(LogPlace::getTaskId)
             .thenComparing(LogPlace::getPosition, Long::compareUnsigned);
 
-    /** The least feature level of agents that know all of {@link LogOptions}. */
-    public static final int AGENT_LEVEL = 2;
-
     private LogOrder() {}
 
     public static LogPlace of(LogMessage line) {

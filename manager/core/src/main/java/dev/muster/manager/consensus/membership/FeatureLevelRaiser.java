@@ -79,7 +79,7 @@ public final class FeatureLevelRaiser {
         // away.
         managers.forEach(node -> changes.requireExists(new ObjectKey(Kind.KIND_NODE, node.getId())));
         if (term.proposer().propose(changes.build()).accepted()) {
-            LOG.log(INFO, "every manager knows feature level {0}: it is the cluster''s from now on", level);
+            LOG.log(INFO, "the cluster now has feature level {0}, because all managers support it", level);
         }
     }
 

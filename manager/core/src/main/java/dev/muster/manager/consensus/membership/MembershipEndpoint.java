@@ -61,7 +61,7 @@ public final class MembershipEndpoint extends MembershipGrpc.MembershipImplBase 
                     throw refused(
                             Status.FAILED_PRECONDITION,
                             "the cluster has feature level " + state.featureLevel()
-                                    + ", and this manager knows levels up" + " to " + request.getFeatureLevel()
+                                    + ", but this manager supports only level " + request.getFeatureLevel()
                                     + ": run a newer version on it");
                 }
                 StateBounds.refusal(state.heapBytes(), request.getHeapBytes()).ifPresent(why -> {

@@ -1,6 +1,7 @@
 package dev.muster.manager.control.backup;
 
 import dev.muster.api.BackupTarget;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetBackupTargetRequest;
 import dev.muster.api.GetBackupTargetResponse;
 import dev.muster.api.RemoveBackupTargetRequest;
@@ -15,7 +16,6 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Redaction;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.storage.Operations;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -59,10 +59,7 @@ public final class BackupTargets {
     public SetBackupTargetResponse set(SetBackupTargetRequest request) {
         var address = new TargetAddress(request.getAddress());
         var read = transactions.read();
-        if (read.featureLevel() < FeatureLevels.STORAGE) {
-            throw ControlFailure.precondition("backups need feature level " + FeatureLevels.STORAGE
-                    + ": upgrade all managers first (muster node ls shows the versions)");
-        }
+        ControlFailure.requireLevel(read, FeatureLevel.V0_1_0, "a backup target");
         var known = at(address, read);
         var variables = request.getCredentials().isEmpty()
                 ? known.getState().getVariablesMap()

@@ -1,11 +1,11 @@
 package dev.muster.manager.control.backup;
 
 import dev.muster.api.BackupTarget;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.SavedState;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -19,7 +19,7 @@ public record StateRecords(Transactions transactions) {
     /** Records a manager's own copies, and drops the records of former managers. */
     public void saved(String nodeId, SavedState saved) {
         transactions.commit("SaveState", (state, changes) -> {
-            if (state.featureLevel() < FeatureLevels.STORAGE) {
+            if (state.featureLevel() < FeatureLevel.V0_1_0) {
                 return changes;
             }
             var all = new TreeMap<>(Lookup.cluster(state).getSavedStatesMap());

@@ -2,6 +2,7 @@ package dev.muster.manager.control.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowStackRequest;
 import dev.muster.api.FollowStackResponse;
 import dev.muster.api.FollowedStack;
@@ -20,7 +21,6 @@ import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.stack.Stacks;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.stack.StackTexts;
 import java.security.MessageDigest;
@@ -89,10 +89,7 @@ public final class Following {
 
     private static void check(ClusterState state, FollowStackRequest request) {
         StackCheck.namespace(request.getName());
-        if (state.featureLevel() < FeatureLevels.RELEASES) {
-            throw ControlFailure.precondition(
-                    "following needs feature level " + FeatureLevels.RELEASES + ": upgrade all managers first");
-        }
+        ControlFailure.requireLevel(state, FeatureLevel.V0_1_0, "following a stack");
         var files = request.getSource().getFilesList();
         if (files.isEmpty() || !files.stream().allMatch(file -> file.matches("(?!/)\\P{Cc}+"))) {
             throw ControlFailure.invalid(

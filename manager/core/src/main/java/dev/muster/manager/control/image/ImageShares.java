@@ -1,6 +1,7 @@
 package dev.muster.manager.control.image;
 
 import dev.muster.api.Actor;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.FindLayersRequest;
 import dev.muster.api.FindLayersResponse;
 import dev.muster.api.ImageReference;
@@ -22,7 +23,6 @@ import dev.muster.manager.image.shared.ImageStore;
 import dev.muster.manager.service.placement.Platforms;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.ReadFailedException;
 import dev.muster.manager.state.SharedImages;
@@ -73,11 +73,7 @@ public final class ImageShares {
     }
 
     private static void requireLevel(ClusterState state) {
-        if (state.featureLevel() < FeatureLevels.IMAGES) {
-            throw ControlFailure.precondition(
-                    "shared images need feature level " + FeatureLevels.IMAGES + ", and the cluster has level "
-                            + state.featureLevel() + ": upgrade all managers (muster node ls shows the versions)");
-        }
+        ControlFailure.requireLevel(state, FeatureLevel.V0_1_0, "sharing images");
     }
 
     public FindLayersResponse find(FindLayersRequest request) {
@@ -96,7 +92,7 @@ public final class ImageShares {
     }
 
     public UploadLayerResponse upload(UploadLayerRequest request) {
-        if (transactions.afterwards().featureLevel() < FeatureLevels.IMAGES) {
+        if (transactions.afterwards().featureLevel() < FeatureLevel.V0_1_0) {
             requireLevel(transactions.read());
         }
         long offset = inStore(here -> here.uploads().receive(request));

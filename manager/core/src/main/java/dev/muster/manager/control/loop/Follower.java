@@ -1,6 +1,7 @@
 package dev.muster.manager.control.loop;
 
 import dev.muster.api.Durations;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.label.FollowSpec;
@@ -18,7 +19,6 @@ import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.state.ChangedServices;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.state.Proposer;
 import java.security.SecureRandom;
@@ -106,7 +106,7 @@ public final class Follower {
     }
 
     public void pass(ClusterState state) {
-        if (state.featureLevel() < FeatureLevels.RELEASES) {
+        if (state.featureLevel() < FeatureLevel.V0_1_0) {
             return;
         }
         for (var id : ChangedServices.written(seen, state)) {

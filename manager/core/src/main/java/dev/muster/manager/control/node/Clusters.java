@@ -3,6 +3,7 @@ package dev.muster.manager.control.node;
 import dev.muster.api.Actor;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.GetUnlockKeyRequest;
@@ -23,7 +24,6 @@ import dev.muster.manager.monitoring.notify.SlackWebhook;
 import dev.muster.manager.security.trust.RootUpdate;
 import dev.muster.manager.security.trust.TrustFailure;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.pki.JoinToken;
@@ -165,10 +165,7 @@ public final class Clusters {
 
     /** An unknown name is not quoted, because it may be the URL itself. */
     private static String notifySecret(ClusterState state, String name) {
-        if (state.featureLevel() < FeatureLevels.RELEASES) {
-            throw ControlFailure.precondition(
-                    "--notify needs feature level " + FeatureLevels.RELEASES + ": upgrade all managers first");
-        }
+        ControlFailure.requireLevel(state, FeatureLevel.V0_1_0, "--notify");
         var secret = state.secretNamed(name)
                 .filter(_ -> !Names.isEarlierVersion(name))
                 .orElseThrow(() -> ControlFailure.invalid(

@@ -1,6 +1,8 @@
 package dev.muster.manager.control.request;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.check.SpecFailure;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 
@@ -22,6 +24,13 @@ public final class ControlFailure extends RpcFailure {
             check.run();
         } catch (SpecFailure e) {
             throw new ControlFailure(e.code(), e.text());
+        }
+    }
+
+    /** Refuses the request if the cluster's feature level is lower than the one that the feature requires. */
+    public static void requireLevel(ClusterState state, int level, String feature) {
+        if (state.featureLevel() < level) {
+            throw precondition(FeatureLevel.required(feature, level));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.muster.manager.control.route;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Names;
 import dev.muster.api.Route;
 import dev.muster.api.Secret;
@@ -11,7 +12,6 @@ import dev.muster.manager.route.RouteConflicts;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.route.RouteSecrets;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -104,11 +104,10 @@ public final class RouteAdmission {
     }
 
     private void requireBesideStored(Route route, boolean isNew) {
-        int level = route.getTaskTls() ? FeatureLevels.ROUTE_PROTOCOLS : FeatureLevels.ROUTES;
-        if (state.featureLevel() < level) {
-            throw ControlFailure.precondition((route.getTaskTls() ? "routes with TLS to their tasks" : "routes")
-                    + " need feature level " + level + ": upgrade all managers first");
+        if (route.getTaskTls()) {
+            ControlFailure.requireLevel(state, FeatureLevel.V0_2_0, "a route with TLS to its tasks");
         }
+        ControlFailure.requireLevel(state, FeatureLevel.V0_1_0, "a route");
         var others = state.routes().ofHost(route.getHost()).stream()
                 .filter(this::stays)
                 .toList();

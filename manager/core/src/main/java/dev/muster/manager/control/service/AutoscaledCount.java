@@ -1,12 +1,12 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Hooks;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import java.util.Optional;
 
 /** Requests do not set the number of replicas of an autoscaled service, except the first. Pure. */
@@ -15,7 +15,7 @@ public final class AutoscaledCount {
 
     /** The requested spec with the number that is to be stored. */
     public static ServiceSpec kept(ClusterState state, ServiceSpec requested) {
-        return state.featureLevel() < FeatureLevels.RELEASES
+        return state.featureLevel() < FeatureLevel.V0_1_0
                 ? requested
                 : AutoscaleSpec.keepingCount(requested, stored(state, requested).orElse(requested));
     }

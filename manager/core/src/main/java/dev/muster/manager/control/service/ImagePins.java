@@ -1,5 +1,6 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Hooks;
 import dev.muster.api.ImageBuilds;
 import dev.muster.api.ImageReference;
@@ -11,7 +12,6 @@ import dev.muster.manager.control.service.ImageResolver.Refused;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.control.service.ImageResolver.Unresolved;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.TrustedImages;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -146,7 +146,7 @@ public final class ImagePins {
                         .getContainer()
                         .getLabelsMap()
                         .get(ImageBuilds.ID_LABEL));
-        return id.isPresent() && (state.featureLevel() < FeatureLevels.SAFE_DATA || id.equals(label))
+        return id.isPresent() && (state.featureLevel() < FeatureLevel.V0_2_0 || id.equals(label))
                 ? spec.toBuilder()
                         .setTask(ImageBuilds.withIdInLabel(spec.getTask()))
                         .build()

@@ -1,5 +1,6 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
@@ -16,7 +17,6 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.Selections;
 import dev.muster.manager.storage.VolumePolicies;
 import java.util.Collection;
@@ -83,10 +83,9 @@ public record ServiceAdmission(
         });
         ReleaseLabels.ALL.forEach(label -> require(label, spec, before));
         require(ScheduledJobs.LABEL, spec, before);
-        if (state.featureLevel() < FeatureLevels.SAFE_DATA && hasNewSchedule(spec) && !hasNewSchedule(before)) {
-            throw ControlFailure.precondition(
-                    "this way to write a schedule needs feature level " + FeatureLevels.SAFE_DATA
-                            + ": upgrade all managers first, or write it with plain numbers and spaces");
+        if (state.featureLevel() < FeatureLevel.V0_2_0 && hasNewSchedule(spec) && !hasNewSchedule(before)) {
+            throw ControlFailure.precondition("this way to write a schedule needs feature level " + FeatureLevel.V0_2_0
+                    + ": upgrade all managers first, or write it with plain numbers and spaces");
         }
         ControlFailure.check(() -> ServiceSpecCheck.predefinedNetworks(spec));
         PublishedPorts.requireFree(
@@ -108,8 +107,8 @@ public record ServiceAdmission(
         if (problem.isPresent() && !problem.equals(label.problem(before))) {
             throw ControlFailure.invalid(problem.get());
         }
-        if (label.isIn(spec) && !label.isIn(before) && state.featureLevel() < FeatureLevels.RELEASES) {
-            throw ControlFailure.precondition("label " + label.key() + " needs feature level " + FeatureLevels.RELEASES
+        if (label.isIn(spec) && !label.isIn(before) && state.featureLevel() < FeatureLevel.V0_1_0) {
+            throw ControlFailure.precondition("label " + label.key() + " needs feature level " + FeatureLevel.V0_1_0
                     + ": upgrade all managers first");
         }
     }

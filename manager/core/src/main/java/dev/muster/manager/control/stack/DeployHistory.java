@@ -4,6 +4,7 @@ import dev.muster.api.DeployRecord;
 import dev.muster.api.DeployRecord.Result;
 import dev.muster.api.DeployedPayload;
 import dev.muster.api.DeployedService;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.FieldChange;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
@@ -16,7 +17,6 @@ import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.monitoring.health.DeployResults;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.state.StackDeploys;
@@ -41,7 +41,7 @@ record DeployHistory(ClusterState state, ChangeSetBuilder changes, String stack)
      * @param deploy with its spec, and what else only the caller knows
      */
     void add(DeployRecord.Builder deploy, StackPlan.Decided plan) {
-        if (state.featureLevel() < FeatureLevels.SAFE_DATA) {
+        if (state.featureLevel() < FeatureLevel.V0_2_0) {
             return;
         }
         var earlier = new ArrayList<>(StackDeploys.of(state, stack));

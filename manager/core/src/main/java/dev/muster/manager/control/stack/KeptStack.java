@@ -2,12 +2,12 @@ package dev.muster.manager.control.stack;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Config;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.NamedFile;
 import dev.muster.api.Secret;
 import dev.muster.api.Stack;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import java.util.Optional;
 
 /**
@@ -30,7 +30,7 @@ public final class KeptStack {
 
     /** Whether the next deploy's variables and env files will be kept. */
     public boolean keepsInputs() {
-        return FeatureLevels.keepsStackInputs(state);
+        return state.featureLevel() >= FeatureLevel.V0_1_0;
     }
 
     /**

@@ -2,10 +2,10 @@ package dev.muster.manager.control.stack;
 
 import dev.muster.api.Actor;
 import dev.muster.api.ApplyStackRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Stack;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.StackDeploys;
 import dev.muster.stack.StackTexts;
 import java.util.Optional;
@@ -26,10 +26,12 @@ final class StackRecords {
         if (request.hasVariables() && request.getVariables().getSerializedSize() <= StackTexts.MAX_BYTES) {
             sources.setVariables(request.getVariables());
         }
-        if (request.hasInputs() && FeatureLevels.keepsStackInputs(state) && StackTexts.fits(request.getInputs())) {
+        if (request.hasInputs()
+                && state.featureLevel() >= FeatureLevel.V0_1_0
+                && StackTexts.fits(request.getInputs())) {
             sources.setInputs(request.getInputs());
         }
-        if (FeatureLevels.keepsStackFiles(state)
+        if (state.featureLevel() >= FeatureLevel.DEV_BUILD_2
                 && (request.getFilesCount() > 0 || state.stacks().containsKey(name))) {
             restore(state, changes, name, sources.build());
         }

@@ -3,6 +3,7 @@ package dev.muster.manager.control.user;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Cluster;
 import dev.muster.api.DashboardState;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListedSession;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.request.ControlFailure;
@@ -10,7 +11,6 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.security.login.SessionEnds;
 import dev.muster.manager.security.login.SessionLists;
-import dev.muster.manager.state.FeatureLevels;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.UnaryOperator;
@@ -51,7 +51,7 @@ public final class SharedDashboard {
 
     /** Records that the caller has signed in with a link or an identity provider. */
     public void noteLogin(ListedSession session) {
-        if (!FeatureLevels.listsSessions(transactions.afterwards())) {
+        if (transactions.afterwards().featureLevel() < FeatureLevel.V0_1_0) {
             transactions.note(AuditEntry.newBuilder().setAction("Login").build());
             return;
         }

@@ -7,6 +7,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.CreateUserRequest;
 import dev.muster.api.CreateUserResponse;
 import dev.muster.api.DashboardState;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ids;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.ListUsersResponse;
@@ -29,7 +30,6 @@ import dev.muster.manager.security.login.SessionLists;
 import dev.muster.manager.security.login.SignIn;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.UserRole;
@@ -315,7 +315,7 @@ public final class Users {
 
     /** The user with one more session in the list, if the cluster has such lists. */
     static User.Builder listing(ClusterState state, User user, ListedSession session) {
-        if (!FeatureLevels.listsSessions(state)) {
+        if (state.featureLevel() < FeatureLevel.V0_1_0) {
             return user.toBuilder();
         }
         var ends = state.cluster().map(Cluster::getDashboard).orElse(DashboardState.getDefaultInstance());

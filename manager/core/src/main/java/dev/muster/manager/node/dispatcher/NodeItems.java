@@ -4,6 +4,7 @@ import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentKey;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.ImageBuilds;
 import dev.muster.api.LoginAssignment;
 import dev.muster.api.Network;
@@ -17,7 +18,6 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.storage.CsiWorks;
 import dev.muster.manager.storage.Works;
@@ -114,7 +114,7 @@ final class NodeItems {
     /** An older agent would ask a registry for a shared image. */
     private static boolean canPull(ClusterState state, String nodeId, ServiceRevision revision) {
         return SharedImages.usedBy(state, revision.getTask().getContainer()).isEmpty()
-                || knows(state, nodeId, FeatureLevels.IMAGES);
+                || knows(state, nodeId, FeatureLevel.V0_1_0);
     }
 
     private static boolean knows(ClusterState state, String nodeId, int featureLevel) {
@@ -156,7 +156,7 @@ final class NodeItems {
     /** An older agent knows the id of an image only as a label. */
     private static ServiceRevision forNode(ClusterState state, Task task, ServiceRevision revision) {
         return revision.getTask().getContainer().getImageId().isEmpty()
-                        || knows(state, task.getNodeId(), FeatureLevels.SAFE_DATA)
+                        || knows(state, task.getNodeId(), FeatureLevel.V0_2_0)
                 ? revision
                 : revision.toBuilder()
                         .setTask(ImageBuilds.withIdInLabel(revision.getTask()))

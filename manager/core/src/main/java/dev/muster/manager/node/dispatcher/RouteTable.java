@@ -3,6 +3,7 @@ package dev.muster.manager.node.dispatcher;
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.Availability;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.ProxySettings;
 import dev.muster.manager.route.HostCertificates;
@@ -12,7 +13,6 @@ import dev.muster.manager.route.VirtualHosts;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.PersistentMap;
 import dev.muster.manager.state.RouteIndex;
 import java.util.HashSet;
@@ -101,7 +101,7 @@ final class RouteTable {
     }
 
     private RouteTable with(ClusterState state, Set<String> hosts) {
-        if (state.routes().isEmpty() || state.featureLevel() < FeatureLevels.ROUTES) {
+        if (state.routes().isEmpty() || state.featureLevel() < FeatureLevel.V0_1_0) {
             return EMPTY;
         }
         var wanted = RouteNodes.constraints(state);

@@ -1,5 +1,6 @@
 package dev.muster.manager.node.logs;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogPlace;
 import dev.muster.api.Timestamps;
@@ -37,7 +38,7 @@ final class NodeLogRequest {
         int level = state.node(nodeId)
                 .map(node -> node.getDescription().getFeatureLevel())
                 .orElse(0);
-        if (level >= LogOrder.AGENT_LEVEL) {
+        if (level >= FeatureLevel.DEV_BUILD_2_AGENT) {
             return Optional.of(rest.addAllAfter(after.values()).build());
         }
         if (LogOrder.isNew(rest.build())) {

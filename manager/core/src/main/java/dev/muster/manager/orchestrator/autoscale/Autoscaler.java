@@ -1,6 +1,7 @@
 package dev.muster.manager.orchestrator.autoscale;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Replicas;
 import dev.muster.api.Scaling;
 import dev.muster.api.Service;
@@ -11,7 +12,6 @@ import dev.muster.manager.node.usage.ServiceLoad;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -52,7 +52,7 @@ public final class Autoscaler {
                 .filter(service -> AutoscaleSpec.LABEL.isIn(service.getSpec()))
                 .filter(service -> !service.getPendingDelete() && !service.hasStopped())
                 .toList();
-        if (services.isEmpty() || state.featureLevel() < FeatureLevels.RELEASES) {
+        if (services.isEmpty() || state.featureLevel() < FeatureLevel.V0_1_0) {
             samples.clear();
             return List.of();
         }

@@ -1,5 +1,6 @@
 package dev.muster.manager.orchestrator.slot;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -14,17 +15,18 @@ import java.time.Instant;
  * of the old task. Pure.
  */
 public final class StopFirst {
-    /** Managers below this level would start the successor beside the old task; agents could not share host ports. */
-    private static final int FEATURE_LEVEL = 6;
 
     private StopFirst() {}
 
-    /** Whether the task can stay until its successor is prepared. If not, it has to stop immediately. */
+    /**
+     * Whether the task can stay until its successor is prepared. If not, it has to stop immediately: older managers would
+     * start the successor beside it, and older agents cannot share host ports.
+     */
     public static boolean canWait(ClusterState state, Task old) {
-        return state.featureLevel() >= FEATURE_LEVEL
+        return state.featureLevel() >= FeatureLevel.V0_1_0
                 && (state.revision(old).getEndpoint().getPortsList().stream().noneMatch(PortAddresses::isOnHost)
                         || state.node(old.getNodeId())
-                                .map(node -> node.getDescription().getFeatureLevel() >= FEATURE_LEVEL)
+                                .map(node -> node.getDescription().getFeatureLevel() >= FeatureLevel.V0_1_0)
                                 .orElse(true));
     }
 

@@ -1,6 +1,7 @@
 package dev.muster.manager.orchestrator.update;
 
 import dev.muster.api.Explained;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.TaskState;
@@ -21,7 +22,6 @@ import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.Slot;
 import java.time.Duration;
 import java.time.Instant;
@@ -283,7 +283,7 @@ final class UpdateRun {
     /** Like {@link #write}, with an audit entry if all managers know automatic acts. */
     private Decision act(String action, Service changed, String reason) {
         var change = new ChangeSetBuilder(now, ORIGIN).update(changed);
-        if (state.featureLevel() >= FeatureLevels.RELEASES) {
+        if (state.featureLevel() >= FeatureLevel.V0_1_0) {
             change.automatic(action, service, reason);
         }
         return decided().and(Decision.propose(change));

@@ -1,12 +1,12 @@
 package dev.muster.manager.route.certificates;
 
 import com.google.protobuf.Timestamp;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.route.VirtualHosts;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.RouteIndex;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +60,7 @@ final class CertificatePlan {
 
     /** @param nextPoll the time for the next request that no authority counts: the own check, or that for advice */
     static Optional<Step> next(ClusterState state, OrderSettings settings, String id, Instant nextPoll, Instant now) {
-        if (state.featureLevel() < FeatureLevels.ROUTES) {
+        if (state.featureLevel() < FeatureLevel.V0_1_0) {
             return Optional.empty();
         }
         var stored = Optional.ofNullable(state.certificates().get(id));

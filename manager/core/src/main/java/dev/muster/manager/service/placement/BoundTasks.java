@@ -2,6 +2,7 @@ package dev.muster.manager.service.placement;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Explained;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.Reason.Code;
@@ -10,7 +11,6 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.NodeName;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class BoundTasks {
         var node = state.node(task.getNodeId())
                 .filter(found -> found.getStatus().getState() == NodeState.NODE_DOWN
                         && found.getSpec().getAvailability() != Availability.AVAILABILITY_DRAIN);
-        if (node.isEmpty() || state.featureLevel() < FeatureLevels.SAFE_DATA || !isWanted(task)) {
+        if (node.isEmpty() || state.featureLevel() < FeatureLevel.V0_2_0 || !isWanted(task)) {
             return Optional.empty();
         }
         var service = state.service(task.getServiceId()).orElseThrow();

@@ -2,6 +2,7 @@ package dev.muster.manager.service.revision;
 
 import dev.muster.api.Canaries;
 import dev.muster.api.Explained;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
 import dev.muster.api.JobStatus;
@@ -18,7 +19,6 @@ import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
@@ -45,7 +45,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
     /** A new service with what the cluster's feature level gives it for its whole life. */
     public static SpecChange created(ClusterState state, String id, ServiceSpec spec, Instant now) {
         return created(
-                Service.newBuilder().setId(id).setImageVolumesInside(state.featureLevel() >= FeatureLevels.SAFE_DATA),
+                Service.newBuilder().setId(id).setImageVolumesInside(state.featureLevel() >= FeatureLevel.V0_2_0),
                 spec,
                 now);
     }

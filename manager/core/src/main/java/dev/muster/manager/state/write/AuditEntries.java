@@ -9,6 +9,7 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.DeployRecord;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
@@ -23,7 +24,6 @@ import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.Volume;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.SlotNames;
 import dev.muster.manager.state.StoredObjects;
@@ -74,7 +74,7 @@ final class AuditEntries {
 
     /** Every viewer can sign in and out and change a password, so these entries must not displace others. */
     static AuditEntry categorized(AuditEntry entry, ClusterState state) {
-        return SESSIONS.contains(entry.getAction()) && FeatureLevels.keepsAuditCategories(state)
+        return SESSIONS.contains(entry.getAction()) && state.featureLevel() >= FeatureLevel.V0_1_0
                 ? entry.toBuilder().setCategory(AuditEntry.Category.SESSION).build()
                 : entry;
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.muster.api.Actor;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.ChangeSet;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Meta;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -155,7 +156,7 @@ public final class Writer {
         actor.ifPresent(categorized::setActor);
         boolean kept = entry.getCategory() == AuditEntry.Category.ACTION
                 ? FeatureLevels.keepsAudit(state)
-                : FeatureLevels.keepsAuditCategories(state);
+                : state.featureLevel() >= FeatureLevel.V0_1_0;
         if (kept) {
             var outcome = proposer.propose(new ChangeSetBuilder(clock.instant(), entry.getAction(), actor)
                     .audit(categorized.build())

@@ -2,6 +2,7 @@ package dev.muster.manager.storage.loop;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.NodeState;
 import dev.muster.api.Service;
@@ -19,7 +20,6 @@ import dev.muster.manager.service.placement.VolumeRecords;
 import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.Touched;
 import dev.muster.manager.state.TouchedPart;
@@ -52,7 +52,7 @@ final class RecordReconciler implements ControlLoop {
 
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
-        if (state.featureLevel() < FeatureLevels.STORAGE) {
+        if (state.featureLevel() < FeatureLevel.V0_1_0) {
             return Decision.NOTHING;
         }
         boolean all = touched.everything() || touched.touches(TouchedPart.FEATURE_LEVEL);

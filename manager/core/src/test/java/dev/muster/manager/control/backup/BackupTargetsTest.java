@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.Actor;
 import dev.muster.api.BackupTarget;
 import dev.muster.api.CreateSecretRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetBackupTargetRequest;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.RemoveBackupTargetRequest;
@@ -137,8 +138,9 @@ class BackupTargetsTest {
                 .hasMessageStartingWith("wrong password");
         assertThatThrownBy(() -> set(at("/b").setPasswords(passwords.setState("v"))))
                 .hasMessageContaining("must differ");
-        assertThatThrownBy(() -> targets(new ControlFixture(7)).set(at("/c").build()))
-                .hasMessageContaining("feature level 8");
+        assertThatThrownBy(() ->
+                        targets(new ControlFixture(FeatureLevel.DEV_BUILD_2)).set(at("/c").build()))
+                .hasMessageContaining("feature level 11");
         assertThat(created).hasSize(1);
 
         assertThat(set(at("/b").setPasswords(passwords.setState("s"))).hasPasswords())

@@ -9,7 +9,6 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.route.RouteStatuses;
-import dev.muster.manager.state.FeatureLevels;
 import org.junit.jupiter.api.Test;
 
 class PreviewRoutesTest {
@@ -72,11 +71,7 @@ class PreviewRoutesTest {
     @Test
     void aPreviewNeedsTasksOnlyDuringATrial() {
         create("web", "next.test", "a.test,tls=off");
-        assertThat(status().getProblems(0)).endsWith("serves no previews: upgrade it");
-        cluster.state()
-                .nodes()
-                .keySet()
-                .forEach(id -> routes.describe(id, node -> node.setFeatureLevel(FeatureLevels.RELEASES)));
+
         assertThat(status().getProblemsList()).isEmpty();
 
         var service = cluster.state().serviceNamed("web").orElseThrow().toBuilder();

@@ -12,6 +12,7 @@ import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.Explained;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListAuditRequest;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Reason.Code;
@@ -26,7 +27,6 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.service.revision.SpecChange;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.pki.Pem;
 import java.io.IOException;
@@ -292,11 +292,10 @@ class RouteAdmissionTest {
     void routesWaitForTheUpgradeOfAllManagers() {
         refused(
                 "upgrade all managers",
-                () -> new ControlFixture(FeatureLevels.ROUTES - 1).service(spec("web", "a.example")));
+                () -> new ControlFixture(FeatureLevel.DEV_BUILD_2).service(spec("web", "a.example")));
         refused(
-                "need feature level 12",
-                () -> new ControlFixture(FeatureLevels.ROUTE_PROTOCOLS - 1)
-                        .service(spec("web", "a.example,protocol=https")));
+                "requires feature level 12",
+                () -> new ControlFixture(FeatureLevel.V0_1_0).service(spec("web", "a.example,protocol=https")));
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.Annotations;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.CreateSecretRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListRoutesRequest;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.ProxyStatus;
@@ -17,7 +18,6 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.VirtualHost;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.route.VirtualHosts;
-import dev.muster.manager.state.FeatureLevels;
 import java.util.function.UnaryOperator;
 
 /** A control API with two nodes whose proxies run. */
@@ -33,7 +33,7 @@ public final class RouteFixture {
                 .keySet()
                 .forEach(id -> describe(
                         id,
-                        node -> node.setFeatureLevel(FeatureLevels.ROUTES)
+                        node -> node.setFeatureLevel(FeatureLevel.V0_1_0)
                                 .setProxy(ProxyStatus.newBuilder().setRunning(true))));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.AcmeSettings;
 import dev.muster.api.Explained;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.ListRoutesRequest;
 import dev.muster.api.Listening;
@@ -18,7 +19,6 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.route.RouteStatuses;
 import dev.muster.manager.service.revision.SpecChange;
-import dev.muster.manager.state.FeatureLevels;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -61,7 +61,7 @@ class RoutesTest {
                 ControlFixture.WORKER,
                 node -> node.setProxy(ProxyStatus.newBuilder().setProblem("no HAProxy")));
         expect(false, "w1: no HAProxy");
-        routes.describe(ControlFixture.WORKER, node -> node.setFeatureLevel(FeatureLevels.ROUTES - 1));
+        routes.describe(ControlFixture.WORKER, node -> node.setFeatureLevel(FeatureLevel.DEV_BUILD_2_AGENT));
         expect(false, "w1: its version of Muster serves no routes: upgrade it");
         routes.settings(RouteSettings.newBuilder().addConstraints("node.role==manager"));
         expect(true);
@@ -69,7 +69,7 @@ class RoutesTest {
 
     @Test
     void namesNodesThatAreTooOldForAProtocol() {
-        routes.describe(ControlFixture.MANAGER, node -> node.setFeatureLevel(FeatureLevels.ROUTE_PROTOCOLS));
+        routes.describe(ControlFixture.MANAGER, node -> node.setFeatureLevel(FeatureLevel.V0_2_0));
         routes.put("web", "a.example,tls=off,protocol=https");
         runTask(1, Listening.LISTENING_OPEN, "");
         expect(false, "w1: its version of Muster has no TLS to tasks: upgrade it");

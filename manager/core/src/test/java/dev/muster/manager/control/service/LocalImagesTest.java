@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.ImageBuilds;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -16,7 +17,6 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.service.ImageResolver.Resolution;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.control.stack.StackImages;
-import dev.muster.manager.state.FeatureLevels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,13 +112,13 @@ class LocalImagesTest {
 
     @Test
     void anIdIsALabelOnlyForOlderManagersAndIsNeverShownAsOne() {
-        var fixture = new ControlFixture(FeatureLevels.SAFE_DATA - 1);
+        var fixture = new ControlFixture(FeatureLevel.V0_1_0);
         var shown = update(fixture, fixture.service(spec("web", "other")));
         assertThat(stored(fixture).getLabelsMap()).isEqualTo(Map.of("muster.image-id", "sha256:1"));
         assertThat(shown.getSpec().getTask()).isEqualTo(withId("sha256:1").getTask());
 
         fixture.change(changes -> changes.update(fixture.state().cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(FeatureLevels.SAFE_DATA)
+                .setFeatureLevel(FeatureLevel.V0_2_0)
                 .build()));
         var repeated = update(fixture, shown);
         assertThat(repeated.getRevision())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Platform;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.SharedImage;
@@ -14,7 +15,6 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.stack.StackImages;
-import dev.muster.manager.state.FeatureLevels;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ class SharedPinsTest {
     private static final Platform ARM =
             Platform.newBuilder().setOs("linux").setArchitecture("arm64").build();
 
-    private final ControlFixture fixture = new ControlFixture(FeatureLevels.IMAGES);
+    private final ControlFixture fixture = new ControlFixture(FeatureLevel.V0_1_0);
     private final ImageResolver resolver = new SharedResolver(
             (image, _) -> {
                 throw new AssertionError("a registry was asked for " + image);

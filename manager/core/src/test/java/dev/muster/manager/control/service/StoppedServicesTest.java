@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Actor;
 import dev.muster.api.ApplyStackRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GlobalJobMode;
 import dev.muster.api.Service;
@@ -108,6 +109,6 @@ class StoppedServicesTest {
         stop("ann");
         assertThat(FeatureLevels.needed(
                         new ChangeSetBuilder(fixture.now, "test").update(web()).build()))
-                .isEqualTo(7);
+                .isEqualTo(FeatureLevel.V0_1_0);
     }
 }

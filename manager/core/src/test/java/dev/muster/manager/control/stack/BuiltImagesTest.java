@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.Availability;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
 import dev.muster.api.StackSpec;
 import dev.muster.manager.control.ControlFixture;
-import dev.muster.manager.state.FeatureLevels;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +22,7 @@ class BuiltImagesTest {
     private static final String OLD = "sha256:" + "1".repeat(64);
     private static final String NEW = "sha256:" + "2".repeat(64);
 
-    private final ControlFixture fixture = new ControlFixture(FeatureLevels.IMAGES);
+    private final ControlFixture fixture = new ControlFixture(FeatureLevel.V0_1_0);
 
     private String deploy(String image, ApplyStackRequest.ResolveImage resolve) {
         var spec = ControlFixture.spec("s_web", image);

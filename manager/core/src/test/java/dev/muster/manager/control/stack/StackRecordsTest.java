@@ -8,6 +8,7 @@ import dev.muster.api.Annotations;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.ConfigSpec;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
@@ -74,9 +75,9 @@ class StackRecordsTest {
     }
 
     @Test
-    void variablesAreKeptFromLevelSevenAndUpToTheirLimit() {
+    void variablesAreKeptWhenAllManagersSupportThemAndUpToTheirLimit() {
         var inputs = StackInputs.newBuilder().putVariables("A", "1");
-        var old = new ControlFixture(6);
+        var old = new ControlFixture(FeatureLevel.DEV_BUILD_2);
         old.control.stacks().apply(deploy().addFiles(FILE).setInputs(inputs).build());
         assertThat(old.state().stacks().get("shop").hasInputs()).isFalse();
 
@@ -90,7 +91,7 @@ class StackRecordsTest {
 
     @Test
     void managersOfAnEarlierVersionNeverSeeIt() {
-        var old = new ControlFixture(2);
+        var old = new ControlFixture(FeatureLevel.DEV_BUILD_1);
         old.control.stacks().apply(deploy().addFiles(FILE).build());
         assertThat(old.state().configNamed("shop_a")).isPresent();
         assertThat(old.state().stacks()).isEmpty();

@@ -13,6 +13,7 @@ import dev.muster.api.Availability;
 import dev.muster.api.CreateClientRequest;
 import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Filter;
 import dev.muster.api.Kind;
 import dev.muster.api.ListAuditRequest;
@@ -221,7 +222,7 @@ class AuditTest {
 
     @Test
     void refusalsAreNotStoredWhileAnOlderManagerWouldCountThemAsActions() {
-        var older = new ControlFixture(5);
+        var older = new ControlFixture(FeatureLevel.DEV_BUILD_2);
         older.control
                 .audit()
                 .note(AuditEntry.newBuilder()

@@ -5,6 +5,7 @@ import static dev.muster.manager.image.registry.LoginCluster.helper;
 import static dev.muster.manager.image.registry.LoginCluster.password;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.RegistryNames;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -14,13 +15,12 @@ import dev.muster.manager.image.registry.FakeRegistries;
 import dev.muster.manager.image.registry.LoginCheck;
 import dev.muster.manager.image.registry.LoginCluster;
 import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.ClusterReducer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LoginRenewerTest {
-    private final LoginCluster cluster = new LoginCluster(ClusterReducer.FEATURE_LEVEL);
+    private final LoginCluster cluster = new LoginCluster(FeatureLevel.CURRENT);
     private final FakeRegistries registries = cluster.registries;
     private final LoginRenewer renewer = new LoginRenewer(
             cluster.log.states(), cluster.log, new LoginCheck(registries, () -> cluster.now), Runnable::run);

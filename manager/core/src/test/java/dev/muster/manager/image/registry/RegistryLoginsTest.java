@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.Actor;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.CreateServiceResponse;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListRegistryLoginsRequest;
 import dev.muster.api.RemoveRegistryLoginRequest;
 import dev.muster.manager.control.ControlFixture;
-import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterStateLoader;
 import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.rpc.UserRole;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RegistryLoginsTest {
-    private final LoginCluster cluster = new LoginCluster(ClusterReducer.FEATURE_LEVEL);
+    private final LoginCluster cluster = new LoginCluster(FeatureLevel.CURRENT);
     private final FakeRegistries registries = cluster.registries;
 
     private static String image(CreateServiceResponse created) {
@@ -107,8 +107,8 @@ class RegistryLoginsTest {
 
     @Test
     void needsManagersThatKnowLogins() {
-        assertThatThrownBy(() -> new LoginCluster(6).login(password("r.example", "right")))
-                .hasMessageContaining("needs feature level 7");
+        assertThatThrownBy(() -> new LoginCluster(FeatureLevel.DEV_BUILD_2).login(password("r.example", "right")))
+                .hasMessageContaining("requires feature level 11");
     }
 
     @Test

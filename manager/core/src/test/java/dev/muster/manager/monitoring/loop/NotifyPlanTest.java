@@ -3,6 +3,7 @@ package dev.muster.manager.monitoring.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowFailure;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.HostCertificate;
@@ -27,7 +28,6 @@ import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.FollowedStacks;
 import java.time.Duration;
 import java.util.List;
@@ -284,7 +284,7 @@ class NotifyPlanTest {
             cluster.node(
                     id,
                     node -> node.setDescription(node.getDescription().toBuilder()
-                            .setFeatureLevel(FeatureLevels.SAFE_DATA)
+                            .setFeatureLevel(FeatureLevel.V0_2_0)
                             .setProxy(ProxyStatus.newBuilder().setRunning(true))));
         }
         var spec = Specs.replicated("web", 1);

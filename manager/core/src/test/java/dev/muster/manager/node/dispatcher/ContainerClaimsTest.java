@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Assignment;
 import dev.muster.api.Cluster;
 import dev.muster.api.ContainerAttachment;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.manager.allocator.AllocatorReconciler;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.AttachedContainers;
-import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.ClusterStates;
@@ -26,7 +26,7 @@ class ContainerClaimsTest {
     private final LocalLog log = new LocalLog(new ClusterStates(new ClusterStateBuilder()
             .put(Cluster.newBuilder()
                     .setId("c")
-                    .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
+                    .setFeatureLevel(FeatureLevel.CURRENT)
                     .build())
             .put(Specs.node("n1").build())
             .put(network("open", true))

@@ -2,6 +2,7 @@ package dev.muster.manager.node.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.TrustRule;
 import dev.muster.manager.state.FeatureLevels;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,6 @@ class SessionTrustTest {
         fixture.dispatcher.passUpdates();
 
         assertThat(agent.stream.sent.getLast().getTrustRulesList()).containsExactly(rule);
-        assertThat(FeatureLevels.needed(changes.build())).isEqualTo(FeatureLevels.IMAGES);
+        assertThat(FeatureLevels.needed(changes.build())).isEqualTo(FeatureLevel.V0_1_0);
     }
 }

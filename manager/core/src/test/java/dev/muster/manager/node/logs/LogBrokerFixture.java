@@ -3,6 +3,7 @@ package dev.muster.manager.node.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.LogContext;
 import dev.muster.api.LogMessage;
 import dev.muster.api.LogOptions;
@@ -19,7 +20,6 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
-import dev.muster.api.log.LogOrder;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -196,7 +196,7 @@ final class LogBrokerFixture {
     /** As after its upgrade. */
     void upgrade(String id) {
         var node = log.states().current().node(id).orElseThrow().toBuilder();
-        node.getDescriptionBuilder().setFeatureLevel(LogOrder.AGENT_LEVEL);
+        node.getDescriptionBuilder().setFeatureLevel(FeatureLevel.DEV_BUILD_2_AGENT);
         propose(changes().update(node.build()));
     }
 

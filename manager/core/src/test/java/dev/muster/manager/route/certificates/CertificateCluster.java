@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.muster.api.AcmeSettings;
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
@@ -22,7 +23,6 @@ import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.Leadership;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.Proposer;
@@ -54,7 +54,7 @@ final class CertificateCluster implements AutoCloseable {
     private CertificateRenewer renewer;
 
     CertificateCluster(AcmeSettings acme) {
-        var cluster = Cluster.newBuilder().setId("c1").setFeatureLevel(FeatureLevels.ROUTES);
+        var cluster = Cluster.newBuilder().setId("c1").setFeatureLevel(FeatureLevel.V0_1_0);
         cluster.getSpecBuilder().getRoutesBuilder().setAcme(acme);
         put(cluster.build());
         var service = Service.newBuilder().setId("s1");
@@ -118,7 +118,7 @@ final class CertificateCluster implements AutoCloseable {
     void proxy(String nodeId, ProxyStatus.Builder status) {
         var node = Node.newBuilder().setId(nodeId);
         node.getStatusBuilder().setState(NodeState.NODE_READY);
-        node.getDescriptionBuilder().setFeatureLevel(FeatureLevels.ROUTES).setProxy(status);
+        node.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_1_0).setProxy(status);
         put(node.build());
     }
 

@@ -10,13 +10,13 @@ import com.google.protobuf.TextFormat;
 import dev.muster.api.AcmeSettings;
 import dev.muster.api.CertificateOrder;
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Route;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.pki.Pem;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -101,7 +101,7 @@ class CertificatePlanTest {
         cluster.routes("a.org");
         var older = Cluster.newBuilder()
                 .setId("c1")
-                .setFeatureLevel(FeatureLevels.ROUTES - 1)
+                .setFeatureLevel(FeatureLevel.DEV_BUILD_2)
                 .build();
         assertThat(next(new ClusterStateBuilder(cluster.state()).put(older).build(), ID))
                 .isEmpty();

@@ -3,6 +3,7 @@ package dev.muster.manager.simulation.faults;
 import dev.muster.api.Annotations;
 import dev.muster.api.Availability;
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
@@ -13,7 +14,6 @@ import dev.muster.api.Platform;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.ClusterReducer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,7 +128,7 @@ final class World {
                         .setOs("linux")
                         .setArchitecture(ON_ARM.contains(name) ? "aarch64" : "x86_64"))
                 .setResources(RandomSpecs.ofNode())
-                .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
+                .setFeatureLevel(FeatureLevel.CURRENT)
                 .build();
     }
 
@@ -189,7 +189,7 @@ final class World {
         var changes = new ChangeSetBuilder(leader.host().wallClock(), "test");
         changes.create(Cluster.newBuilder()
                 .setId("cluster")
-                .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
+                .setFeatureLevel(FeatureLevel.CURRENT)
                 .build());
         for (var name : List.of("ingress", "front", "back")) {
             changes.create(dev.muster.api.Network.newBuilder()

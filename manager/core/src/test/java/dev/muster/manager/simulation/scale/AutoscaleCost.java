@@ -1,5 +1,6 @@
 package dev.muster.manager.simulation.scale;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.Ids;
 import dev.muster.api.NodeUsage;
@@ -8,7 +9,6 @@ import dev.muster.manager.orchestrator.autoscale.Autoscaler;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;
-import dev.muster.manager.state.FeatureLevels;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -27,7 +27,7 @@ final class AutoscaleCost {
         services = plain.tasks().size() / 100;
         var builder = new ClusterStateBuilder(plain);
         builder.put(plain.cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(FeatureLevels.RELEASES)
+                .setFeatureLevel(FeatureLevel.V0_1_0)
                 .build());
         for (int i = 0; i < services; i++) {
             var service = plain.service(LargeCluster.name(i)).orElseThrow().toBuilder();

@@ -1,11 +1,11 @@
 package dev.muster.manager.simulation.scale;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.LocalLog;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -41,7 +41,7 @@ final class ScheduleCost {
         var state = LargeCluster.of(NODES, 0);
         var builder = new ClusterStateBuilder(state);
         builder.put(state.cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(FeatureLevels.RELEASES)
+                .setFeatureLevel(FeatureLevel.V0_1_0)
                 .build());
         for (int i = 0; i <= others; i++) {
             builder.put(LargeCluster.service(

@@ -2,12 +2,12 @@ package dev.muster.manager.dashboard.view.user;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.DashboardState;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ListedSession;
 import dev.muster.manager.dashboard.session.Reader;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.security.login.SessionLists;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.text.Age;
 import java.time.Instant;
 import java.util.Comparator;
@@ -73,7 +73,7 @@ public record SessionList(List<Row> rows, int more, boolean kept) {
                         reader.uses(session),
                         Map.of("user", session.getName(), "began", Long.toString(session.getBeganMs()))))
                 .toList();
-        return new SessionList(rows, found.size() - rows.size(), FeatureLevels.listsSessions(state));
+        return new SessionList(rows, found.size() - rows.size(), state.featureLevel() >= FeatureLevel.V0_1_0);
     }
 
     private static String who(ListedSession session) {
