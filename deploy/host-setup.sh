@@ -87,7 +87,7 @@ update_package_lists() {
     local answer
     if [ -n "$lists_are_new" ]; then return; fi
     lists_are_new=yes
-    answer=$(apt-get update -qq 2>&1) || say "apt-get update failed, going on with the package lists that are there: ${answer##*$'\n'}"
+    answer=$(apt-get update -qq 2>&1) || say "apt-get update failed, continuing with the existing package lists: ${answer##*$'\n'}"
 }
 
 distribution_has_jdk() {
@@ -112,7 +112,7 @@ install_conda_packages() {
             rm -rf "$prefix"
             conda_create "$prefix" "$package"
         else
-            say "there is no micromamba to install conda-forge's $package: the tests that need it are skipped"
+            say "cannot install conda-forge's $package without micromamba: the tests that need it are skipped"
         fi
     done
 }
@@ -133,7 +133,7 @@ or set JAVA_HOME to one that you have (it is '${JAVA_HOME:-}'). Then run this ag
 
 install_packages() {
     local before log status=0
-    command -v apt-get >/dev/null || die "needs $*, and there is no apt-get here to install them: install them by hand"
+    command -v apt-get >/dev/null || die "needs $*, and there is no apt-get here to install them: install them manually"
     say "installing the distribution's packages: $*"
     before=$(installed_packages)
     log=$(mktemp)
@@ -153,7 +153,7 @@ install_packages() {
 install_node_packages() {
     local folder=$deploy/../integration-tests/src/test/javascript
     if [ "$folder/node_modules/.package-lock.json" -nt "$folder/package-lock.json" ]; then return; fi
-    say "installing the packages of Node.js that tests need"
+    say "installing the Node.js packages that tests need"
     npm ci --silent --prefix "$folder" >&2 || die "npm ci in $folder failed, see above"
 }
 

@@ -66,9 +66,9 @@ on_exit() {
     set +e
     show_failure
     if [ -n "$was_there" ]; then
-        say "the cluster in $dir was there before and stays; '$0 --down' removes it"
+        say "the cluster in $dir already existed, and is kept; '$0 --down' removes it"
     elif [ "${MUSTER_KEEP_CLUSTER:-}" = 1 ]; then
-        say "left standing because of MUSTER_KEEP_CLUSTER=1; '$0 --down' removes it"
+        say "the cluster is kept because of MUSTER_KEEP_CLUSTER=1; '$0 --down' removes it"
     else
         tear_down
     fi
@@ -147,7 +147,7 @@ show_answers() {
     fetch --retry 30 --retry-delay 1 "http://${addresses[0]}/api/rows" >/dev/null
     fetch -X POST --data "written by the quickstart" "http://${addresses[0]}/api/rows" >/dev/null
     answer=$(fetch "http://${addresses[1]}/api/rows")
-    grep -q "written by the quickstart" <<<"$answer" || die "the row written through node-1 is not read through node-2: $answer"
+    grep -q "written by the quickstart" <<<"$answer" || die "the row written through node-1 cannot be read through node-2: $answer"
     printf 'http://%s/api/rows (node-2, from the database):  %s\n' "${addresses[1]}" "$answer"
 }
 
@@ -156,19 +156,19 @@ show_result() {
     cluster open
     link=$(muster dashboard 2>/dev/null)
     muster stack services "$stack"
-    printf '\nAnswers, through the mesh of each host: the container that answered, and the client it saw\n'
+    printf '\nResponses through the routing mesh of each host: the container that responded, and the client address it saw\n'
     show_answers
     printf '\nSockets\n'
     for i in 1 2 3; do printf 'node-%d  %s  %s\n' "$i" "$dir/node-$i/muster.sock" "$dir/node-$i/docker.sock"; done
     cat <<EOF
 
 Dashboard     $link
-              (signs one browser in, within 10 minutes; \`muster dashboard\` prints another link)
-Look around   $deploy/bin/muster -H unix://$dir/node-1/muster.sock service ps ${stack}_web
+              (works once, and is valid for 10 minutes; \`muster dashboard\` prints another link)
+Explore       $deploy/bin/muster -H unix://$dir/node-1/muster.sock service ps ${stack}_web
               $deploy/cluster.sh exec --dir $dir 1 bash        (a shell on node-1; 2, 3 and outside likewise)
 Monitoring    GRAFANA_PASSWORD=... $deploy/bin/muster -H unix://$dir/node-1/muster.sock \\
                   stack deploy -c $deploy/dist/monitoring/monitoring-stack.yml monitoring
-              (Prometheus and Grafana, on port 3000, where the hosts reach a registry that has them)
+              (Prometheus and Grafana, on port 3000, if the hosts can pull their images)
 Stop          $deploy/quickstart.sh --down
 EOF
 }

@@ -7,7 +7,7 @@ root=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 . "$root/lib/say.sh"
 
 [ "$(id -u)" = 0 ] || die "run this as root"
-[ "$root" = /opt/muster ] || die "unpack the archive in /opt: the systemd unit names /opt/muster, and this is $root"
+[ "$root" = /opt/muster ] || die "unpack the archive in /opt: the systemd unit expects /opt/muster, but this is $root"
 missing=()
 for command in containerd runc nft; do command -v "$command" >/dev/null || missing+=("$command"); done
 [ "${#missing[@]}" -eq 0 ] ||
@@ -21,7 +21,7 @@ for command in containerd runc nft; do command -v "$command" >/dev/null || missi
 
 # Only an archive without a start-up cache has this script.
 if [ -e "$root/lib/startup-cache.sh" ]; then
-    (umask 022 && timeout 20m "$root/lib/startup-cache.sh") || say "the command works without its start-up cache, but starts slower"
+    (umask 022 && timeout 20m "$root/lib/startup-cache.sh") || say "could not create the start-up cache; the muster command works, but starts more slowly"
 fi
 
 ln -sf /opt/muster/bin/muster /usr/local/bin/muster

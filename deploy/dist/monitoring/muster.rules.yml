@@ -11,7 +11,7 @@ groups:
           summary: 'The managers have no leader'
           description: >-
             Nothing can be changed, and failed tasks are not replaced. Containers keep running. Bring managers back
-            until a majority is running; if they are lost permanently, see the page "Operating" of the manual.
+            until a majority is running; if they are lost permanently, see the manual's "Operating" page.
           dashboard: '{{ $externalLabels.muster_dashboard }}/health'
       # One more loss, and nothing can be changed.
       - alert: MusterQuorumAtRisk
@@ -40,9 +40,9 @@ groups:
         expr: 'up{job="muster"} == 0'
         labels: {severity: critical}
         annotations:
-          summary: 'The daemon on {{ $labels.instance }} does not answer'
+          summary: 'The daemon on {{ $labels.instance }} does not respond'
           description: >-
-            Its containers may still run. Look at the host, then at "systemctl status musterd" and "journalctl -u
+            Its containers may still run. Check the host, then "systemctl status musterd" and "journalctl -u
             musterd". Prometheus reaches a daemon only if its --metrics-addr is open to it.
           dashboard: '{{ $externalLabels.muster_dashboard }}/nodes'
       - alert: MusterManagerWithoutLeader
@@ -61,8 +61,8 @@ groups:
         annotations:
           summary: 'The leader changes often'
           description: >-
-            Each change stops the cluster for a moment. Look for a slow disk (MusterSlowDisk), a busy processor or a bad
-            network of a manager.
+            Each election stops the cluster for a moment. Check the managers for a slow disk (MusterSlowDisk), high CPU load
+            or network problems.
           dashboard: '{{ $externalLabels.muster_dashboard }}/health'
       - alert: MusterSlowDisk
         for: 10m
@@ -91,7 +91,7 @@ groups:
         annotations:
           summary: 'A node is not ready'
           description: >-
-            Its tasks run elsewhere if there is room. "muster node ls" names the node. Bring it back, or remove it with
+            Its tasks run elsewhere if there is room. "muster node ls" shows the node. Bring it back, or remove it with
             "muster node rm".
           dashboard: '{{ $externalLabels.muster_dashboard }}/nodes'
       - alert: MusterNodeProblems
@@ -99,9 +99,9 @@ groups:
         expr: 'muster_node_problems > 0'
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.node }} cannot apply what it was given'
+          summary: '{{ $labels.node }} cannot apply its configuration'
           description: >-
-            Its containers may lack networks or ports. "muster node ls" gives the reason.
+            Its containers may be missing networks or ports. "muster node ls" shows the reason.
           dashboard: '{{ $externalLabels.muster_dashboard }}/nodes'
       # During an update, fewer replicas may run for a while.
       - alert: MusterServiceBelowReplicas
@@ -113,7 +113,7 @@ groups:
         annotations:
           summary: 'Service {{ $labels.service }} runs fewer tasks than it should'
           description: >-
-            "muster service ps --no-trunc {{ $labels.service }}" says why.
+            "muster service ps --no-trunc {{ $labels.service }}" shows the reason.
           dashboard: '{{ $externalLabels.muster_dashboard }}/services/{{ $labels.service }}'
       # A finished rollback is reported for an hour.
       - alert: MusterUpdateStopped
@@ -124,8 +124,8 @@ groups:
         annotations:
           summary: 'The update of service {{ $labels.service }} has stopped: {{ $labels.state }}'
           description: >-
-            New tasks failed. "muster service inspect --pretty {{ $labels.service }}" says which. Correct the service
-            and update it again, or go back with "muster service rollback".
+            New tasks failed. "muster service inspect --pretty {{ $labels.service }}" shows which. Fix the service
+            and update it again, or roll back with "muster service rollback".
           dashboard: '{{ $externalLabels.muster_dashboard }}/services/{{ $labels.service }}'
       - alert: MusterTasksFailing
         expr: 'sum by (stack, service, reason) (increase(muster_task_failures_total[15m])) > 3'
@@ -133,17 +133,17 @@ groups:
         annotations:
           summary: 'Tasks of service {{ $labels.service }} keep failing: {{ $labels.reason }}'
           description: >-
-            "muster service logs {{ $labels.service }}" and "muster service ps --no-trunc {{ $labels.service }}" say
-            why.
+            "muster service logs {{ $labels.service }}" and "muster service ps --no-trunc {{ $labels.service }}" show
+            the reason.
           dashboard: '{{ $externalLabels.muster_dashboard }}/services/{{ $labels.service }}'
       - alert: MusterTasksWithoutNode
         for: 5m
         expr: 'sum by (reason) (muster_scheduler_waiting_tasks) > 0'
         labels: {severity: warning}
         annotations:
-          summary: 'Tasks wait for a node: {{ $labels.reason }}'
+          summary: 'Tasks are waiting for a node: {{ $labels.reason }}'
           description: >-
-            No node fits them. "muster service ps --no-trunc SERVICE" names what is missing. Add nodes, or reduce the
+            No node fits them. "muster service ps --no-trunc SERVICE" shows what is missing. Add nodes, or reduce the
             reservations or constraints of the service.
           dashboard: '{{ $externalLabels.muster_dashboard }}/'
       - alert: MusterAddressesLow
@@ -161,8 +161,8 @@ groups:
         annotations:
           summary: 'Log lines are lost on {{ $labels.instance }}'
           description: >-
-            The log server of driver {{ $labels.driver }} was unreachable or slow for so long that unsent lines left the
-            local log. Restore the server, or keep more (max-size, max-file).
+            The log server of driver {{ $labels.driver }} was unreachable or slow for so long that unsent lines were
+            rotated out of the local log. Restore the server, or keep more logs (max-size, max-file).
           dashboard: '{{ $externalLabels.muster_dashboard }}/nodes'
       # Nodes renew long before: this says that renewing fails.
       - alert: MusterCertificateExpires
@@ -174,7 +174,7 @@ groups:
         annotations:
           summary: 'The {{ $labels.kind }} certificate on {{ $labels.instance }} expires soon'
           description: >-
-            Nodes normally renew their certificates much earlier. The log of musterd says why the renewal fails. A root
+            Nodes normally renew their certificates much earlier. The log of musterd shows why the renewal fails. A root
             certificate is replaced with "muster swarm ca --rotate".
           dashboard: '{{ $externalLabels.muster_dashboard }}/health'
       - alert: MusterBackupOverdue
@@ -184,7 +184,7 @@ groups:
         annotations:
           summary: 'The backup of volume {{ $labels.volume }} is overdue'
           description: >-
-            A scheduled backup is more than an hour late. "muster volume status" says why.
+            A scheduled backup is more than an hour late. "muster volume status" shows the reason.
           dashboard: '{{ $externalLabels.muster_dashboard }}/volumes'
       - alert: MusterStandbyStale
         for: 5m
@@ -193,7 +193,7 @@ groups:
         annotations:
           summary: 'The standby copy of volume {{ $labels.volume }} is stale'
           description: >-
-            A promotion would lose more than planned. "muster volume status" says how old the copy is, and why.
+            A promotion would lose more data than planned. "muster volume status" shows how old the copy is, and why.
           dashboard: '{{ $externalLabels.muster_dashboard }}/volumes'
       # A new manager needs some time to fetch the images.
       - alert: MusterSharedImageAtRisk
@@ -203,7 +203,7 @@ groups:
         annotations:
           summary: 'A shared image is lost, or has too few copies'
           description: >-
-            Fewer than a majority of the managers have an image that a service runs. "muster info" names it. Start the
+            Fewer than a majority of the managers have an image that a service runs. "muster info" shows which. Start the
             managers that are down, free space on their disks, or share the image again.
           dashboard: '{{ $externalLabels.muster_dashboard }}/images'
       # The state is saved every six hours: after 13, two saves are missing.
@@ -217,8 +217,8 @@ groups:
         annotations:
           summary: 'The state of the cluster is not being saved'
           description: >-
-            A manager cannot save it, or it does not reach the backup target. The page Health of the dashboard and
-            "muster backup target" say why.
+            A manager cannot save it, or it does not reach the backup target. The dashboard's Health page and
+            "muster backup target" show the reason.
           dashboard: '{{ $externalLabels.muster_dashboard }}/health'
       # Pruning is tried again after an hour.
       - alert: MusterPruningFails
@@ -228,7 +228,7 @@ groups:
         annotations:
           summary: 'Old backups cannot be pruned'
           description: >-
-            The backup target keeps growing, or its data is damaged. "muster backup target" says why.
+            The backup target keeps growing, or its data is damaged. "muster backup target" shows the reason.
           dashboard: '{{ $externalLabels.muster_dashboard }}/health'
       - alert: MusterRouteDown
         for: 10m
@@ -237,7 +237,7 @@ groups:
         annotations:
           summary: 'Route {{ $labels.route }} of {{ $labels.service }} does not work'
           description: >-
-            Requests fail on at least one node. "muster route ls" says why.
+            Requests fail on at least one node. "muster route ls" shows the reason.
           dashboard: '{{ $externalLabels.muster_dashboard }}/routes'
       - alert: MusterRouteRenewalFails
         for: 1h
@@ -246,7 +246,7 @@ groups:
         annotations:
           summary: 'The certificate of {{ $labels.host }} cannot be renewed'
           description: >-
-            The old certificate is served until it expires. "muster route ls" says why.
+            The old certificate is served until it expires. "muster route ls" shows the reason.
           dashboard: '{{ $externalLabels.muster_dashboard }}/routes'
       # Some authorities issue certificates for a few days, so only those count that are not being renewed.
       - alert: MusterRouteCertificateExpires
@@ -259,5 +259,5 @@ groups:
         annotations:
           summary: 'The certificate of {{ $labels.host }} expires within 14 days'
           description: >-
-            Replace your own certificate with "muster secret update". For others, "muster route ls" says why the renewal fails.
+            Replace your own certificate with "muster secret update". For others, "muster route ls" shows why the renewal fails.
           dashboard: '{{ $externalLabels.muster_dashboard }}/routes'

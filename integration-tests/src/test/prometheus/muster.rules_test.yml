@@ -97,9 +97,9 @@ tests:
         exp_alerts:
           - exp_labels: {job: muster, instance: c, severity: critical}
             exp_annotations:
-              summary: 'The daemon on c does not answer'
+              summary: 'The daemon on c does not respond'
               description: >-
-                Its containers may still run. Look at the host, then at "systemctl status musterd" and
+                Its containers may still run. Check the host, then "systemctl status musterd" and
                 "journalctl -u musterd". Prometheus reaches a daemon only if its --metrics-addr is open to it.
               dashboard: https://manager:9377/nodes
       - eval_time: 100m
@@ -119,8 +119,8 @@ tests:
             exp_annotations:
               summary: 'The leader changes often'
               description: >-
-                Each change stops the cluster for a moment. Look for a slow disk (MusterSlowDisk), a busy
-                processor or a bad network of a manager.
+                Each election stops the cluster for a moment. Check the managers for a slow disk (MusterSlowDisk), high CPU load
+                or network problems.
               dashboard: https://manager:9377/health
       - eval_time: 100m
         alertname: MusterSlowDisk
@@ -149,7 +149,7 @@ tests:
             exp_annotations:
               summary: 'A node is not ready'
               description: >-
-                Its tasks run elsewhere if there is room. "muster node ls" names the node. Bring it back, or
+                Its tasks run elsewhere if there is room. "muster node ls" shows the node. Bring it back, or
                 remove it with "muster node rm".
               dashboard: https://manager:9377/nodes
       - eval_time: 100m
@@ -157,9 +157,9 @@ tests:
         exp_alerts:
           - exp_labels: {node: larch, instance: a, severity: warning}
             exp_annotations:
-              summary: 'larch cannot apply what it was given'
+              summary: 'larch cannot apply its configuration'
               description: >-
-                Its containers may lack networks or ports. "muster node ls" gives the reason.
+                Its containers may be missing networks or ports. "muster node ls" shows the reason.
               dashboard: https://manager:9377/nodes
       - eval_time: 100m
         alertname: MusterServiceBelowReplicas
@@ -168,7 +168,7 @@ tests:
             exp_annotations:
               summary: 'Service web runs fewer tasks than it should'
               description: >-
-                "muster service ps --no-trunc web" says why.
+                "muster service ps --no-trunc web" shows the reason.
               dashboard: https://manager:9377/services/web
       - eval_time: 100m
         alertname: MusterUpdateStopped
@@ -177,8 +177,8 @@ tests:
             exp_annotations:
               summary: 'The update of service web has stopped: paused'
               description: >-
-                New tasks failed. "muster service inspect --pretty web" says which. Correct the service and
-                update it again, or go back with "muster service rollback".
+                New tasks failed. "muster service inspect --pretty web" shows which. Fix the service and
+                update it again, or roll back with "muster service rollback".
               dashboard: https://manager:9377/services/web
       - eval_time: 100m
         alertname: MusterTasksFailing
@@ -194,9 +194,9 @@ tests:
         exp_alerts:
           - exp_labels: {reason: constraint, severity: warning}
             exp_annotations:
-              summary: 'Tasks wait for a node: constraint'
+              summary: 'Tasks are waiting for a node: constraint'
               description: >-
-                No node fits them. "muster service ps --no-trunc SERVICE" names what is missing. Add nodes, or reduce
+                No node fits them. "muster service ps --no-trunc SERVICE" shows what is missing. Add nodes, or reduce
                 the reservations or constraints of the service.
               dashboard: https://manager:9377/
       - eval_time: 100m
@@ -216,8 +216,8 @@ tests:
             exp_annotations:
               summary: 'Log lines are lost on a'
               description: >-
-                The log server of driver syslog was unreachable or slow for so long that unsent lines left the local
-                log. Restore the server, or keep more (max-size, max-file).
+                The log server of driver syslog was unreachable or slow for so long that unsent lines were
+                rotated out of the local log. Restore the server, or keep more logs (max-size, max-file).
               dashboard: https://manager:9377/nodes
       - eval_time: 100m
         alertname: MusterCertificateExpires
@@ -226,7 +226,7 @@ tests:
             exp_annotations:
               summary: 'The node certificate on a expires soon'
               description: >-
-                Nodes normally renew their certificates much earlier. The log of musterd says why the renewal fails. A
+                Nodes normally renew their certificates much earlier. The log of musterd shows why the renewal fails. A
                 root certificate is replaced with "muster swarm ca --rotate".
               dashboard: https://manager:9377/health
   - interval: 1m
@@ -241,7 +241,7 @@ tests:
               summary: 'The managers have no leader'
               description: >-
                 Nothing can be changed, and failed tasks are not replaced. Containers keep running. Bring
-                managers back until a majority is running; if they are lost permanently, see the page "Operating" of the manual.
+                managers back until a majority is running; if they are lost permanently, see the manual's "Operating" page.
               dashboard: https://manager:9377/health
   # Backups and copies: in order for an hour, and then not.
   - interval: 1m
@@ -265,7 +265,7 @@ tests:
             exp_annotations:
               summary: 'A shared image is lost, or has too few copies'
               description: >-
-                Fewer than a majority of the managers have an image that a service runs. "muster info" names it. Start the
+                Fewer than a majority of the managers have an image that a service runs. "muster info" shows which. Start the
                 managers that are down, free space on their disks, or share the image again.
               dashboard: https://manager:9377/images
       - eval_time: 200m
@@ -275,7 +275,7 @@ tests:
             exp_annotations:
               summary: 'The backup of volume db is overdue'
               description: >-
-                A scheduled backup is more than an hour late. "muster volume status" says why.
+                A scheduled backup is more than an hour late. "muster volume status" shows the reason.
               dashboard: https://manager:9377/volumes
       - eval_time: 200m
         alertname: MusterStandbyStale
@@ -284,7 +284,7 @@ tests:
             exp_annotations:
               summary: 'The standby copy of volume db is stale'
               description: >-
-                A promotion would lose more than planned. "muster volume status" says how old the copy is, and why.
+                A promotion would lose more data than planned. "muster volume status" shows how old the copy is, and why.
               dashboard: https://manager:9377/volumes
       - eval_time: 200m
         alertname: MusterStateNotSaved
@@ -293,8 +293,8 @@ tests:
             exp_annotations:
               summary: 'The state of the cluster is not being saved'
               description: >-
-                A manager cannot save it, or it does not reach the backup target. The page Health of the dashboard and
-                "muster backup target" say why.
+                A manager cannot save it, or it does not reach the backup target. The dashboard's Health page and
+                "muster backup target" show the reason.
               dashboard: https://manager:9377/health
       - eval_time: 200m
         alertname: MusterPruningFails
@@ -303,7 +303,7 @@ tests:
             exp_annotations:
               summary: 'Old backups cannot be pruned'
               description: >-
-                The backup target keeps growing, or its data is damaged. "muster backup target" says why.
+                The backup target keeps growing, or its data is damaged. "muster backup target" shows the reason.
               dashboard: https://manager:9377/health
   # Saving has stopped without a failure.
   - interval: 1m
@@ -320,8 +320,8 @@ tests:
             exp_annotations:
               summary: 'The state of the cluster is not being saved'
               description: >-
-                A manager cannot save it, or it does not reach the backup target. The page Health of the dashboard and
-                "muster backup target" say why.
+                A manager cannot save it, or it does not reach the backup target. The dashboard's Health page and
+                "muster backup target" show the reason.
               dashboard: https://manager:9377/health
   # Routes. A short-lived certificate that is renewed in time raises no alert.
   - interval: 1m
@@ -346,7 +346,7 @@ tests:
             exp_annotations:
               summary: 'Route a.test/api of api does not work'
               description: >-
-                Requests fail on at least one node. "muster route ls" says why.
+                Requests fail on at least one node. "muster route ls" shows the reason.
               dashboard: https://manager:9377/routes
       - {eval_time: 3m, alertname: MusterRouteRenewalFails, exp_alerts: []}
       - eval_time: 70m
@@ -356,13 +356,13 @@ tests:
             exp_annotations:
               summary: 'The certificate of early.test cannot be renewed'
               description: >-
-                The old certificate is served until it expires. "muster route ls" says why.
+                The old certificate is served until it expires. "muster route ls" shows the reason.
               dashboard: https://manager:9377/routes
           - exp_labels: {severity: warning, host: late.test}
             exp_annotations:
               summary: 'The certificate of late.test cannot be renewed'
               description: >-
-                The old certificate is served until it expires. "muster route ls" says why.
+                The old certificate is served until it expires. "muster route ls" shows the reason.
               dashboard: https://manager:9377/routes
       - {eval_time: 3m, alertname: MusterRouteCertificateExpires, exp_alerts: []}
       - eval_time: 70m
@@ -372,11 +372,11 @@ tests:
             exp_annotations:
               summary: 'The certificate of late.test expires within 14 days'
               description: >-
-                Replace your own certificate with "muster secret update". For others, "muster route ls" says why the renewal fails.
+                Replace your own certificate with "muster secret update". For others, "muster route ls" shows why the renewal fails.
               dashboard: https://manager:9377/routes
           - exp_labels: {severity: warning, host: own.test}
             exp_annotations:
               summary: 'The certificate of own.test expires within 14 days'
               description: >-
-                Replace your own certificate with "muster secret update". For others, "muster route ls" says why the renewal fails.
+                Replace your own certificate with "muster secret update". For others, "muster route ls" shows why the renewal fails.
               dashboard: https://manager:9377/routes

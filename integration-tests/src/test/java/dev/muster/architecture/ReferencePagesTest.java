@@ -45,7 +45,7 @@ class ReferencePagesTest {
 
     @Test
     void commands() throws IOException {
-        var head = "| command | purpose |\n|---|---|\n";
+        var head = "| Command | Description |\n|---|---|\n";
         var page = new StringBuilder();
         new TreeMap<>(Muster.commands().groups()).forEach((name, branch) -> {
             page.append("\n## " + name + "\n" + head);
@@ -58,7 +58,7 @@ class ReferencePagesTest {
 
     @Test
     void routes() throws IOException {
-        var page = new StringBuilder("\n| route | least role |\n|---|---|\n");
+        var page = new StringBuilder("\n| Route | Minimum role |\n|---|---|\n");
         DeclaredRoutes.ofApi()
                 .forEach(route ->
                         page.append(row(route.name(), route.rule().role().word())));
@@ -67,7 +67,7 @@ class ReferencePagesTest {
 
     @Test
     void daemonOptions() throws IOException {
-        var page = new StringBuilder("\n| option | purpose |\n|---|---|\n");
+        var page = new StringBuilder("\n| Option | Description |\n|---|---|\n");
         new CommandLine(new DaemonOptions())
                 .getCommandSpec().options().stream()
                         .sorted(Comparator.comparing(CommandLine.Model.OptionSpec::longestName))

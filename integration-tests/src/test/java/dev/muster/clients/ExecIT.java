@@ -121,8 +121,8 @@ class ExecIT {
             Eventually.within(
                     SOON,
                     () -> assertThat(List.of(ours.out(), stock.out()))
-                            .allSatisfy(out ->
-                                    assertThat(out).contains("the connection to the command broke", "ended with 1")));
+                            .allSatisfy(out -> assertThat(out)
+                                    .contains("the connection to the command was lost", "ended with 1")));
         }
         Eventually.within(SOON, () -> assertThat(sleeping("65433")).isEmpty());
         Eventually.within(

@@ -163,7 +163,7 @@ class RemoteClientIT {
         Eventually.within(
                 SOON,
                 () -> assertThat(cluster.type(WORKER, "muster info 2>&1").ok())
-                        .contains("(--docker-addr): that takes a manager of a swarm"));
+                        .contains("(--docker-addr): this node is not a running swarm manager"));
         cluster.type(1, "muster client rm responder deployer operator admin").ok();
         cluster.restart(WORKER, "");
         cluster.restart(SERVER, "");

@@ -125,7 +125,7 @@ class RecoveryIT {
                 .contains("2 of 3 managers do not answer: node-1 (", "node-2 (", "--force-new-cluster");
         assertThat(type(SURVIVOR, "muster info").ok()).contains("2 of 3 managers do not answer", "ClusterID:");
         assertThat(type(WORKER, "muster swarm init --force-new-cluster").err())
-                .contains("no manager's state to begin a cluster from");
+                .contains("no manager state to create a cluster from");
         assertThat(type(SURVIVOR, "muster swarm init --force-new-cluster").ok()).contains("is now a manager");
         assertThat(swarm.configs(SURVIVOR)).contains("before");
         Eventually.within(
@@ -209,7 +209,7 @@ class RecoveryIT {
 
         assertThat(type(2, "echo " + token + " | muster swarm join --token - " + cluster.address(SURVIVOR) + ":2377")
                         .err())
-                .contains("does not answer, and still counts for the majority", "muster node rm");
+                .contains("does not respond, but still counts toward the majority", "muster node rm");
         Eventually.within(
                 SOON,
                 () -> assertThat(swarm.nodes(SURVIVOR)).contains("node-2 Ready Reachable", "node-2 Down Unreachable"));

@@ -37,7 +37,7 @@ class UpgradeFromReleaseIT {
     private static final String DAEMON = "systemctl show --property MainPID --value musterd";
     private static final String USUAL_HEARTBEAT = "4s";
     private static final String RAISED = "Raised the heartbeat period from 4s to 1m30s";
-    private static final String SET_BACK = "Set the heartbeat period back to 4s.";
+    private static final String SET_BACK = "Restored the heartbeat period to 4s.";
 
     /** The optimizing compiler would cost each start of a daemon many seconds of processor time. */
     private static final String QUICK_START = """
@@ -248,7 +248,7 @@ class UpgradeFromReleaseIT {
 
         Run again = cluster.type(1, "muster node upgrade --package new --ssh-user deploy");
 
-        assertThat(again.lines()).hasSize(3).allMatch(line -> line.endsWith("runs " + newVersion + " already"));
+        assertThat(again.lines()).hasSize(3).allMatch(line -> line.endsWith("already runs " + newVersion));
         assertThat(again.err()).isEmpty();
         assertThat(onEachHost(DAEMON)).isEqualTo(daemons);
     }

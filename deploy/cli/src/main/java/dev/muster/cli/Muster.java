@@ -69,18 +69,10 @@ public final class Muster {
         add(groups, "config", "Manage configs", PayloadCommands::configs);
         add(groups, "container", "Manage containers", ContainerCommands::commands);
         add(groups, "context", "Manage contexts (named daemons)", ContextCommands::commands);
-        add(
-                groups,
-                "image",
-                "Manage images of this node, and shared images",
-                () -> withBuild(ImageCommands.commands()));
+        add(groups, "image", "Manage local and shared images", () -> withBuild(ImageCommands.commands()));
         add(groups, "network", "Manage networks", NetworkCommands::commands);
         add(groups, "node", "Manage nodes", Muster::nodeCommands);
-        add(
-                groups,
-                "registry",
-                "Manage the cluster's logins to registries, and its trust rules",
-                RegistryCommands::commands);
+        add(groups, "registry", "Manage the cluster's registry logins and trust rules", RegistryCommands::commands);
         add(groups, "route", "Show routes (HTTPS by host name)", RouteCommands::commands);
         add(groups, "secret", "Manage secrets", PayloadCommands::secrets);
         add(groups, "service", "Manage services", ServiceCommands::commands);

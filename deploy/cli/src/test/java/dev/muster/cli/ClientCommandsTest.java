@@ -81,7 +81,7 @@ class ClientCommandsTest {
         assertThat(directory).isEmptyDirectory();
 
         Files.writeString(directory.resolve("ca.pem"), "mine");
-        assertThat(daemon.run("client create -o " + directory + " ann").err()).contains("ca.pem is there already");
+        assertThat(daemon.run("client create -o " + directory + " ann").err()).contains("ca.pem already exists");
     }
 
     @Test

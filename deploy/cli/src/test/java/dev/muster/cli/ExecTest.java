@@ -85,7 +85,8 @@ class ExecTest {
     void anEndWithoutACodeIsAFailure() {
         says(ExecOutput.newBuilder().setStdout(ByteString.copyFromUtf8("one\n")).build());
         assertThat(daemon.run("exec web ls"))
-                .isEqualTo(new Run(1, "one\n", "the connection to the command broke: the stream broke off\n"));
+                .isEqualTo(
+                        new Run(1, "one\n", "the connection to the command was lost: the stream ended unexpectedly\n"));
     }
 
     @Test

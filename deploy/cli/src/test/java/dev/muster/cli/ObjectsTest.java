@@ -297,7 +297,7 @@ class ObjectsTest {
                     Options:
                       -f, --filter=filter   Show only what matches KEY=VALUE
                           --format=string   Print with a Go template, 'table TEMPLATE', or 'json'
-                      -q, --quiet           Show ids only
+                      -q, --quiet           Show only IDs
                     """);
         assertThat(daemon.run("service create nginx --help").out()).isEmpty();
         assertThat(daemon.run("service create --name --help nginx -h").status()).isEqualTo(1);
@@ -311,6 +311,6 @@ class ObjectsTest {
         assertThat(daemon.run("completion bash").out()).contains("complete -F _muster muster");
         assertThat(daemon.run("completion zsh").out()).startsWith("#compdef muster");
         assertThat(daemon.run("completion fish"))
-                .isEqualTo(new Run(1, "", "unknown shell fish: there are scripts for bash and zsh\n"));
+                .isEqualTo(new Run(1, "", "unknown shell fish: valid options are bash and zsh\n"));
     }
 }

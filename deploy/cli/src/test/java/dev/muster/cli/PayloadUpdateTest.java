@@ -62,6 +62,6 @@ class PayloadUpdateTest {
                         "id: \"i\" replace: true spec { annotations { labels { key: \"c\" value: \"d\" } } }",
                         UpdateConfigRequest.class));
         assertThat(daemon.run("config update conf").err())
-                .contains("nothing to change: name a file, or - for standard input");
+                .contains("nothing to change: specify a file, or - for standard input");
     }
 }

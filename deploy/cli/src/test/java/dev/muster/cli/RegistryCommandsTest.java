@@ -42,7 +42,7 @@ class RegistryCommandsTest {
         assertThat(sent(" --helper cloud", ""))
                 .isEqualTo(message("name: 'r.com' helper: 'cloud'", SetRegistryLoginRequest.class));
         assertThat(daemon.run("registry login r.com --helper cloud -u ci").err())
-                .contains("leave out --username");
+                .contains("cannot be combined with --username");
     }
 
     @Test

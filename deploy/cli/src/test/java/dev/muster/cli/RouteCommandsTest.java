@@ -74,7 +74,7 @@ class RouteCommandsTest {
 
     @Test
     void printsThePrivateRootOrSaysHowToGetOne() {
-        assertThat(daemon.run("route root").err()).contains("tls=internal creates it");
+        assertThat(daemon.run("route root").err()).contains("created for the first route with tls=internal");
         daemon.on(RouteCalls.listRoutes(), message("internal_root_pem: 'A\\nB\\n'", ListRoutesResponse.class));
         assertThat(daemon.run("route root")).isEqualTo(new Run(0, "A\nB\n", ""));
     }

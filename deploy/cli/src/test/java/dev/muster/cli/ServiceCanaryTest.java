@@ -57,7 +57,7 @@ class ServiceCanaryTest {
             overall progress: 1 out of 1 canaries, 1 out of 1 stable tasks
             canary: on trial
             """, """
-            web is not updated yet: its canaries wait for promotion.
+            web is not updated yet: its canaries are waiting for promotion.
               canary, revision 2: requests 200, errors 3 (1.5%)
               stable, revision 1: requests 900, errors 0
             To continue the update: muster service promote web

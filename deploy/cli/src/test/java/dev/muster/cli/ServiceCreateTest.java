@@ -120,7 +120,7 @@ class ServiceCreateTest {
         --rollback-failure-action x i         => invalid --rollback-failure-action "x": expected pause, continue or rollback
         --update-order x i                    => invalid --update-order "x": expected start-first or stop-first
         --endpoint-mode x i                   => invalid --endpoint-mode "x": expected vip or dnsrr
-        --log-opt a=b i                       => --log-opt needs --log-driver: options belong to a driver
+        --log-opt a=b i                       => --log-opt needs --log-driver
         --env-file gone i                     => open gone: no such file or directory
         """)
     void createRefusesWhatDoesNotGoTogether(String line, String message) {
@@ -131,7 +131,7 @@ class ServiceCreateTest {
     @Test
     void wrongFlagsAndArgumentsShowTheUsage() {
         assertThat(daemon.run("service create --replicas x y")).isEqualTo(new Run(125, "", """
-            invalid argument "x" for "--replicas" flag: "x" is not a whole number from 0 on
+            invalid argument "x" for "--replicas" flag: "x" is not a whole number of 0 or more
 
             Usage:  muster service create [OPTIONS] IMAGE [COMMAND] [ARG...]
 

@@ -170,9 +170,9 @@ class ServiceTest {
         tasks();
         daemon.stream(
                 ControlCalls.serviceLogs(), "{}", message("messages { line: \"x\\n\" }", ServiceLogsResponse.class));
-        assertThat(daemon.run("service logs --raw --grep hit web").err()).contains("earlier version");
+        assertThat(daemon.run("service logs --raw --grep hit web").err()).contains("older version");
         assertThat(daemon.run("service logs --context 1 web").err()).contains("add --grep");
-        assertThat(daemon.run("service logs -f --until 5m web").err()).contains("exclude each other");
+        assertThat(daemon.run("service logs -f --until 5m web").err()).contains("cannot be combined");
     }
 
     /** On a terminal both streams end in one place. */

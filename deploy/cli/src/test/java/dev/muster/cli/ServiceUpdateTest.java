@@ -196,11 +196,11 @@ class ServiceUpdateTest {
                         GetServiceResponse.class));
         daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
         assertThat(daemon.run("service update -d --publish-rm 8085 web").err())
-                .isEqualTo("warning: --publish-rm 8085 removes nothing: port 8085 is published for the container's port"
+                .isEqualTo("warning: --publish-rm 8085 has no effect: port 8085 is published for the container's port"
                         + " 80, so use --publish-rm 80\n");
         assertThat(daemon.run("service update -d --publish-rm 79-82 web").err()).isEmpty();
         assertThat(daemon.run("service update -d --publish-rm 90-92 web").err())
-                .isEqualTo("warning: --publish-rm 90-92 removes nothing: the service publishes no such port\n");
+                .isEqualTo("warning: --publish-rm 90-92 has no effect: the service does not publish this port\n");
     }
 
     @Test
@@ -229,7 +229,7 @@ class ServiceUpdateTest {
         daemon.on(ControlCalls.getService(), message("service {" + CURRENT + "}", GetServiceResponse.class));
 
         assertThat(daemon.run(command + " " + (flag + " ").repeat(500) + operand))
-                .isEqualTo(new Run(1, "", "the command names more than 196605 ports\n"));
+                .isEqualTo(new Run(1, "", "the command specifies more than 196605 ports\n"));
     }
 
     @ParameterizedTest
@@ -248,8 +248,7 @@ class ServiceUpdateTest {
         daemon.on(ControlCalls.getService(), message("service {" + CURRENT + "}", GetServiceResponse.class));
         daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
         assertThat(daemon.run("service update -d " + flag + " web"))
-                .isEqualTo(
-                        new Run(0, "web\n", "warning: " + flag + " removes nothing: the service has " + there + "\n"));
+                .isEqualTo(new Run(0, "web\n", "warning: " + flag + " has no effect: the service has " + there + "\n"));
     }
 
     @ParameterizedTest
@@ -315,7 +314,7 @@ class ServiceUpdateTest {
                 .isEqualTo(new Run(1, "web scaled to 4\n", """
             gone: Error response from daemon: service gone not found
             all: scale can only be used with replicated or replicated-job mode
-            web: invalid replicas value x: expected a whole number from 0 on
+            web: invalid replicas value x: expected a whole number of 0 or more
             """));
         assertThat(daemon.sent(ControlCalls.updateService())
                         .getSpec()
@@ -339,7 +338,7 @@ class ServiceUpdateTest {
         Run run = daemon.run("service scale web=4 api=x");
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.err()).isEqualTo("""
-            api: invalid replicas value x: expected a whole number from 0 on
+            api: invalid replicas value x: expected a whole number of 0 or more
             web: service update paused: m
             """);
     }

@@ -82,7 +82,7 @@ class StackDiffTest {
             + service s_job
                 2 tasks start; pre_start has to succeed first; new tasks wait for s_db
 
-            1 to create, 3 to update, 1 to remove; 4 tasks restart, 3 start, 2 stop. 2 services begin at the same time.
+            1 to create, 3 to update, 1 to remove; 4 tasks restart, 3 start, 2 stop. 2 services start updating at the same time.
             """, "w\n"));
         assertThat(daemon.sent(ControlCalls.applyStack()).getDryRun()).isTrue();
     }
@@ -149,7 +149,7 @@ class StackDiffTest {
 
     @ParameterizedTest
     @CsvSource({
-        "FAILED, UNKNOWN, No new task starts. To try again: muster service update --force s_web",
+        "FAILED, UNKNOWN, 'No new tasks will start. To retry, run: muster service update --force s_web'",
         "ROLLED_BACK, ROLLBACK_COMPLETED, The update was rolled back."
     })
     void aFailedPreStartFailsTheDeployWithItsLastOutput(String hook, String update, String advice) {
@@ -170,11 +170,11 @@ class StackDiffTest {
         Run run = deploys("--timeout 1ms", "", "");
         assertThat(run.status()).isEqualTo(124);
         assertThat(run.err()).isEqualTo("""
-            These services have not converged within 1ms. The deploy goes on in the cluster.
+            These services have not converged within 1ms. The deploy continues in the cluster.
             s_web: 0 out of 1 tasks
             """);
-        assertThat(deploys("--timeout 0s", "", "").err()).isEqualTo("--timeout must be longer than 0\n");
-        assertThat(deploys("-d --timeout 1s", "", "").err()).startsWith("--timeout waits, and --detach does not");
+        assertThat(deploys("--timeout 0s", "", "").err()).isEqualTo("--timeout must be greater than 0\n");
+        assertThat(deploys("-d --timeout 1s", "", "").err()).startsWith("--timeout and --detach cannot be combined");
     }
 
     @Test

@@ -109,7 +109,7 @@ class StackTest {
                 .isEqualTo(Map.of("TAG", "2"));
 
         Files.writeString(directory.resolve("web.env"), "# a comment\n".repeat(30_000));
-        assertThat(run("stack deploy -c - s", file).err()).contains("more than 256 kB, so the cluster does not keep");
+        assertThat(run("stack deploy -c - s", file).err()).contains("larger than 256 kB, so the cluster does not keep");
     }
 
     @Test

@@ -43,7 +43,7 @@ class StatusTest {
             to: 3 plan { plan_id: "p" warnings: "a migration has run" actions { action: REMOVE kind: KIND_SECRET name: "s_key" } }
             """, RollBackStackResponse.class));
         var shown = daemon.run("stack rollback --dry-run s");
-        assertThat(shown.out() + shown.err()).contains("Back to deploy 3", "- secret s_key", "a migration has run");
+        assertThat(shown.out() + shown.err()).contains("Rollback to deploy 3", "- secret s_key", "a migration has run");
         assertThat(daemon.sent(ReleaseCalls.rollBackStack()).getDryRun()).isTrue();
         daemon.run("stack rollback s");
         assertThat(daemon.requests().getLast().read(ReleaseCalls.rollBackStack().requests()))

@@ -277,7 +277,7 @@ class SwarmAndNodeTest {
         daemon.on(ControlCalls.getNode(), node.build())
                 .on(StorageCalls.listStorage(), storage.build())
                 .on(ControlCalls.removeNode(), RemoveNodeResponse.getDefaultInstance());
-        assertThat(daemon.run("node rm a").err()).contains("a has data in the volumes shop_db. ", "with empty ones");
+        assertThat(daemon.run("node rm a").err()).contains("a has data in the volumes shop_db. ", "with empty volumes");
     }
 
     @Test
@@ -323,7 +323,7 @@ class SwarmAndNodeTest {
         assertThat(daemon.run("swarm join --token-file - m:2377", "").err())
                 .contains("there is no join token in standard input");
         assertThat(daemon.run("swarm join --token a --token-file b m:2377").err())
-                .contains("cannot be given together");
+                .contains("cannot be combined");
     }
 
     @Test
@@ -334,7 +334,7 @@ class SwarmAndNodeTest {
             nodes { id: "n2" description { hostname: "b" } manager_status { reachability: REACHABILITY_UNREACHABLE } }
             """, ListNodesResponse.class));
         assertThat(daemon.run("node ls").err())
-                .startsWith("WARNING: manager b (n2) does not answer, and still counts for the majority.")
+                .startsWith("WARNING: manager b (n2) does not respond, but still counts toward the majority.")
                 .endsWith("    muster node demote n2 && muster node rm n2\n");
         assertThat(daemon.run("node ls -q").err()).isEmpty();
 

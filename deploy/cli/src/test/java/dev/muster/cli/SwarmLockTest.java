@@ -22,11 +22,11 @@ class SwarmLockTest {
     private static final String KEY = "SWMKEY-1-abc";
 
     private static final String KEY_TEXT = """
-        A manager that was restarted is locked. To unlock it, run 'muster swarm unlock' there and give it this key:
+        A manager that was restarted is locked. To unlock it, run 'muster swarm unlock' there and enter this key:
 
             SWMKEY-1-abc
 
-        Keep the key in a password manager: without it no manager that was restarted can be used again.
+        Keep the key in a password manager: without it, a restarted manager cannot be unlocked.
 
         """;
 
@@ -123,8 +123,8 @@ class SwarmLockTest {
         assertThat(daemon.run("swarm unlock-key").out()).isEqualTo(KEY_TEXT);
         assertThat(daemon.run("swarm unlock-key -q").out()).isEqualTo(KEY + "\n");
         assertThat(daemon.run("swarm unlock-key --rotate").out())
-                .isEqualTo("Successfully rotated manager unlock key. A manager that was away needs the old one when it"
-                        + " comes back.\n\n" + KEY_TEXT);
+                .isEqualTo("Successfully rotated manager unlock key. A manager that was unreachable needs the old one"
+                        + " when it comes back.\n\n" + KEY_TEXT);
         assertThat(update()).isEqualTo(message("version: 3 rotate_unlock_key: true", UpdateClusterRequest.class));
         assertThat(daemon.run("swarm unlock-key --rotate -q").out()).isEqualTo(KEY + "\n");
     }
@@ -166,7 +166,7 @@ class SwarmLockTest {
                 .isEqualTo(new Run(
                         0,
                         KEY + "\n",
-                        "WARNING: keep the old key too. These managers do not answer, and need it when they"
+                        "WARNING: keep the old key too. These managers do not respond, and need it when they"
                                 + " come back: b (n2)\n"));
     }
 }

@@ -115,6 +115,6 @@ class SwarmRestoreTest {
         assertThat(sent.getFrom())
                 .isEqualTo(message("address: 's3:h/b' credentials: 'A=1' password: 's'", TargetSource.class));
         assertThat(sent.getUnlockKey()).isEqualTo("SWMKEY-1-k");
-        assertThat(daemon.run("swarm restore --from /b file").err()).contains("give either a file");
+        assertThat(daemon.run("swarm restore --from /b file").err()).contains("specify either a file");
     }
 }

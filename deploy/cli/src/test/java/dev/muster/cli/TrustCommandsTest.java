@@ -58,7 +58,7 @@ class TrustCommandsTest {
                 .forEach((text, problem) -> assertThat(daemon.run("registry trust r.com/* --key -", text)
                                 .err())
                         .contains(problem, "Nothing was sent"));
-        assertThat(daemon.run("registry trust ls").err()).contains("Without both, the rules are listed");
+        assertThat(daemon.run("registry trust ls").err()).contains("To list the rules, omit both");
     }
 
     @Test

@@ -119,7 +119,9 @@ public final class MusterdMain {
     private static void stop(LocalApi api, ClusterPart part, Host host, Path stopContainers) {
         boolean permanently = Files.exists(stopContainers);
         boolean down = permanently || Systemd.hostGoesDown();
-        LOG.log(System.Logger.Level.INFO, down ? "stopping with all containers" : "stopping; containers keep running");
+        LOG.log(
+                System.Logger.Level.INFO,
+                down ? "stopping the daemon and all containers" : "stopping; containers keep running");
         api.close();
         try {
             if (!down) {
@@ -147,7 +149,7 @@ public final class MusterdMain {
                     FileChannel.open(dataDir.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (channel.tryLock() == null) {
                 throw new IllegalStateException(
-                        "another musterd uses " + dataDir + ": stop it, or give this one a --data-dir of its own");
+                        "another musterd uses " + dataDir + ": stop it, or give this one its own --data-dir");
             }
             return channel;
         } catch (IOException e) {

@@ -72,7 +72,7 @@ final class CredentialProgram {
     private Output run(String name, String verb, String input) {
         if (!name.matches("[A-Za-z0-9._-]+")) {
             throw new CommandFailure(
-                    "credential helper \"" + name + "\": a helper's name has letters, digits, '.', '_' and '-'");
+                    "credential helper \"" + name + "\": the name can only contain letters, digits, '.', '_' and '-'");
         }
         String program = PREFIX + name;
         try {
@@ -113,7 +113,10 @@ final class CredentialProgram {
         try (var input = process.getOutputStream()) {
             input.write(words.getBytes(StandardCharsets.UTF_8));
         } catch (IOException unread) {
-            LOG.log(System.Logger.Level.DEBUG, "the credential program did not read: {0}", unread.getMessage());
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "the credential helper did not read its input: {0}",
+                    unread.getMessage());
         }
     }
 

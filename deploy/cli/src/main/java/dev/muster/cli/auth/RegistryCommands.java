@@ -37,7 +37,7 @@ public final class RegistryCommands {
                 Command.of(
                         "login",
                         "[OPTIONS] REGISTRY",
-                        "Store a login with which all services pull from a registry",
+                        "Store a registry login for all services",
                         RegistryCommands::loginFlags,
                         RegistryCommands::login),
                 Command.of(
@@ -49,7 +49,7 @@ public final class RegistryCommands {
                 Command.of(
                                 "ls",
                                 "[OPTIONS]",
-                                "List the cluster's logins, and the result of their last check",
+                                "List the cluster's logins and their status",
                                 () -> new Flags().format().quiet("Show registries only"),
                                 RegistryCommands::list)
                         .alias("list"),
@@ -59,8 +59,8 @@ public final class RegistryCommands {
 
     private static Flags loginFlags() {
         return new Flags()
-                .text("helper", "Get the credentials from the managers' program docker-credential-NAME, and renew them")
-                .bool("no-check", "Store the login without asking the registry")
+                .text("helper", "Get and renew the credentials with docker-credential-NAME on the managers")
+                .bool("no-check", "Store the login without checking it")
                 .bool("password-stdin", "Read the password from standard input")
                 .text("username", 'u', "User");
     }
@@ -73,12 +73,11 @@ public final class RegistryCommands {
         if (request.getHelper().isEmpty()) {
             if (!invocation.is("password-stdin")
                     && !invocation.console().terminal().in()) {
-                throw new CommandFailure("there is no terminal to ask on: use --username and --password-stdin");
+                throw new CommandFailure("cannot prompt without a terminal: use --username and --password-stdin");
             }
             request.setUsername(LoginCommands.user(invocation)).setPassword(LoginCommands.unseenPassword(invocation));
         } else if (!invocation.text("username").isEmpty() || invocation.is("password-stdin")) {
-            throw new CommandFailure(
-                    "--helper gives the user and the password: leave out --username and --password-stdin");
+            throw new CommandFailure("--helper cannot be combined with --username or --password-stdin");
         }
         var login = invocation
                 .call(ControlCalls.setRegistryLogin(), request.build())

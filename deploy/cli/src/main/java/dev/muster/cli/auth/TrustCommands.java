@@ -30,7 +30,7 @@ final class TrustCommands {
         return Command.of(
                 "trust",
                 "[OPTIONS] [PATTERN]",
-                "Require cosign's signatures for matching images, or list the rules",
+                "Require cosign signatures for matching images, or list the rules",
                 () -> new Flags()
                         .format()
                         .list("key", "File with a public key, or - for standard input; replaces the rule's keys")
@@ -60,7 +60,7 @@ final class TrustCommands {
 
     private static int set(Invocation invocation) {
         if (invocation.operands().isEmpty() || invocation.list("key").isEmpty()) {
-            throw new CommandFailure("a rule needs a pattern and --key cosign.pub. Without both, the rules are listed");
+            throw new CommandFailure("a rule needs both a pattern and --key cosign.pub. To list the rules, omit both");
         }
         if (invocation.arguments().hasAny("format", "quiet")) {
             throw new CommandFailure("--format and --quiet are only for listing the rules");
@@ -77,7 +77,7 @@ final class TrustCommands {
                 + SigningKeys.shortIds(rule.getKeysList()) + ".");
         invocation.print(
                 response.getServicesCount() == 0
-                        ? "No service has such an image."
+                        ? "No service uses a matching image."
                         : "These services keep running, and are checked when their image changes: "
                                 + String.join(", ", response.getServicesList()));
         response.getWarningsList().forEach(invocation.console()::warn);

@@ -36,7 +36,7 @@ final class BackupList {
         return Command.of(
                         "ls",
                         "[OPTIONS] [VOLUME]",
-                        "List the backups of volumes",
+                        "List volume backups",
                         () -> new Flags().format(),
                         BackupList::print)
                 .alias("list");
@@ -49,7 +49,7 @@ final class BackupList {
                 .filter(volume -> names.isEmpty() || names.contains(volume.getName()) || names.contains(volume.getId()))
                 .toList();
         if (volumes.isEmpty() && !names.isEmpty()) {
-            throw new CommandFailure("no backup of volume " + names.getFirst() + " is known");
+            throw new CommandFailure("no backup of volume " + names.getFirst() + " was found");
         }
         LISTING.print(
                 invocation.console(),
@@ -57,11 +57,11 @@ final class BackupList {
                 volumes.stream().flatMap(BackupList::rows).toList());
         var console = invocation.console();
         if (!storage.hasTarget()) {
-            console.warn("The cluster has no backup target: muster backup target ADDRESS");
+            console.warn("The cluster has no backup target. Set one with: muster backup target ADDRESS");
         }
         volumes.stream()
                 .filter(volume -> storage.getOverdueList().contains(volume.getId()))
-                .forEach(volume -> console.warn("The backup of " + volume.getId() + " is overdue since "
+                .forEach(volume -> console.warn("The backup of " + volume.getId() + " has been overdue since "
                         + StorageOperations.time(volume.getBackupDueAt()) + "."));
         if (storage.getTarget().hasPruneFailure()) {
             console.warn("Pruning or checking the backups has failed: "

@@ -37,7 +37,7 @@ final class BackupStatusCommand {
         return Command.of(
                 "status",
                 "[OPTIONS]",
-                "Show the newest copies of all data, and fail if one is late",
+                "Show the latest backups and copies; fail if one is overdue",
                 () -> new Flags().format(),
                 BackupStatusCommand::print);
     }
@@ -57,7 +57,7 @@ final class BackupStatusCommand {
                 .toList();
         if (!late.isEmpty()) {
             throw new CommandFailure(
-                    "copies that were asked for have failed, or are late or incomplete: " + String.join(", ", late));
+                    "some backups or copies have failed, or are overdue or incomplete: " + String.join(", ", late));
         }
         return 0;
     }

@@ -21,22 +21,24 @@ final class TargetCommand {
         return Command.of(
                 "target",
                 "[OPTIONS] [ADDRESS]",
-                "Show or set where backups go",
+                "Show or set the backup target",
                 TargetCommand::flags,
                 TargetCommand::run);
     }
 
     private static Flags flags() {
         return new Flags()
-                .text("credentials", "secret", "", "Secret with lines KEY=VALUE, such as AWS_ACCESS_KEY_ID")
-                .bool("password-stdin", "Read the two passwords from standard input, for a target that has backups")
-                .bool("rm", "Stop making backups; those at the target stay");
+                .text("credentials", "secret", "", "Secret with KEY=VALUE lines, such as AWS_ACCESS_KEY_ID")
+                .bool(
+                        "password-stdin",
+                        "Read the two passwords from standard input, for a target with existing backups")
+                .bool("rm", "Stop making backups; existing backups are kept");
     }
 
     private static int run(Invocation invocation) {
         if (!invocation.operands().isEmpty()) {
             if (invocation.is("rm")) {
-                throw new CommandFailure("--rm takes no address");
+                throw new CommandFailure("--rm cannot be combined with an address");
             }
             set(invocation, invocation.arguments().first());
         } else if (invocation.is("password-stdin")
@@ -45,7 +47,8 @@ final class TargetCommand {
         } else if (invocation.is("rm")) {
             invocation.call(StorageCalls.removeBackupTarget(), RemoveBackupTargetRequest.getDefaultInstance());
             invocation.print(
-                    "The cluster has no backup target now. The backups are still there, and need their passwords.");
+                    "The backup target was removed from the cluster. The backups still exist, and you need their"
+                            + " passwords to read them.");
         } else {
             show(invocation);
         }
@@ -69,7 +72,7 @@ final class TargetCommand {
         if (address.startsWith("/")) {
             invocation.console().warn("Every node must have the same shared directory mounted at " + address + ".");
         } else if (address.startsWith("sftp:")) {
-            invocation.console().warn("On every node, root must be able to log in there with ssh, without a question.");
+            invocation.console().warn("On every node, root must be able to log in there with ssh, without a prompt.");
         }
     }
 

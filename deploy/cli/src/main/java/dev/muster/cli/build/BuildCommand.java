@@ -87,9 +87,9 @@ public final class BuildCommand {
         boolean loads = names.isEmpty() || !loaded.isEmpty();
         if (loads && (own.isEmpty() || (platforms.size() > 1 && !push))) {
             throw new CommandFailure(
-                    "this node loads only images for " + node.platform() + ", and the image is not shared: "
+                    "this node can only load images for " + node.platform() + ", and the image is not shared: "
                             + loaded.values().stream().findFirst().orElse("it has no --tag")
-                            + ". Use --push, or leave out --platform");
+                            + ". Use --push, or remove --platform");
         }
         BuiltImage image = session.build(build, platforms, names);
         String id = "";
@@ -140,9 +140,10 @@ public final class BuildCommand {
         if (session.isShared(name)) {
             invocation
                     .console()
-                    .warn("WARNING: an earlier " + name.familiar()
-                            + " is shared, and deploys take that one. `muster image share " + name.familiar()
-                            + "` replaces it");
+                    .warn("WARNING: an older " + name.familiar()
+                            + " is shared, and deploys use that one. To replace it, run `muster image share "
+                            + name.familiar()
+                            + "`");
         }
     }
 }

@@ -44,47 +44,48 @@ final class BuildFlags {
                         "builder",
                         "string",
                         "",
-                        "Program that builds: docker, podman or buildah (default: the first that is found)",
+                        "Build tool: docker, podman or buildah (default: the first one found)",
                         name -> {
                             if (!List.of("docker", "buildx", "podman", "buildah")
                                     .contains(name)) {
                                 throw new SyntaxFailure(
-                                        "expected docker, podman or buildah; BUILDX_BUILDER chooses among buildx's builders");
+                                        "expected docker, podman or buildah; to select a buildx builder, set"
+                                                + " BUILDX_BUILDER");
                             }
                         });
     }
 
     static Flags flags() {
         return builder()
-                .list("add-host", "Entry of /etc/hosts for RUN, as HOST:IP")
-                .list("build-arg", "Value of an ARG, as NAME=VALUE, or NAME for that of the variable")
-                .list("build-context", "Further context, as NAME=PATH")
-                .list("cache-from", "Further source of cached layers")
-                .list("cache-to", "Further destination of cached layers")
+                .list("add-host", "Entry in /etc/hosts for RUN, as HOST:IP")
+                .list("build-arg", "Build argument: NAME=VALUE, or NAME to take the value from your shell")
+                .list("build-context", "Additional build context, as NAME=PATH")
+                .list("cache-from", "Additional cache source")
+                .list("cache-to", "Additional cache destination")
                 .text("cgroup-parent", "Parent cgroup for RUN")
                 .text("cpu-period", "CPU period for RUN (not with buildx)")
                 .text("cpu-quota", "CPU quota for RUN (not with buildx)")
                 .text("cpu-shares", 'c', "CPU weight for RUN (not with buildx)")
-                .text("cpuset-cpus", "Processors for RUN (not with buildx)")
+                .text("cpuset-cpus", "CPUs for RUN (not with buildx)")
                 .text("file", 'f', "Dockerfile, or - for standard input (default: PATH/Dockerfile)")
-                .boolTrue("force-rm", "Remove the containers of failed steps; only true is possible")
-                .text("iidfile", "File to write the image's id to")
+                .boolTrue("force-rm", "Remove the containers of failed steps; only true is supported")
+                .text("iidfile", "File to write the image ID to")
                 .list("label", "Label of the image, as KEY=VALUE")
                 .bool("load", "Load the image on this node, instead of sharing it")
                 .text("memory", 'm', "Memory limit for RUN (not with buildx)")
                 .text("memory-swap", "Limit of memory and swap for RUN (not with buildx)")
                 .text("network", "Network for RUN: default, host or none")
-                .bool("no-cache", "Run all steps again")
-                .text("output", 'o', "Other destination of the result")
+                .bool("no-cache", "Do not use the build cache")
+                .text("output", 'o', "Output destination")
                 .notYet()
-                .list("platform", "Platforms, such as linux/amd64,linux/arm64 (default: that of the node)")
-                .text("progress", "Kind of progress: auto, plain, quiet, or another of buildx")
-                .bool("provenance", "Attest how the image was built; only false is possible")
-                .bool("pull", "Ask registries for newer base images")
-                .bool("push", "Send the image to its registry, instead of sharing it")
-                .quiet("Show only the image's id")
-                .boolTrue("rm", "Remove the containers of steps; only true is possible")
-                .bool("sbom", "Attest what the image contains; only false is possible")
+                .list("platform", "Platforms, such as linux/amd64,linux/arm64 (default: the node's platform)")
+                .text("progress", "Progress output: auto, plain, quiet, or another buildx type")
+                .bool("provenance", "Add a provenance attestation; only false is supported")
+                .bool("pull", "Always pull newer base images")
+                .bool("push", "Push the image to its registry, instead of sharing it")
+                .quiet("Show only the image ID")
+                .boolTrue("rm", "Remove intermediate containers; only true is supported")
+                .bool("sbom", "Add an SBOM attestation; only false is supported")
                 .list("secret", "Secret for RUN, as id=ID,src=FILE or id=ID,env=VARIABLE")
                 .text("shm-size", "Size of /dev/shm for RUN")
                 .list("ssh", "SSH agent or key for RUN: default, or ID=PATH")
@@ -162,7 +163,7 @@ final class BuildFlags {
             throw new CommandFailure("attestations are not supported: build and push with Docker's own buildx");
         }
         if (!invocation.is("rm") || !invocation.is("force-rm")) {
-            throw new CommandFailure("the containers of steps cannot be kept: leave out --rm and --force-rm");
+            throw new CommandFailure("intermediate containers cannot be kept: remove --rm and --force-rm");
         }
         List<ImageBuild.Option> options = new ArrayList<>();
         BiConsumer<String, String> add = (name, value) -> options.add(new ImageBuild.Option(name, value));

@@ -73,14 +73,15 @@ record BuildJob(ImageBuild build, SortedSet<String> platforms, List<ImageReferen
                 .map(BuildFlags::platform)
                 .collect(Collectors.toCollection(TreeSet::new));
         if (named.isEmpty() && ofNodes.isEmpty()) {
-            throw new CommandFailure("no node fits the placement of " + String.join(", ", new TreeSet<>(users))
-                    + ", so the platform of " + image + " is not known. Check the constraints, or set build.platforms");
+            throw new CommandFailure("no node matches the placement constraints of "
+                    + String.join(", ", new TreeSet<>(users)) + ", so the platform of " + image
+                    + " is not known. Check the constraints, or set build.platforms");
         }
         if (!named.isEmpty()
                 && !ofNodes.isEmpty()
                 && named.stream().noneMatch(platform -> ofNodes.contains(platform.replaceFirst("/v[0-9.]+$", "")))) {
             throw new CommandFailure("no node could run " + image + ": build.platforms has " + String.join(", ", named)
-                    + ", and its nodes have " + String.join(", ", ofNodes));
+                    + ", but the matching nodes are " + String.join(", ", ofNodes));
         }
         return named.isEmpty() ? ofNodes : named;
     }

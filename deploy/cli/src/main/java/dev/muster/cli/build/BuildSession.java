@@ -134,7 +134,7 @@ final class BuildSession {
                     UnshareImageRequest.newBuilder().setName(name.familiar()).build());
             invocation
                     .console()
-                    .warn(name.familiar() + " is no longer shared: the name now means the registry's image");
+                    .warn(name.familiar() + " is no longer shared: the name now refers to the registry's image");
         }
         return digest;
     }

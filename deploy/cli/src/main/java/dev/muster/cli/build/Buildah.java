@@ -250,7 +250,7 @@ final class Buildah implements Builder {
         String pulled = output.lines()
                 .filter(line -> line.matches(ID))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure(name + " pull has printed no id: " + output));
+                .orElseThrow(() -> new CommandFailure(name + " pull did not print an image ID: " + output));
         workspace.output(program, "tag", pulled, copy);
         return copy;
     }

@@ -26,8 +26,10 @@ public final class StackBuild {
 
     public static Flags flags() {
         return new Flags()
-                .bool("build", "First build the images of services with build:, and share them with the cluster")
-                .bool("push", "With --build: send the images that image: names to their registries instead")
+                .bool(
+                        "build",
+                        "First build the images of services that have a build section, and share them with the cluster")
+                .bool("push", "With --build: push the images to their registries, instead of sharing them")
                 .addAll(BuildFlags.builder());
     }
 
@@ -41,7 +43,7 @@ public final class StackBuild {
                 invocation
                         .console()
                         .warn("Would build " + name.familiar() + " for " + String.join(", ", job.platforms())
-                                + ". The plan assumes that it changes, and calls it " + PLACEHOLDER);
+                                + ". The plan assumes that the image changes, and shows it as " + PLACEHOLDER);
             }));
             return withImages(stack, pinned).clearBuildOnly().build();
         }

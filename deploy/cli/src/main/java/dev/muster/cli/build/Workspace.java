@@ -43,7 +43,7 @@ final class Workspace implements AutoCloseable {
             directory = Files.createTempDirectory(parent, "muster-build-");
         } catch (IOException failure) {
             throw new CommandFailure(LoadContext.reason(parent.toString(), failure)
-                    + ". Set TMPDIR to a directory with room for the image");
+                    + ". Set TMPDIR to a directory with enough space for the image");
         }
         Runtime.getRuntime().addShutdownHook(hook);
     }

@@ -37,7 +37,7 @@ record CertificateFiles(Path directory) {
             for (String name : List.of(ROOT, CERTIFICATE, KEY)) {
                 if (Files.exists(directory.resolve(name))) {
                     throw new CommandFailure(
-                            directory.resolve(name) + " is there already: name another --out directory");
+                            directory.resolve(name) + " already exists: choose another --out directory");
                 }
             }
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");

@@ -47,7 +47,7 @@ public final class ClientCommands {
                 Command.of(
                                 "rm",
                                 "CLIENT [CLIENT...]",
-                                "Remove clients: their certificates are refused from then on",
+                                "Remove clients and revoke their certificates",
                                 Flags::none,
                                 ClientCommands::remove)
                         .alias("remove"));
@@ -62,9 +62,9 @@ public final class ClientCommands {
                         "role",
                         "string",
                         "viewer",
-                        "viewer: can only read; responder: also scales, restarts and rolls back; deployer: also"
-                                + " changes images; operator: also"
-                                + " changes what runs, and so can become root on the nodes and admin; admin: everything");
+                        "viewer: read-only; responder: can also scale, restart and roll back; deployer: can also"
+                                + " change images; operator: can also change what runs, and so can become root on the"
+                                + " nodes and admin; admin: everything");
     }
 
     private static int create(Invocation invocation) {
@@ -92,10 +92,10 @@ public final class ClientCommands {
     private static String usage(ApiClient client, CertificateFiles files) {
         Path directory = files.directory().toAbsolutePath().normalize();
         return "Client " + client.getName() + " has the role " + client.getRole() + " until "
-                + expiry(client).truncatedTo(ChronoUnit.SECONDS) + ". Whoever has the files in " + directory
+                + expiry(client).truncatedTo(ChronoUnit.SECONDS) + ". Anyone who has the files in " + directory
                 + " can use the cluster, for example with\n\n    DOCKER_HOST=tcp://MANAGER:2376 DOCKER_TLS_VERIFY=1"
-                + " DOCKER_CERT_PATH=" + directory + " docker node ls\n\n"
-                + "where the manager's daemon runs with --docker-addr.";
+                + " DOCKER_CERT_PATH=" + directory
+                + " docker node ls\n\nThe manager's daemon must run with --docker-addr.";
     }
 
     private static Instant expiry(ApiClient client) {

@@ -50,12 +50,12 @@ public final class CommandTree {
     /** Flags before the first command word. */
     public static Flags globalFlags() {
         return new Flags()
-                .text("host", 'H', "Daemon to talk to: unix:///PATH, tcp://HOST:PORT or ssh://[USER@]HOST")
+                .text("host", 'H', "Daemon to connect to: unix:///PATH, tcp://HOST:PORT or ssh://[USER@]HOST")
                 .bool("version", 'v', "Print the version")
                 .bool("help", 'h', "Print help")
                 .bool("tls", "Use TLS, but do not verify the daemon")
                 .bool("tlsverify", "Use TLS and verify the daemon")
-                .text("tlscacert", "Certificates of the authorities to trust (default ~/.docker/ca.pem)")
+                .text("tlscacert", "CA certificates to trust (default ~/.docker/ca.pem)")
                 .text("tlscert", "The client's certificate (default ~/.docker/cert.pem)")
                 .text("tlskey", "The client's key (default ~/.docker/key.pem)")
                 .text("context", 'c', "Context to use: see 'muster context'");

@@ -41,7 +41,7 @@ public record Subprocess(int status, String out, String err) {
         Thread errReader = Thread.ofPlatform().daemon().start(() -> receive(process.getErrorStream(), err));
         try {
             if (!process.waitFor(limit)) {
-                throw new CommandFailure(what + " did not end within " + DurationText.exact(limit));
+                throw new CommandFailure(what + " did not finish within " + DurationText.exact(limit));
             }
             outReader.join(LAST_OUTPUT);
             errReader.join(LAST_OUTPUT);

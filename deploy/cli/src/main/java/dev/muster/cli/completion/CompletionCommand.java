@@ -22,7 +22,7 @@ public final class CompletionCommand {
     private static int run(Invocation invocation) {
         String shell = invocation.arguments().first();
         if (!shell.equals("bash") && !shell.equals("zsh")) {
-            throw new CommandFailure("unknown shell " + shell + ": there are scripts for bash and zsh");
+            throw new CommandFailure("unknown shell " + shell + ": valid options are bash and zsh");
         }
         try (InputStream script = CompletionCommand.class.getResourceAsStream("completion." + shell)) {
             if (script == null) {

@@ -42,14 +42,14 @@ final class Attachment {
     }
 
     static Flags flags() {
-        return ExecCommand.keyFlags().boolTrue("sig-proxy", "Pass signals on to the container");
+        return ExecCommand.keyFlags().boolTrue("sig-proxy", "Forward signals to the container");
     }
 
     /** {@code muster attach}. */
     static int attach(Invocation invocation) {
         var attachment = new Attachment(invocation, invocation.arguments().first(), !invocation.is("no-stdin"));
         if (!attachment.container.is("State", "Running")) {
-            throw new CommandFailure("cannot attach to a container that does not run: start it first");
+            throw new CommandFailure("cannot attach to a stopped container: start it first");
         }
         return attachment.follow(() -> {});
     }
@@ -97,7 +97,7 @@ final class Attachment {
             }
             ContainerOutput.print(invocation, attached.input(), terminal);
         } catch (IOException failure) {
-            throw new CommandFailure("the connection to the container broke: " + failure.getMessage());
+            throw new CommandFailure("the connection to the container was lost: " + failure.getMessage());
         } finally {
             raw.ifPresent(RawTerminal::close);
         }

@@ -14,12 +14,12 @@ final class CommitCommand {
         return Command.of(
                 "commit",
                 "[OPTIONS] CONTAINER [NAME[:TAG]]",
-                "Create an image from a container of this node",
+                "Create an image from a local container",
                 () -> new Flags()
                         .text("author", 'a', "Author of the image")
-                        .list("change", 'c', "list", "Instruction of a Dockerfile, such as CMD", _ -> {})
+                        .list("change", 'c', "list", "Dockerfile instruction to apply, such as CMD", _ -> {})
                         .text("message", 'm', "Comment in the image's history")
-                        .boolTrue("pause", 'p', "Freeze the container while its files are read"),
+                        .boolTrue("pause", 'p', "Pause the container during the commit"),
                 CommitCommand::run);
     }
 

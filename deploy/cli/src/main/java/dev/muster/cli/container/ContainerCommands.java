@@ -36,13 +36,13 @@ public final class ContainerCommands {
         commands.put("export", ContainerCommands::export);
         commands.put("kill", () -> signal("kill", "Send a signal to containers", ContainerLifecycle::killFlags));
         commands.put("logs", ContainerCommands::logs);
-        commands.put("pause", () -> each("pause", SOME, "Freeze containers", Flags::none));
-        String restart = "Restart containers; a service replaces its container with a new one";
+        commands.put("pause", () -> each("pause", SOME, "Pause containers", Flags::none));
+        String restart = "Restart containers; those of services are replaced";
         commands.put("restart", () -> signal("restart", restart, ContainerLifecycle::stopFlags));
         commands.put("stats", ContainerCommands::stats);
         commands.put("stop", () -> signal("stop", "Stop containers", ContainerLifecycle::stopFlags));
         commands.put("top", ContainerCommands::top);
-        commands.put("unpause", () -> each("unpause", SOME, "Resume frozen containers", Flags::none));
+        commands.put("unpause", () -> each("unpause", SOME, "Unpause containers", Flags::none));
         commands.put("wait", ContainerCommands::await);
         return commands;
     }
@@ -60,7 +60,7 @@ public final class ContainerCommands {
         return Command.of(
                 "attach",
                 "[OPTIONS] " + ONE,
-                "Follow a container's output, and type its input",
+                "Attach to a container's input and output",
                 () -> Attachment.flags().bool("no-stdin", "Do not attach standard input"),
                 Attachment::attach);
     }
@@ -74,7 +74,7 @@ public final class ContainerCommands {
         return Command.of(
                 "export",
                 "[OPTIONS] " + ONE,
-                "Write a container's files as a tar archive",
+                "Export a container's files as a tar archive",
                 ExportCommand::flags,
                 ExportCommand::run);
     }
@@ -83,7 +83,7 @@ public final class ContainerCommands {
         return Command.of(
                 "inspect",
                 "[OPTIONS] " + SOME,
-                "Show containers in full",
+                "Show container details",
                 () -> new Flags().formatWithShorthand().bool("size", 's', "Show sizes"),
                 invocation -> Inspection.print(
                         invocation,
@@ -92,14 +92,14 @@ public final class ContainerCommands {
     }
 
     public static Command list(String name) {
-        return Command.of(name, "[OPTIONS]", "List containers of this node", ContainerList::flags, ContainerList::run);
+        return Command.of(name, "[OPTIONS]", "List containers on this node", ContainerList::flags, ContainerList::run);
     }
 
     private static Command logs() {
         return Command.of(
                 "logs",
                 "[OPTIONS] " + ONE,
-                "Show a container's output",
+                "Show a container's logs",
                 ContainerOutput::logFlags,
                 ContainerOutput::logs);
     }
@@ -128,7 +128,7 @@ public final class ContainerCommands {
         return Command.of(
                 "wait",
                 SOME,
-                "Wait until containers end, and print their exit codes",
+                "Wait until containers exit, and print their exit codes",
                 Flags::none,
                 ContainerLifecycle::await);
     }

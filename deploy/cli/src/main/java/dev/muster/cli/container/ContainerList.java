@@ -46,10 +46,16 @@ final class ContainerList {
 
     static Flags flags() {
         return new Flags()
-                .bool("all", 'a', "Also show containers that do not run")
+                .bool("all", 'a', "Also show stopped containers")
                 .filter()
                 .format()
-                .checked("last", 'n', "int", "-1", "Show this many, the newest first", ContainerList::checkNumber)
+                .checked(
+                        "last",
+                        'n',
+                        "int",
+                        "-1",
+                        "Show only this many of the newest containers",
+                        ContainerList::checkNumber)
                 .bool("latest", 'l', "Show only the newest container")
                 .bool("no-trunc", "Do not truncate the output")
                 .quiet("Show only IDs")

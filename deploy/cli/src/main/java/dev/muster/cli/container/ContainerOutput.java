@@ -14,11 +14,11 @@ final class ContainerOutput {
 
     static Flags logFlags() {
         return new Flags()
-                .bool("details", "Show the log options' attributes")
+                .bool("details", "Show the attributes that the log options add")
                 .bool("follow", 'f', "Keep printing new output")
                 .text("since", "Show output since this time: a timestamp, or a duration such as 42m")
                 .text("tail", 'n', "string", "all", "Number of lines from the end")
-                .bool("timestamps", 't', "Show when lines were written")
+                .bool("timestamps", 't', "Show timestamps")
                 .text("until", "Show output before this time");
     }
 

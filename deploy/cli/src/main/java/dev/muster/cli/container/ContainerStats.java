@@ -44,7 +44,7 @@ final class ContainerStats {
 
     static Flags flags() {
         return new Flags()
-                .bool("all", 'a', "Also show containers that do not run")
+                .bool("all", 'a', "Also show stopped containers")
                 .format()
                 .bool("no-stream", "Show the usage once and exit")
                 .bool("no-trunc", "Do not truncate the output");

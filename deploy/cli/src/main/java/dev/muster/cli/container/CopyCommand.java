@@ -37,10 +37,7 @@ final class CopyCommand {
                         "[OPTIONS] CONTAINER:PATH PATH|-, or [OPTIONS] PATH|- CONTAINER:PATH",
                         "Copy files between this machine and a container",
                         () -> new Flags()
-                                .bool(
-                                        "archive",
-                                        'a',
-                                        "Keep the owners, or give the copies to the container's user if it has one")
+                                .bool("archive", 'a', "Keep the file owners, or use the container's user if it has one")
                                 .bool("follow-link", 'L', "Follow a symbolic link in the source path")
                                 .bool("quiet", 'q', "Do not report what was copied"),
                         invocation -> new CopyCommand(invocation).run())

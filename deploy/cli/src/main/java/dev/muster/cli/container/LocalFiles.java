@@ -99,7 +99,7 @@ final class LocalFiles {
             var target = directory.resolve(renamed(entry.name(), before, now)).normalize();
             if (!target.startsWith(directory.normalize())) {
                 throw new IOException(
-                        "the container has sent a name that leads out of " + directory + ": " + entry.name());
+                        "the container sent a file name that points outside " + directory + ": " + entry.name());
             }
             if (!target.equals(directory.normalize())) {
                 requireDirectories(directory.normalize(), target);
@@ -119,7 +119,7 @@ final class LocalFiles {
         for (int i = 1; i < relative.getNameCount(); i++) {
             var between = top.resolve(relative.subpath(0, i));
             if (!Files.isDirectory(between, NOFOLLOW)) {
-                throw new IOException("the container has sent a file below " + between + ", which is not a directory");
+                throw new IOException("the container sent a file inside " + between + ", which is not a directory");
             }
         }
     }
@@ -150,7 +150,8 @@ final class LocalFiles {
                             .resolve(renamed(entry.link(), before, now))
                             .normalize();
                     if (!other.startsWith(directory.normalize())) {
-                        throw new IOException("the container has sent a link that leads out: " + entry.link());
+                        throw new IOException(
+                                "the container sent a link that points outside the destination: " + entry.link());
                     }
                     requireDirectories(directory.normalize(), other);
                     Files.createLink(target, other);

@@ -22,11 +22,11 @@ public final class OutputFrames {
             frames.readFully(new byte[PADDING_BYTES]);
             int length = frames.readInt();
             if (length < 0 || length > MAX_BYTES) {
-                throw new IOException("the answer is not the output of a container");
+                throw new IOException("the response is not container output");
             }
             byte[] text = frames.readNBytes(length);
             if (text.length < length) {
-                throw new EOFException("the container's output ends in the middle");
+                throw new EOFException("the container's output is truncated");
             }
             PrintStream to = stream == ERRORS ? err : out;
             to.write(text, 0, length);

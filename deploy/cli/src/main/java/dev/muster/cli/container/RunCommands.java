@@ -42,13 +42,13 @@ final class RunCommands {
                         OPERANDS,
                         "Create and start a stand-alone container on this node",
                         () -> Attachment.flags()
-                                .bool("detach", 'd', "Run in the background and print the container's id")
+                                .bool("detach", 'd', "Run in the background and print the container ID")
                                 .addAll(RunFlags.create()),
                         RunCommands::createAndStart)
                 .flagsFirst()
                 .exits(ExitCodes.of(NOT_STARTED)
                         .with(CANNOT_RUN, "the command cannot be run")
-                        .with(NO_SUCH_COMMAND, "the image has no such command"));
+                        .with(NO_SUCH_COMMAND, "the command was not found in the image"));
     }
 
     static Command start() {
@@ -57,7 +57,7 @@ final class RunCommands {
                 "[OPTIONS] CONTAINER [CONTAINER...]",
                 "Start stand-alone containers",
                 () -> Attachment.flags()
-                        .bool("attach", 'a', "Follow the container's output until the container ends")
+                        .bool("attach", 'a', "Follow the container's output until the container exits")
                         .bool("interactive", 'i', "Also attach standard input"),
                 RunCommands::startEach);
     }
@@ -137,7 +137,7 @@ final class RunCommands {
             return ContainerLifecycle.each(invocation, "start");
         }
         if (invocation.operands().size() > 1) {
-            throw new CommandFailure("only one container can be started and attached to");
+            throw new CommandFailure("cannot start and attach to more than one container");
         }
         return follow(invocation, invocation.arguments().first());
     }

@@ -25,31 +25,31 @@ final class RunFlags {
                 .text("user", 'u', "User in the container: NAME|UID[:GROUP|GID]")
                 .list("group-add", "Supplementary groups of the container's user")
                 .text("workdir", 'w', "Working directory in the container")
-                .bool("init", "Run an init process that passes signals on")
+                .bool("init", "Run an init process that forwards signals")
                 .bool("interactive", 'i', "Keep standard input open")
                 .bool("tty", 't', "Allocate a terminal")
-                .bool("rm", "Remove the container and its anonymous volumes when it ends")
+                .bool("rm", "Remove the container and its anonymous volumes when it exits")
                 .checked(
                         "pull",
                         "string",
                         "missing",
                         "When to pull the image: missing, always or never",
                         RunFlags::checkPull)
-                .bool("quiet", 'q', "Say nothing about a pull")
+                .bool("quiet", 'q', "Do not show the pull progress")
                 .text("platform", "Fail unless the node runs this platform: linux/amd64")
-                .text("cidfile", "Write the container's id to this new file")
+                .text("cidfile", "Write the container ID to this new file")
                 .text("stop-signal", "Signal that stops the container")
-                .count("stop-timeout", "10", "Seconds between the stop signal and the kill")
+                .count("stop-timeout", "10", "Seconds to wait after the stop signal before killing the container")
                 .text("log-driver", "Log driver")
                 .list("log-opt", "Options of the log driver: KEY=VALUE")
                 .section("Health")
                 .text("health-cmd", "Shell command that checks the container's health")
                 .duration("health-interval", "", "Time between two checks")
-                .duration("health-timeout", "", "Time that a check may take")
-                .duration("health-start-period", "", "Time after the start in which failures do not count")
+                .duration("health-timeout", "", "Timeout of one check")
+                .duration("health-start-period", "", "Start period, in which failed checks do not count")
                 .duration("health-start-interval", "", "Time between two checks in the start period")
-                .count("health-retries", "", "Failures in a row that make the container unhealthy")
-                .bool("no-healthcheck", "Switch the image's check off")));
+                .count("health-retries", "", "Consecutive failures that make the container unhealthy")
+                .bool("no-healthcheck", "Disable the image's health check")));
     }
 
     private static Flags hostFlags(Flags flags) {
@@ -60,17 +60,17 @@ final class RunFlags {
                         "Networks by name, or bridge, host, none, container:NAME",
                         NetworkOption::parse)
                 .list("net", "network", "The same as --network", NetworkOption::parse)
-                .list("network-alias", "More names for the container in its first network")
+                .list("network-alias", "Aliases of the container in its first network")
                 .text("ip", "IPv4 address in its first network")
                 .text("ip6", "IPv6 address in its first network")
-                .text("mac-address", "Hardware address in its first network")
+                .text("mac-address", "MAC address in its first network")
                 .list("link-local-ip", "Link-local addresses in its first network")
-                .list("link", "Containers that it reaches by these names: NAME[:ALIAS]")
+                .list("link", "Links to other containers: NAME[:ALIAS]")
                 .list("publish", 'p', "port", "Ports to publish on this host: 8080:80", PublishOption::parse)
                 .bool("publish-all", 'P', "Publish all exposed ports, on free ports of this host")
                 .list("expose", "Ports to expose in addition to those of the image")
                 .text("hostname", "Host name of the container")
-                .list("add-host", "list", "Entries of /etc/hosts: NAME:IP", Pairs::host)
+                .list("add-host", "list", "Entries in /etc/hosts: NAME:IP", Pairs::host)
                 .list("dns", "list", "DNS servers", Pairs::dns)
                 .list("dns-option", "DNS options")
                 .list("dns-search", "DNS search domains")
@@ -81,10 +81,10 @@ final class RunFlags {
                         "mount",
                         "Mounts in the long form: type=volume,source=data,target=/data",
                         MountOption::parse)
-                .list("tmpfs", "Directories in memory: TARGET[:OPTIONS]")
-                .text("volume-driver", "The driver of its new volumes")
+                .list("tmpfs", "tmpfs mounts: TARGET[:OPTIONS]")
+                .text("volume-driver", "Volume driver for the container's new volumes")
                 .list("volumes-from", "Also mount the volumes of these containers: NAME[:ro]")
-                .bool("read-only", "Forbid changes to the image's files")
+                .bool("read-only", "Mount the container's root file system read-only")
                 .bytes("shm-size", "Size of /dev/shm")
                 .section("Rights")
                 .list("cap-add", "Linux capabilities to add")
@@ -94,18 +94,18 @@ final class RunFlags {
                 .list("device", "Devices of the host: PATH[:TARGET[:rwm]] (needs musterd --allow-privileged)")
                 .list("sysctl", "Kernel parameters: KEY=VALUE")
                 .section("Limits and restarts")
-                .list("ulimit", "ulimit", "Limits of processes: NAME=SOFT[:HARD]", Pairs::ulimit));
+                .list("ulimit", "ulimit", "Ulimits: NAME=SOFT[:HARD]", Pairs::ulimit));
     }
 
     /** Adds the flags that {@code update} has too. */
     static Flags changeable(Flags flags) {
         return flags.checked("memory", 'm', "bytes", "", "Maximum memory", ByteSize::parse)
-                .bytes("memory-reservation", "Soft memory limit, which applies when the host is short of memory")
+                .bytes("memory-reservation", "Soft memory limit, which applies when the host is low on memory")
                 .checked("memory-swap", "bytes", "", "Maximum memory and swap together; -1: no limit", RunSpec::swap)
                 .decimal("cpus", "Maximum number of CPUs")
                 .count("cpu-shares", 'c', "", "Relative CPU weight; other containers have 1024")
                 .count("cpu-period", "", "Length of the CPU quota period in microseconds")
-                .integer("cpu-quota", "", "Microseconds of processor time in each period")
+                .integer("cpu-quota", "", "Microseconds of CPU time in each period")
                 .text("cpuset-cpus", "CPUs that the container may use: 0-3 or 0,1")
                 .text("cpuset-mems", "Memory nodes that the container may use")
                 .integer("pids-limit", "", "Maximum number of processes; -1: no limit")

@@ -48,14 +48,14 @@ public final class StandaloneCommands {
                         () -> Command.of(
                                 "update",
                                 SOME,
-                                "Change limits and restarts of stand-alone containers",
+                                "Change limits and restart policies of stand-alone containers",
                                 () -> RunFlags.changeable(new Flags()),
                                 StandaloneCommands::update),
                 "port",
                         () -> Command.of(
                                 "port",
                                 "CONTAINER [PORT[/PROTOCOL]]",
-                                "Show the ports that a container has on its host",
+                                "List a container's published ports",
                                 Flags::none,
                                 StandaloneCommands::ports));
     }
@@ -64,7 +64,7 @@ public final class StandaloneCommands {
         return Command.of(
                 "prune",
                 "[OPTIONS]",
-                "Remove stand-alone containers that do not run",
+                "Remove stopped stand-alone containers",
                 () -> Prune.flags(new Flags()),
                 StandaloneCommands::askAndPrune);
     }
@@ -95,7 +95,7 @@ public final class StandaloneCommands {
 
     private static int update(Invocation invocation) {
         if (invocation.arguments().given().isEmpty()) {
-            throw new CommandFailure("nothing to change: give one or more options");
+            throw new CommandFailure("nothing to change: specify one or more options");
         }
         var restart = RunSpec.restart(invocation.text("restart"));
         var body = new TreeMap<String, Object>();
@@ -136,7 +136,7 @@ public final class StandaloneCommands {
     }
 
     private static int askAndPrune(Invocation invocation) {
-        Prune.confirm(invocation, "container", " all stopped containers of this node.");
+        Prune.confirm(invocation, "container", " all stopped containers on this node.");
         Prune.printSpace(invocation.console(), prune(invocation, invocation.list("filter")));
         return 0;
     }

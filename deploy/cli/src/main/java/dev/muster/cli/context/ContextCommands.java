@@ -19,7 +19,7 @@ import java.util.Optional;
 /** The commands of {@code muster context}. */
 public final class ContextCommands {
 
-    private static final String DEFAULT_DESCRIPTION = "The daemon of this host";
+    private static final String DEFAULT_DESCRIPTION = "The daemon on this host";
 
     private static final Listing LISTING = Listing.columns(
                     "Name", "NAME", "Description", "DESCRIPTION", "DockerEndpoint", "DOCKER ENDPOINT", "Error", "ERROR")
@@ -50,7 +50,7 @@ public final class ContextCommands {
                 Command.of(
                         "inspect",
                         "[OPTIONS] [CONTEXT...]",
-                        "Show contexts in full",
+                        "Show context details",
                         () -> new Flags().formatWithShorthand(),
                         ContextInspect::run),
                 Command.of("ls", "[OPTIONS]", "List contexts", ContextCommands::listFlags, ContextCommands::list)
@@ -86,7 +86,7 @@ public final class ContextCommands {
     }
 
     private static Flags createFlags() {
-        return updateFlags().text("from", "Begin with a copy of this context");
+        return updateFlags().text("from", "Copy the settings of this context");
     }
 
     private static Flags listFlags() {

@@ -155,7 +155,7 @@ final class ContextStore {
         }
         if (!name.matches(NAME)) {
             throw new CommandFailure("context name \"" + name
-                    + "\" is invalid: at least two letters, digits or _ . + -, the first a letter or a digit");
+                    + "\" is invalid: use at least two letters, digits or _ . + -, and start with a letter or digit");
         }
     }
 

@@ -47,24 +47,24 @@ public final class ExecCommand {
         return Command.of(
                         "exec",
                         "[OPTIONS] CONTAINER|SERVICE.SLOT|SERVICE COMMAND [ARG...]",
-                        "Run a command in a container, on whichever node it is",
+                        "Run a command in a container on any node",
                         ExecCommand::flags,
                         invocation -> new ExecCommand(invocation).run())
                 .flagsFirst()
                 .exits(ExitCodes.of(1)
                         .with(126, "the command cannot be run")
-                        .with(127, "the container has no such command")
-                        .with(137, "the command was killed, or its container ended"));
+                        .with(127, "the command was not found in the container")
+                        .with(137, "the command was killed, or its container stopped"));
     }
 
     private static Flags flags() {
         return new Flags()
                 .bool("detach", 'd', "Run in the background")
                 .addAll(keyFlags())
-                .list("env", 'e', "Set environment variables: KEY=VALUE, or KEY for the caller's value")
+                .list("env", 'e', "Set environment variables: KEY=VALUE, or KEY to take the value from your shell")
                 .list("env-file", "Read environment variables from files")
                 .bool("interactive", 'i', "Forward standard input to the command")
-                .bool("privileged", "Always refused: a command has the capabilities of its container")
+                .bool("privileged", "Not supported: a command has the same capabilities as its container")
                 .bool("tty", 't', "Allocate a terminal")
                 .text("user", 'u', "User in the container: NAME|UID[:GROUP|GID]")
                 .text("workdir", 'w', "Working directory in the container");
@@ -112,7 +112,7 @@ public final class ExecCommand {
             if (left) {
                 return 0;
             }
-            throw new CommandFailure("the connection to the command broke: " + failure.getMessage());
+            throw new CommandFailure("the connection to the command was lost: " + failure.getMessage());
         } catch (DaemonFailure failure) {
             throw LikelyService.explained(
                     invocation, failure, invocation.arguments().first());
@@ -138,7 +138,7 @@ public final class ExecCommand {
         var route = Route.to("/containers").typed(order.getTask()).part("exec");
         var made = invocation.daemon().json("POST", route, Json.compact(wanted));
         if (!(Json.parse(made) instanceof Map<?, ?> answer)) {
-            throw new CommandFailure("the daemon's answer cannot be read: " + made);
+            throw new CommandFailure("the daemon's response cannot be read: " + made);
         }
         var start = Route.to("/exec/" + answer.get("Id") + "/start");
         invocation.daemon().json("POST", start, "{\"Detach\":true}");

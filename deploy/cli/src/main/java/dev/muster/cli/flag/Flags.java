@@ -94,7 +94,7 @@ public final class Flags {
             GoDuration.parse(text);
         } catch (SyntaxFailure e) {
             throw text.matches("[0-9]{1,9}")
-                    ? new SyntaxFailure(e.getMessage() + " (write " + text + "s for seconds)")
+                    ? new SyntaxFailure(e.getMessage() + " (use " + text + "s for seconds)")
                     : e;
         }
     }
@@ -193,7 +193,7 @@ public final class Flags {
 
     private static void checkCount(String text) {
         if (!text.matches("[0-9]{1,18}")) {
-            throw new SyntaxFailure("\"" + text + "\" is not a whole number from 0 on");
+            throw new SyntaxFailure("\"" + text + "\" is not a whole number of 0 or more");
         }
     }
 

@@ -40,8 +40,8 @@ record AddPlan(
     Step decide(HostFacts host, List<Node> nodes) {
         if (host.daemon().isEmpty() && host.has("membership")) {
             throw new CommandFailure(
-                    "it has the state of a cluster, but its daemon does not answer: start it ('systemctl"
-                            + " start musterd'), or delete that state with all volumes ('apt purge muster')");
+                    "it has cluster state, but its daemon does not respond: start it ('systemctl start musterd'), or"
+                            + " delete the state and all volumes ('apt purge muster')");
         }
         Optional<Node> member = host.daemon().flatMap(daemon -> member(daemon, nodes));
         if (member.isPresent()) {
@@ -57,8 +57,9 @@ record AddPlan(
                 .or(host::installed)
                 .filter(version -> !version.isOfCommit(manager.getGitCommit()))
                 .filter(_ -> !manager.getGitCommit().equals("unknown"))
-                .ifPresent(version -> warnings.add("its package " + version + " is another build than the manager's ("
-                        + manager.getGitCommit() + "): 'muster node upgrade' gives all nodes the same"));
+                .ifPresent(version -> warnings.add(
+                        "its package " + version + " is a different build from the manager's (" + manager.getGitCommit()
+                                + "): to install the same build on all nodes, run 'muster node upgrade'"));
         return new Join(host, address, install, warnings);
     }
 
@@ -72,14 +73,15 @@ record AddPlan(
                     "it is a locked manager, of this cluster or another: run 'muster swarm unlock' there");
         }
         if (daemon.getNodeId().isEmpty()) {
-            throw new CommandFailure("it is in a cluster, but cannot say in which: "
+            throw new CommandFailure("it is in a cluster, but cannot report which one: "
                     + (daemon.getError().isEmpty() ? "its daemon is still starting, try again" : daemon.getError()));
         }
         return Optional.of(nodes.stream()
                 .filter(node -> node.getId().equals(daemon.getNodeId()))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure("it belongs to another cluster, or was removed from this one:"
-                        + " 'muster swarm leave' there takes it out (with --force on a manager)")));
+                .orElseThrow(() ->
+                        new CommandFailure("it belongs to another cluster, or was removed from this one: run 'muster"
+                                + " swarm leave' there (with --force on a manager)")));
     }
 
     /** Labels that a member lacks are added, because an interrupted run may have left them out. Nothing else changes. */
@@ -103,7 +105,7 @@ record AddPlan(
         String address = host.daemon().orElseThrow().getNodeAddress();
         if (!advertise.given().isEmpty() && !advertise.of(host).equals(address)) {
             throw new CommandFailure(
-                    member + "with the address " + address + ": for another, it must leave and join again");
+                    member + "with the address " + address + ": to change the address, it must leave and join again");
         }
     }
 
@@ -116,7 +118,7 @@ record AddPlan(
                 if (node.getStatus().getState() != NodeState.NODE_DOWN && !other.equals(address)) {
                     throw nameTaken(host, "the node at " + other);
                 }
-                warnings.add("an earlier node has the name " + host.name() + " too: remove it with 'muster node rm "
+                warnings.add("an old node also has the name " + host.name() + ": remove it with 'muster node rm "
                         + node.getId() + "'");
             }
         }
@@ -124,7 +126,7 @@ record AddPlan(
     }
 
     static CommandFailure nameTaken(HostFacts host, String by) {
-        return new CommandFailure("its host name " + host.name() + " is also that of " + by
+        return new CommandFailure("its host name " + host.name() + " is already used by " + by
                 + ": change it with 'hostnamectl set-hostname NAME'"
                 + (host.daemon().isPresent() ? ", and restart musterd" : ""));
     }
@@ -137,7 +139,7 @@ record AddPlan(
                 installed.map(PackageVersion::release).or(() -> host.daemon().map(NodeInfoResponse::getServerVersion));
         if (present.filter(one -> withoutBuild(one).isAfter(withoutBuild(release)))
                 .isPresent()) {
-            throw new CommandFailure("it has Muster " + present.get() + ", which is later than the cluster's " + release
+            throw new CommandFailure("it has Muster " + present.get() + ", which is newer than the cluster's " + release
                     + ": upgrade the cluster first");
         }
         List<Deb> offered = packages.fitting(host).stream()
@@ -161,7 +163,7 @@ record AddPlan(
         return packages.toInstall(
                 best.orElseThrow(() -> packages.missing(
                         "a package of the cluster's version " + release + " for " + host.architecture(),
-                        ", or bring the cluster to a later version with 'muster node upgrade' first")),
+                        ", or first upgrade the cluster with 'muster node upgrade'")),
                 host);
     }
 

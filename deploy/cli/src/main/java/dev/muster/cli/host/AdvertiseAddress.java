@@ -26,7 +26,7 @@ record AdvertiseAddress(String given) {
 
     String of(HostFacts host) {
         if (host.addresses().isEmpty()) {
-            throw new CommandFailure("it has no IPv4 address, or no command 'ip' (package iproute2) that shows it");
+            throw new CommandFailure("it has no IPv4 address, or the 'ip' command (package iproute2) is missing");
         }
         if (given.isEmpty()) {
             return host.source().orElseThrow(() -> new CommandFailure("it has no route to the manager's address"));

@@ -64,7 +64,7 @@ public final class HeartbeatPlan {
     }
 
     static String consequence() {
-        return "a lost node is noticed only after " + DurationText.compact(RAISED.multipliedBy(PERIODS_TO_LIVE));
+        return "a lost node is detected only after " + DurationText.compact(RAISED.multipliedBy(PERIODS_TO_LIVE));
     }
 
     static String advice(Duration usual) {

@@ -126,10 +126,10 @@ record Host(Optional<Target> target, LongSupplier nanos) {
             }
             if (said.contains("Permission denied (")) {
                 return said.lines().toList().getLast() + " " + login
-                        + " must work without a question: use a key, and ssh-add if it has a passphrase";
+                        + " must work without a prompt: use a key, and ssh-add if it has a passphrase";
             }
             if (!said.startsWith("ssh:")) {
-                return "the connection ended during " + what + (said.isEmpty() ? "" : " (" + said + ")")
+                return "the connection was lost during " + what + (said.isEmpty() ? "" : " (" + said + ")")
                         + ": run the command again";
             }
         }

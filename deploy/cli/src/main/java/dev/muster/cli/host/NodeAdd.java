@@ -60,7 +60,7 @@ public final class NodeAdd {
         return Command.of(
                         "add",
                         "[OPTIONS] [USER@]HOST[:PORT]...",
-                        "Install Muster on hosts over ssh, and let them join",
+                        "Install Muster on hosts over ssh, and join them",
                         NodeAdd::flags,
                         NodeAdd::run)
                 .arguments(1, Command.ANY);
@@ -70,7 +70,7 @@ public final class NodeAdd {
         return new Flags()
                 .text(
                         "advertise-addr",
-                        "Address for other nodes: IP, subnet or interface (default: the one that leads to the manager)")
+                        "Address for other nodes: IP, subnet or interface (default: the one used to reach the manager)")
                 .list("label", "Labels of the nodes: KEY=VALUE")
                 .text("package", "path", ".", "The package, or a directory with packages")
                 .text("role", "string", "worker", "worker or manager");
@@ -206,7 +206,8 @@ public final class NodeAdd {
                 ports.warnings().forEach(warning -> report.warning(target.name(), warning));
                 if (!ports.errors().isEmpty()) {
                     throw new CommandFailure(String.join("\n", ports.errors())
-                            + "\nMuster runs there, in no cluster. Open the ports, and run the command again");
+                            + "\nMuster is running there, but has not joined. Open the ports, and run the"
+                            + " command again");
                 }
             }
             var request = JoinRequest.newBuilder()

@@ -58,7 +58,7 @@ public final class NodeUpgrade {
         return Command.of(
                 "upgrade",
                 "[OPTIONS] [[USER@]HOST[:PORT]...]",
-                "Install a later package over ssh, on all nodes by default",
+                "Install a newer package over ssh, on all nodes by default",
                 NodeUpgrade::flags,
                 NodeUpgrade::run);
     }
@@ -66,7 +66,7 @@ public final class NodeUpgrade {
     private static Flags flags() {
         return new Flags()
                 .text("package", "path", ".", "The package, or a directory with packages")
-                .text("ssh-user", "User on the hosts (default: that of -H ssh://, or of ssh's settings)");
+                .text("ssh-user", "SSH user (default: the user in -H ssh://, or in your ssh configuration)");
     }
 
     private static int run(Invocation invocation) {
@@ -126,7 +126,7 @@ public final class NodeUpgrade {
             Way way = ways.get(i);
             switch (checks.get(i).get()) {
                 case Attempt.Done<Step>(Step step)
-                when step.isDone() -> report.result(way.name(), "runs " + step.from() + " already");
+                when step.isDone() -> report.result(way.name(), "already runs " + step.from());
                 case Attempt.Done<Step>(Step step) -> open.putIfAbsent(step, way);
                 case Attempt.Failed<Step>(String reason) -> {
                     report.result(way.name(), "cannot be upgraded: " + reason);
@@ -138,8 +138,8 @@ public final class NodeUpgrade {
             throw new CommandFailure("No node was changed.");
         }
         UpgradePlan.lastingObstacle(List.copyOf(open.keySet()), all).ifPresent(problem -> {
-            throw new CommandFailure(
-                    "No node was changed: " + problem + ", and a manager restarts only while all others work.");
+            throw new CommandFailure("No node was changed: " + problem
+                    + ", and a manager is restarted only while all others are healthy.");
         });
         return open;
     }
@@ -154,7 +154,7 @@ public final class NodeUpgrade {
                     report.result(way.name(), "failed: " + reason);
                     String left = open.values().stream().map(Way::name).collect(Collectors.joining(", "));
                     throw new CommandFailure("The upgrade has stopped" + (left.isEmpty() ? "" : " before " + left)
-                            + ". Remove the cause, and run the command again."
+                            + ". Fix the problem, and run the command again."
                             + (unlockKey.isEmpty()
                                     ? ""
                                     : " A manager that was restarted may need 'muster swarm unlock'."));

@@ -97,7 +97,7 @@ record Packages(Path place, List<Deb> files) {
                     .filter(deb -> !deb.name().equals(MAIN) && deb.version().equals(main.version()) && deb.fits(host))
                     .findFirst()
                     .orElseThrow(() -> new CommandFailure("it also has the package muster-docker: put muster-docker_"
-                            + main.version() + "_all.deb beside " + main.file())));
+                            + main.version() + "_all.deb next to " + main.file())));
         }
         return all;
     }
@@ -108,7 +108,8 @@ record Packages(Path place, List<Deb> files) {
                 .filter(deb -> deb.name().equals(MAIN))
                 .map(deb -> deb.version() + " for " + deb.architecture())
                 .collect(Collectors.joining(", "));
-        return new CommandFailure("it needs " + wanted + ", and " + place + " has "
-                + (found.isEmpty() ? "no package" : "only " + found) + ": give that one with --package" + alternative);
+        return new CommandFailure(
+                "it needs " + wanted + ", but " + place + " has " + (found.isEmpty() ? "no package" : "only " + found)
+                        + ": specify the right package with --package" + alternative);
     }
 }

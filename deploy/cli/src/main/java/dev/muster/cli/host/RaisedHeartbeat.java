@@ -69,8 +69,9 @@ final class RaisedHeartbeat implements AutoCloseable {
      */
     private void awaitEffect(Duration before) {
         console.warn("Raised the heartbeat period from " + DurationText.compact(before) + " to "
-                + DurationText.compact(HeartbeatPlan.RAISED) + ", so that nodes keep their tasks while they restart."
-                + " Until it is set back, " + HeartbeatPlan.consequence() + ".");
+                + DurationText.compact(HeartbeatPlan.RAISED)
+                + ", so that nodes keep their tasks while they restart. Until it is restored, "
+                + HeartbeatPlan.consequence() + ".");
         long wait = before.multipliedBy(HeartbeatPlan.PERIODS_TO_LIVE).toNanos();
         long start = console.nanos().getAsLong();
         while (console.nanos().getAsLong() - start < wait) {
@@ -87,11 +88,11 @@ final class RaisedHeartbeat implements AutoCloseable {
         switch (Attempt.of(this::setBack)) {
             case Attempt.Done<Optional<Duration>>(Optional<Duration> period) ->
                 period.ifPresent(
-                        back -> console.warn("Set the heartbeat period back to " + DurationText.compact(back) + "."));
+                        back -> console.warn("Restored the heartbeat period to " + DurationText.compact(back) + "."));
             case Attempt.Failed<Optional<Duration>>(String reason) -> {
                 if (usual.isPresent()) {
-                    throw new CommandFailure("The heartbeat period could not be set back (" + reason + "), so "
-                            + HeartbeatPlan.consequence() + ". When the managers work, "
+                    throw new CommandFailure("The heartbeat period could not be restored (" + reason + "), so "
+                            + HeartbeatPlan.consequence() + ". When the managers are available, "
                             + HeartbeatPlan.advice(usual.get()) + ".");
                 }
             }

@@ -35,7 +35,7 @@ record UpgradePlan(Packages packages, PackageVersion version) {
                 packages,
                 packages.newest()
                         .orElseThrow(() -> new CommandFailure(
-                                packages.place() + " has no file muster_VERSION_ARCHITECTURE.deb: give --package")));
+                                packages.place() + " has no file muster_VERSION_ARCHITECTURE.deb: specify --package")));
     }
 
     /**
@@ -47,24 +47,27 @@ record UpgradePlan(Packages packages, PackageVersion version) {
         NodeInfoResponse daemon = host.daemon()
                 .orElseThrow(() -> new CommandFailure(
                         host.has("command")
-                                ? "its daemon does not answer: see 'systemctl status musterd' there"
-                                : "the host " + host.name() + " has no Muster"));
+                                ? "its daemon does not respond: see 'systemctl status musterd' there"
+                                : "Muster is not installed on the host " + host.name()));
         boolean locked = daemon.getState() == LocalNodeState.LOCAL_LOCKED;
         Node node = lockedManager(host, nodes)
                 .filter(_ -> locked)
                 .or(() -> AddPlan.member(daemon, nodes))
-                .orElseThrow(() -> new CommandFailure("the host " + host.name() + " is in no cluster"));
+                .orElseThrow(() -> new CommandFailure("the host " + host.name() + " is not in a cluster"));
         if (expected.isPresent() && !expected.get().getId().equals(node.getId())) {
-            throw new CommandFailure("ssh leads to another node, " + Nodes.name(node) + " (" + node.getId() + ")");
+            throw new CommandFailure(
+                    "ssh connects to a different node, " + Nodes.name(node) + " (" + node.getId() + ")");
         }
         Optional<String> problem = Nodes.problem(node);
         if (problem.isPresent() && !locked) {
             throw notWorking(problem.get());
         }
         PackageVersion from = host.installed()
-                .orElseThrow(() -> new CommandFailure("its Muster is not from the package: upgrade it by hand"));
+                .orElseThrow(() ->
+                        new CommandFailure("Muster was not installed from the package there: upgrade it manually"));
         if (from.isAfter(version)) {
-            throw new CommandFailure("it has " + from + ", which is later than " + version + ": there is no downgrade");
+            throw new CommandFailure(
+                    "it has " + from + ", which is newer than " + version + ": downgrades are not supported");
         }
         if (from.equals(version) && !host.has("unfinished")) {
             return new Step(node, from, List.of(), !host.has("current-daemon"), locked);
@@ -78,7 +81,7 @@ record UpgradePlan(Packages packages, PackageVersion version) {
     }
 
     static CommandFailure notWorking(String problem) {
-        return new CommandFailure(problem + ": bring it back, remove it, or name the other hosts as arguments");
+        return new CommandFailure(problem + ": bring it back, remove it, or specify the other hosts as arguments");
     }
 
     /** A locked daemon does not know its id, so its name and its address must do. */

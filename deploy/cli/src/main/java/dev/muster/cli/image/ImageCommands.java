@@ -30,7 +30,7 @@ public final class ImageCommands {
                 Command.of(
                         "inspect",
                         "[OPTIONS] IMAGE [IMAGE...]",
-                        "Show images in full",
+                        "Show image details",
                         () -> new Flags().formatWithShorthand(),
                         ImageCommands::inspect),
                 ImageTransfers.load(),
@@ -38,7 +38,7 @@ public final class ImageCommands {
                 Command.of(
                         "prune",
                         "[OPTIONS]",
-                        "Remove images that nothing on this node uses",
+                        "Remove unused images from this node",
                         ImageCommands::pruneFlags,
                         ImageCommands::prune),
                 ImageTransfers.pull(),
@@ -70,7 +70,7 @@ public final class ImageCommands {
     }
 
     private static Command tag() {
-        return Command.of("tag", "IMAGE NAME[:TAG]", "Give an image an additional name", Flags::none, invocation -> {
+        return Command.of("tag", "IMAGE NAME[:TAG]", "Add a tag to an image", Flags::none, invocation -> {
             List<String> names = invocation.operands();
             Route route = IMAGES.name(names.getFirst()).part("tag").with("repo", names.getLast());
             invocation.daemon().json("POST", route, "");
@@ -82,8 +82,8 @@ public final class ImageCommands {
         return Command.of(
                 name,
                 "[OPTIONS] IMAGE [IMAGE...]",
-                "Remove names of images, and images without a name",
-                () -> new Flags().bool("force", 'f', "Also remove an image with names in several repositories"),
+                "Remove tags, and images that have no other tag",
+                () -> new Flags().bool("force", 'f', "Also remove an image that is tagged in several repositories"),
                 ImageCommands::remove);
     }
 
@@ -106,7 +106,7 @@ public final class ImageCommands {
 
     private static Flags pruneFlags() {
         return Prune.flags(new Flags()
-                .bool("all", 'a', "Also remove images that have a name")
+                .bool("all", 'a', "Also remove tagged images")
                 .bool("shared", "Remove the cluster's unused shared images instead, without waiting a day"));
     }
 
@@ -116,7 +116,7 @@ public final class ImageCommands {
         }
         boolean all = invocation.is("all");
         Prune.confirm(
-                invocation, "image", " all images of this node " + (all ? "that no task uses." : "without a name."));
+                invocation, "image", " all images on this node " + (all ? "that no task uses." : "without a tag."));
         Prune.printSpace(invocation.console(), prune(invocation, all, invocation.list("filter")));
         return 0;
     }

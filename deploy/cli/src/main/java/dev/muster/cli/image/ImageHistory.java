@@ -38,9 +38,9 @@ final class ImageHistory {
     private static Flags flags() {
         return new Flags()
                 .format()
-                .boolTrue("human", 'H', "Print sizes and times in a readable form")
+                .boolTrue("human", 'H', "Print sizes and times in a human-readable format")
                 .bool("no-trunc", "Do not truncate the output")
-                .quiet("Show ids only");
+                .quiet("Show only IDs");
     }
 
     private static int run(Invocation invocation) {

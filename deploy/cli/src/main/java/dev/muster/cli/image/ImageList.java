@@ -30,13 +30,13 @@ final class ImageList {
 
     private static Flags flags() {
         return new Flags()
-                .bool("all", 'a', "Show all images. This is the default: Muster has no intermediate ones")
+                .bool("all", 'a', "Show all images. This is the default: Muster has no intermediate images")
                 .bool("digests", "Show digests")
                 .filter()
                 .format()
                 .bool("no-trunc", "Do not truncate the output")
-                .quiet("Show ids only; with --shared, names")
-                .bool("shared", "List the images that the cluster stores, instead of this node's");
+                .quiet("Show only IDs, or names with --shared")
+                .bool("shared", "List the cluster's shared images, instead of this node's images");
     }
 
     private static int run(Invocation invocation) {

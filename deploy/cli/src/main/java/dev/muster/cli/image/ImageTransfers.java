@@ -32,7 +32,7 @@ public final class ImageTransfers {
         return Command.of(
                 "pull",
                 "[OPTIONS] NAME[:TAG|@DIGEST]",
-                "Get an image from its registry, and keep it",
+                "Pull an image from its registry, and keep it",
                 () -> new Flags()
                         .bool("all-tags", 'a', "All tags of the repository")
                         .text("platform", "Platform of the image: must run on this node")
@@ -94,7 +94,7 @@ public final class ImageTransfers {
         return Command.of(
                 "push",
                 "[OPTIONS] NAME[:TAG]",
-                "Send an image to its registry",
+                "Push an image to its registry",
                 () -> new Flags()
                         .bool("all-tags", 'a', "All tags of the repository")
                         .quiet("Show the name only"),
@@ -129,7 +129,7 @@ public final class ImageTransfers {
         return Command.of(
                 "save",
                 "[OPTIONS] IMAGE [IMAGE...]",
-                "Write images into a tar archive",
+                "Save images to a tar archive",
                 () -> new Flags()
                         .text("output", 'o', "File to write, instead of standard output")
                         .text("platform", "Fail unless the node has the images for this platform"),
@@ -205,7 +205,7 @@ public final class ImageTransfers {
                 () -> new Flags()
                         .text("input", 'i', "File to read, instead of standard input")
                         .text("platform", "Platform of the images: must run on this node")
-                        .quiet("Show no progress"),
+                        .quiet("Do not show progress"),
                 invocation -> {
                     String file = invocation.text("input");
                     if (file.isEmpty() && invocation.console().terminal().in()) {
@@ -243,7 +243,7 @@ public final class ImageTransfers {
                 "[OPTIONS] FILE|- [NAME[:TAG]]",
                 "Create an image from the files in a tar archive",
                 () -> new Flags()
-                        .list("change", 'c', "list", "Instruction of a Dockerfile, such as CMD", _ -> {})
+                        .list("change", 'c', "list", "Dockerfile instruction to apply, such as CMD", _ -> {})
                         .text("message", 'm', "Comment in the image's history")
                         .text("platform", "Platform of the image: must run on this node"),
                 ImageTransfers::importFiles);

@@ -39,7 +39,7 @@ public final class Json {
             }
             Object value = value(parser);
             if (parser.nextToken() != null) {
-                throw new IllegalArgumentException("not JSON: something comes after its end");
+                throw new IllegalArgumentException("not JSON: unexpected text after the end");
             }
             return value;
         } catch (IOException failure) {

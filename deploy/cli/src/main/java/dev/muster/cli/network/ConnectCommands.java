@@ -31,18 +31,21 @@ final class ConnectCommands {
                 OPERANDS,
                 "Detach a stand-alone container from a network",
                 () -> new Flags()
-                        .bool("force", 'f', "For Docker's scripts: a container that does not run is detached anyway"),
+                        .bool(
+                                "force",
+                                'f',
+                                "Accepted for compatibility with Docker; a stopped container is detached anyway"),
                 invocation -> send(invocation, "disconnect", "Force", invocation.is("force")));
     }
 
     private static Flags flags() {
         return new Flags()
-                .list("alias", "Additional names of the container in this network")
-                .list("driver-opt", "Options of the driver, which are only stored")
+                .list("alias", "Aliases of the container in this network")
+                .list("driver-opt", "Driver options; they are stored, but have no effect")
                 .integer("gw-priority", "0", "The network with the highest priority provides the default gateway")
                 .text("ip", "IPv4 address")
                 .text("ip6", "IPv6 address")
-                .list("link", "Other names for containers: NAME:ALIAS")
+                .list("link", "Links to other containers: NAME:ALIAS")
                 .list("link-local-ip", "Link-local addresses");
     }
 

@@ -49,7 +49,7 @@ public final class NetworkCommands {
                 Command.of(
                         "inspect",
                         "[OPTIONS] NETWORK [NETWORK...]",
-                        "Show networks in full",
+                        "Show network details",
                         NetworkCommands::inspectFlags,
                         NetworkCommands::inspect),
                 Command.of("ls", "[OPTIONS]", "List networks", NetworkCommands::listFlags, NetworkCommands::list)
@@ -66,14 +66,14 @@ public final class NetworkCommands {
 
     private static Flags createFlags() {
         return new Flags()
-                .bool("attachable", "Containers outside of services may be attached")
-                .list("aux-address", "map", "Addresses that are taken: NAME=IP", _ -> {})
-                .text("config-from", "Take the subnets and the options from this configuration")
+                .bool("attachable", "Allow stand-alone containers to attach")
+                .list("aux-address", "map", "Reserved addresses: NAME=IP", _ -> {})
+                .text("config-from", "Copy the subnets and options from this configuration network")
                 .bool("config-only", "Create a configuration for --config-from, on this host")
                 .text("driver", 'd', "overlay (the default on a manager), bridge (elsewhere) or macvlan")
                 .list("gateway", "strings", "Gateway of a subnet", _ -> {})
-                .bool("ingress", "Create the network for published ports")
-                .bool("internal", "Containers reach nothing outside of the network")
+                .bool("ingress", "Create the ingress network, for published ports")
+                .bool("internal", "Block access from the network to the outside")
                 .list("ip-range", "strings", "Part of a subnet from which containers get their addresses", _ -> {})
                 .text("ipam-driver", "string", "default", "IPAM driver, which assigns addresses")
                 .list("ipam-opt", "map", "Options of the IPAM driver", _ -> {})
@@ -117,8 +117,8 @@ public final class NetworkCommands {
         return new Flags()
                 .filter()
                 .format()
-                .bool("no-trunc", "Show ids in full")
-                .quiet("Show ids only");
+                .bool("no-trunc", "Do not truncate IDs")
+                .quiet("Show only IDs");
     }
 
     private static int list(Invocation invocation) {

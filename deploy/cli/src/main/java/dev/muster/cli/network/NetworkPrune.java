@@ -20,7 +20,7 @@ public final class NetworkPrune {
     }
 
     private static int run(Invocation invocation) {
-        Prune.confirm(invocation, "network", " all networks that no service and no running container uses.");
+        Prune.confirm(invocation, "network", " all networks that are not used by a service or a running container.");
         prune(invocation, invocation.list("filter"));
         return 0;
     }

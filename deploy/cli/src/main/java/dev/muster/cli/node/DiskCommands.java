@@ -74,7 +74,7 @@ final class DiskCommands {
         var request = PlanPruneRequest.newBuilder().setNode(node).setRollbacks(invocation.is("rollbacks"));
         request.addAllKinds(NodeItems.kinds(invocation::is));
         if (request.getKindsCount() == 0) {
-            throw invocation.failure("say what to remove: --containers, --images, --volumes or --named-volumes");
+            throw invocation.failure("specify what to remove: --containers, --images, --volumes or --named-volumes");
         }
         var plan = invocation.call(ControlCalls.planPrune(), request.build());
         if (plan.getItemsCount() == 0) {

@@ -45,8 +45,9 @@ final class DrainedVolumes {
             if (left.getOperationsCount() + left.getRefusalsCount() > 0) {
                 invocation
                         .console()
-                        .warn("Tasks wait for their volumes on " + name
-                                + ". To move these: muster node update --availability drain --move-volumes " + name);
+                        .warn("Tasks are waiting for their volumes on " + name
+                                + ". To move the volumes, run: muster node update --availability drain --move-volumes "
+                                + name);
             }
         } catch (DaemonFailure _) {
             // A manager of an earlier version does not know the call.
@@ -64,10 +65,10 @@ final class DrainedVolumes {
             if (!volumes.isEmpty()) {
                 invocation
                         .console()
-                        .warn(
-                                ShownText.line(
-                                        name + " has data in the volumes " + String.join(", ", volumes)
-                                                + ". Without that node, their tasks wait if muster volume status lists them. Other tasks start on a node that has volumes of these names, or with empty ones"));
+                        .warn(ShownText.line(name + " has data in the volumes " + String.join(", ", volumes)
+                                + ". Without that node, their tasks wait if `muster volume status`"
+                                + " lists the volumes. Other tasks start on a node that has volumes"
+                                + " with the same names, or with empty volumes"));
             }
         } catch (DaemonFailure _) {
             // The removal fails in the same way, and says so.

@@ -62,7 +62,7 @@ public final class NodeCommands {
                 Command.of(
                         "inspect",
                         "[OPTIONS] self|NODE [NODE...]",
-                        "Show nodes in full",
+                        "Show node details",
                         Inspection::prettyFlags,
                         NodeCommands::inspect),
                 Command.of("ls", "[OPTIONS]", "List nodes", NodeCommands::listFlags, NodeCommands::list)
@@ -72,13 +72,13 @@ public final class NodeCommands {
                 Command.of(
                         "prune",
                         "[OPTIONS] NODE",
-                        "Remove what is unused from a node's disk",
+                        "Remove unused data from a node's disk",
                         DiskCommands::pruneFlags,
                         DiskCommands::prune),
                 Command.of(
                         "ps",
                         "[OPTIONS] [NODE...]",
-                        "List the tasks on nodes, on this one by default",
+                        "List the tasks on nodes (default: this node)",
                         TaskTable::flags,
                         NodeCommands::tasks),
                 Command.of(
@@ -93,7 +93,7 @@ public final class NodeCommands {
     }
 
     private static Flags listFlags() {
-        return new Flags().filter().format().quiet("Show ids only");
+        return new Flags().filter().format().quiet("Show only IDs");
     }
 
     private static int list(Invocation invocation) {

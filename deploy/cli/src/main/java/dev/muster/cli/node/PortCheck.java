@@ -95,7 +95,7 @@ public final class PortCheck {
                     return new Findings(List.of(failure.daemonMessage()), List.of());
                 }
                 case "not_found" ->
-                    chosen.forEach(node -> findings.notTested(node, "the manager or the host runs an earlier version"));
+                    chosen.forEach(node -> findings.notTested(node, "the manager or the host runs an older version"));
                 case "unimplemented" -> chosen.forEach(node -> findings.notTested(node, failure.daemonMessage()));
                 default -> throw failure;
             }
@@ -120,7 +120,7 @@ public final class PortCheck {
             }
         } catch (IOException failure) {
             throw new UnreachableFailure(
-                    "The test of the ports on " + host.address() + " broke off: " + failure.getMessage());
+                    "The port test on " + host.address() + " was aborted: " + failure.getMessage());
         }
     }
 
@@ -132,11 +132,11 @@ public final class PortCheck {
         try {
             return answer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .filter(response -> response.getStepCase() == step)
-                    .orElseThrow(() -> new IOException("the daemon has ended it"));
+                    .orElseThrow(() -> new IOException("the daemon ended it"));
         } catch (ExecutionException _) {
             throw new IOException(answer.exceptionNow().getMessage(), answer.exceptionNow());
         } catch (TimeoutException failure) {
-            throw new IOException("no answer for " + DurationText.exact(TIMEOUT), failure);
+            throw new IOException("no response for " + DurationText.exact(TIMEOUT), failure);
         } catch (InterruptedException failure) {
             Thread.currentThread().interrupt();
             throw new IOException("it was interrupted", failure);

@@ -94,7 +94,7 @@ final class PortFindings {
                         !opensLater,
                         incoming,
                         " (dropped by " + reporter + "'s firewall"
-                                + (opensLater ? ", to which --open-firewall adds a rule later)" : ")"));
+                                + (opensLater ? ", where --open-firewall will add a rule)" : ")"));
             case NOT_SENT ->
                 new Wording(
                         true,

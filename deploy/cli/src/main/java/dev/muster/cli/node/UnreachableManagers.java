@@ -36,8 +36,9 @@ public final class UnreachableManagers {
     public static void warn(Invocation invocation, List<Node> unreachable) {
         for (Node node : unreachable) {
             String warning = "WARNING: manager " + node.getDescription().getHostname() + " (" + node.getId()
-                    + ") does not answer, and still counts for the majority. If it is gone for good, remove it:\n"
-                    + "    muster node demote " + node.getId() + " && muster node rm " + node.getId();
+                    + ") does not respond, but still counts toward the majority. If it is permanently lost, remove"
+                    + " it:\n    muster node demote "
+                    + node.getId() + " && muster node rm " + node.getId();
             invocation.console().warn(warning);
         }
     }

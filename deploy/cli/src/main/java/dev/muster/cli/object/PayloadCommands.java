@@ -67,7 +67,7 @@ public final class PayloadCommands {
                 Command.of(
                         "inspect",
                         "[OPTIONS] " + several,
-                        secret ? "Show secrets, but not their content" : "Show configs in full",
+                        secret ? "Show secret details, without the content" : "Show config details",
                         Inspection::prettyFlags,
                         this::inspect),
                 Command.of("ls", "[OPTIONS]", "List " + word + "s", PayloadCommands::listFlags, this::list)
@@ -87,8 +87,7 @@ public final class PayloadCommands {
         if (secret) {
             flags.text("driver", 'd', "Driver that provides the secret's content");
         }
-        return flags.list("label", 'l', "Labels")
-                .text("template-driver", "Driver that fills templates in the content: golang");
+        return flags.list("label", 'l', "Labels").text("template-driver", "Template driver for the content: golang");
     }
 
     private int create(Invocation invocation) {
@@ -108,7 +107,7 @@ public final class PayloadCommands {
                 .bool("all", 'a', "Show earlier versions too")
                 .filter()
                 .format()
-                .quiet("Show ids only");
+                .quiet("Show only IDs");
     }
 
     private int list(Invocation invocation) {
@@ -174,7 +173,7 @@ public final class PayloadCommands {
                 .bool("detach", 'd', "Return immediately: do not wait until the services have the new content")
                 .list("label-add", "Add or update labels: KEY=VALUE")
                 .list("label-rm", "Remove labels")
-                .quiet("Show no progress");
+                .quiet("Do not show progress");
     }
 
     /** Changes the labels or the content. Services that use the object get the new content. */
@@ -206,7 +205,7 @@ public final class PayloadCommands {
             return Payload.read(invocation.operands().get(1), invocation.console());
         }
         if (!invocation.arguments().hasAny("label-add", "label-rm")) {
-            throw invocation.failure("nothing to change: name a file, or - for standard input");
+            throw invocation.failure("nothing to change: specify a file, or - for standard input");
         }
         return ByteString.EMPTY;
     }

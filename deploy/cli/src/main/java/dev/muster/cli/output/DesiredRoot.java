@@ -30,8 +30,7 @@ public record DesiredRoot(ByteString trusted, ByteString pem, String publicKey) 
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem));
             return Base64.getEncoder().encodeToString(certificate.getPublicKey().getEncoded());
         } catch (GeneralSecurityException failure) {
-            throw new CommandFailure(
-                    "the managers show a root certificate that cannot be read: " + failure.getMessage());
+            throw new CommandFailure("the managers' root certificate cannot be read: " + failure.getMessage());
         }
     }
 

@@ -24,7 +24,7 @@ public final class Inspection {
     public record Found(String kind, String json) {}
 
     public static Flags prettyFlags() {
-        return new Flags().formatWithShorthand().bool("pretty", "Print in a readable form");
+        return new Flags().formatWithShorthand().bool("pretty", "Print in a human-readable format");
     }
 
     /** {@code --pretty}: prints the text that {@code render} gives for each operand. */

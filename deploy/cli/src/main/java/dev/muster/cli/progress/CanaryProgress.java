@@ -40,7 +40,7 @@ final class CanaryProgress {
         return new View(
                 lines,
                 false,
-                Optional.of(new View.End.Held(name + " is not updated yet: its canaries wait for promotion.\n"
+                Optional.of(new View.End.Held(name + " is not updated yet: its canaries are waiting for promotion.\n"
                         + ReleaseText.traffic(service).stream()
                                 .map(line -> line + "\n")
                                 .collect(Collectors.joining()) + ReleaseText.choices(name))));

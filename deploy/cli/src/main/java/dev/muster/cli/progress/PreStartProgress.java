@@ -26,7 +26,9 @@ final class PreStartProgress {
             case FAILED ->
                 update == UpdateStatus.State.UPDATING
                         ? waiting(now)
-                        : failed(status, "No new task starts. To try again: muster service update --force " + name);
+                        : failed(
+                                status,
+                                "No new tasks will start. To retry, run: muster service update --force " + name);
             case ROLLED_BACK ->
                 changed && service.hasUpdateStatus() ? failed(status, "The update was rolled back.") : Optional.empty();
             case DONE, UNRECOGNIZED -> Optional.empty();
@@ -44,7 +46,7 @@ final class PreStartProgress {
                 .map(err -> ": " + err.replace('\n', ' '))
                 .orElse("");
         var text = Hooks.describe(Hooks.of(service.getSpec()), Hooks.PRE_START, status.getStep())
-                + (status.getTaskId().isEmpty() ? " has not begun" : " in task " + status.getTaskId() + error);
+                + (status.getTaskId().isEmpty() ? " has not started" : " in task " + status.getTaskId() + error);
         return Optional.of(new View(List.of(new View.Line("overall progress", text)), false, Optional.empty()));
     }
 

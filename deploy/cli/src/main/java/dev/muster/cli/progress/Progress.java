@@ -88,7 +88,7 @@ public final class Progress {
         var status = now.service().getRebalance();
         View.End end = status.getErr().isEmpty()
                 ? new View.End.Done("the tasks are spread evenly over the nodes that can take them")
-                : new View.End.Failed("the rebalancing has ended early: " + status.getErr(), Optional.empty());
+                : new View.End.Failed("the rebalancing stopped early: " + status.getErr(), Optional.empty());
         var line = new View.Line("tasks", status.getMoved() + " moved, " + status.getMovesCount() + " moving");
         return new View(List.of(line), status.hasEndedAt(), Optional.of(end).filter(_ -> status.hasEndedAt()));
     }
@@ -105,7 +105,8 @@ public final class Progress {
                 .allMatch(task ->
                         !task.getNodeId().isEmpty() && !now.activeNodes().contains(task.getNodeId()))) {
             end = Optional.of(new View.End.Failed(
-                    "the service is stopped, but tasks on nodes that are down may still run. They end when their nodes return",
+                    "the service is stopped, but tasks on nodes that are down may still run. They will stop when their"
+                            + " nodes return",
                     Optional.empty()));
         }
         String text = left.isEmpty() ? "stopped" : "stopping, tasks left: " + left.size();
@@ -125,13 +126,14 @@ public final class Progress {
             Snapshot other = snapshot(name, true);
             if (other.service().hasStopped()) {
                 return Optional.of(new View.End.Failed(
-                        "the service waits for " + name + ", which is stopped: muster service start " + name,
+                        "the service is waiting for " + name
+                                + ", which is stopped. To start it, run: muster service start " + name,
                         Optional.empty()));
             }
             View view = convergence.observe(other, invocation.console().nanos().getAsLong());
             if (view.end().orElse(null) instanceof View.End.Failed failed) {
-                return Optional.of(
-                        new View.End.Failed("the service waits for " + name + ": " + failed.message(), failed.task()));
+                return Optional.of(new View.End.Failed(
+                        "the service is waiting for " + name + ": " + failed.message(), failed.task()));
             }
         }
         return Optional.empty();

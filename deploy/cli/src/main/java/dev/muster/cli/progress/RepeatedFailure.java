@@ -102,12 +102,12 @@ final class RepeatedFailure {
                     .count();
             long counted = Math.max(seen, restarts);
             if (tried && counted >= FAILURES) {
-                return end(now.service(), last, " " + counted + " times, and is tried again");
+                return end(now.service(), last, " " + counted + " times, and will be retried");
             }
             if (!tried
                     && !ended.isEmpty()
                     && nanos - since >= stallLimit(now.service()).toNanos()) {
-                return end(now.service(), last, ", and is not tried again");
+                return end(now.service(), last, ", and will not be retried");
             }
         }
         return job ? Optional.empty() : through(now.service(), places.values(), nanos);
@@ -141,7 +141,7 @@ final class RepeatedFailure {
         long since = throughSinceNanos.orElse(nanos);
         throughSinceNanos = Optional.of(since);
         return nanos - since >= STABLE.toNanos()
-                ? Optional.of(new View.End.Done("tasks have ended without an error, and are not started again"))
+                ? Optional.of(new View.End.Done("tasks exited without an error, and will not be restarted"))
                 : Optional.empty();
     }
 
@@ -204,7 +204,7 @@ final class RepeatedFailure {
         String name = service.getSpec().getAnnotations().getName();
         boolean well = last.getStatus().getState() == TaskState.TASK_COMPLETE;
         String reason = well
-                ? "its command ends instead of continuing to run"
+                ? "its command exits instead of continuing to run"
                 : last.getStatus().getErr();
         return Optional.of(new View.End.Failed(
                 "task " + name + "." + TaskTable.place(last) + (well ? " has ended" : " has failed") + what

@@ -23,7 +23,7 @@ final class RunProgress {
                 .filter(run -> run.getIteration() == iteration)
                 .findFirst()
                 .map(RunProgress::end)
-                .orElse(new View.End.Failed("the job no longer has a result of run " + iteration, Optional.empty()));
+                .orElse(new View.End.Failed("the job no longer has a result for run " + iteration, Optional.empty()));
         return new View(List.of(), true, Optional.of(end));
     }
 

@@ -150,8 +150,8 @@ final class ServiceProgress {
             return "To start it: muster service start " + name;
         }
         return rolledBack
-                ? "To try the new version of " + name + " again, repeat the deploy."
-                : "To run it again as it is: muster service update --force " + name;
+                ? "To retry the new version of " + name + ", deploy again."
+                : "To run it again unchanged: muster service update --force " + name;
     }
 
     /** Called when another service has come up: many services fail until a service that they need is running. */
@@ -203,7 +203,7 @@ final class ServiceProgress {
             }
             ServiceProgress blocker = blockers.get(progress);
             if (blocker != null && blocker.held()) {
-                held.add(progress.name + " waits for the update of " + blocker.name + ".");
+                held.add(progress.name + " is waiting for the update of " + blocker.name + ".");
                 blockers.remove(progress);
             }
         }
@@ -233,7 +233,7 @@ final class ServiceProgress {
                 .collect(Collectors.joining(
                         "",
                         "These services have not converged within " + DurationText.compact(waited)
-                                + ". The deploy goes on in the cluster.",
+                                + ". The deploy continues in the cluster.",
                         ""));
     }
 }

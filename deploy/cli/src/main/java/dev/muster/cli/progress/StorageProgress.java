@@ -57,7 +57,7 @@ public final class StorageProgress {
             }
         }
         if (lines.size() < ids.size()) {
-            errors.add("the result of an operation is no longer listed: see muster volume status");
+            errors.add("the result of an operation is no longer listed: see `muster volume status`");
         }
         View.End end = errors.isEmpty()
                 ? new View.End.Done("")

@@ -28,7 +28,7 @@ public final class RouteCommands {
                 Command.of(
                                 "ls",
                                 "[OPTIONS] [SERVICE...]",
-                                "List routes, and why they do not work",
+                                "List routes and their status",
                                 () -> new Flags().format().quiet("Show hosts and paths only"),
                                 RouteCommands::list)
                         .alias("list"),
@@ -105,7 +105,8 @@ public final class RouteCommands {
     private static int root(Invocation invocation) {
         String root = fetch(invocation, List.of()).getInternalRootPem();
         if (root.isEmpty()) {
-            throw new CommandFailure("there is no private root yet: the first route with tls=internal creates it");
+            throw new CommandFailure(
+                    "there is no internal root certificate yet: it is created for the first route with tls=internal");
         }
         invocation.print(root.strip());
         return 0;

@@ -24,8 +24,7 @@ final class NetworkUpdate {
         for (String name : flags.list("network-rm")) {
             String id = networkId.apply(name);
             if (!networks.removeIf(network -> network.getTarget().equals(id))) {
-                warnings.accept(
-                        "warning: --network-rm " + name + " removes nothing: the service is not on that network");
+                warnings.accept("warning: --network-rm " + name + " has no effect: the service is not on that network");
             }
         }
         for (String text : flags.list("network-add")) {

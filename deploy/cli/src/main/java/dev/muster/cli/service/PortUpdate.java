@@ -64,7 +64,7 @@ final class PortUpdate {
             Function<PortConfig, Key> key = port -> Key.of(port, withPublished, withMode);
             Set<Key> removed = asked.stream().map(key).collect(Collectors.toSet());
             if (!ports.removeIf(port -> removed.contains(key.apply(port)))) {
-                warnings.accept("warning: --publish-rm " + text + " removes nothing" + hint(ports, asked));
+                warnings.accept("warning: --publish-rm " + text + " has no effect" + hint(ports, asked));
             }
         }
         return ports;
@@ -81,6 +81,6 @@ final class PortUpdate {
                 .findFirst()
                 .map(port -> ": port " + port.getPublishedPort() + " is published for the container's port "
                         + port.getTargetPort() + ", so use --publish-rm " + port.getTargetPort())
-                .orElse(": the service publishes no such port");
+                .orElse(": the service does not publish this port");
     }
 }

@@ -91,7 +91,7 @@ final class Removals {
     }
 
     private static String warning(String flag, String value, Collection<String> there) {
-        return "warning: --" + flag + " " + value + " removes nothing: the service has "
+        return "warning: --" + flag + " " + value + " has no effect: the service has "
                 + (there.isEmpty()
                         ? "none"
                         : String.join(", ", there.stream().limit(MAX_NAMED).toList())

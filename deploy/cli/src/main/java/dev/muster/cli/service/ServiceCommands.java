@@ -31,13 +31,13 @@ public final class ServiceCommands {
                 Command.of(
                         "inspect",
                         "[OPTIONS] SERVICE [SERVICE...]",
-                        "Show services in full",
+                        "Show service details",
                         Inspection::prettyFlags,
                         ServiceInspect::run),
                 Command.of(
                         "logs",
                         "[OPTIONS] SERVICE|TASK",
-                        "Show the output of a service's or a task's containers",
+                        "Show the logs of a service or task",
                         ServiceLogs::flags,
                         ServiceLogs::run),
                 Command.of("ls", "[OPTIONS]", "List services", ServiceList::flags, ServiceList::run)
@@ -57,7 +57,7 @@ public final class ServiceCommands {
                 Command.of(
                         "rollback",
                         "[OPTIONS] SERVICE",
-                        "Go back to a service's previous specification, or to an earlier revision",
+                        "Roll back a service to its previous spec, or an earlier revision",
                         ServiceUpdateCommand::rollbackFlags,
                         ServiceUpdateCommand::rollback),
                 Command.of(
@@ -107,7 +107,7 @@ public final class ServiceCommands {
         return Command.of(
                 "replace",
                 "TASK",
-                "Ask for a new task in place of one, such as web.2; does not wait until it runs",
+                "Replace one task, such as web.2, without waiting for the new one",
                 Flags::none,
                 invocation -> {
                     var request = ReplaceTaskRequest.newBuilder()
@@ -125,7 +125,7 @@ public final class ServiceCommands {
         return Command.of(
                 "pause",
                 "SERVICE",
-                "Pause the update of a service; service update resumes it",
+                "Pause a service's update; `service update` resumes it",
                 Flags::none,
                 ServiceUpdateCommand::pause);
     }

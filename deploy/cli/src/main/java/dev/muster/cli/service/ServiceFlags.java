@@ -33,12 +33,8 @@ final class ServiceFlags {
                 .list("env-file", "Files with one environment variable per line")
                 .list("group", "Supplementary groups of the container's user")
                 .list("sysctl", "Kernel parameters: KEY=VALUE")
-                .list(
-                        "ulimit",
-                        "ulimit",
-                        "Limits of processes: NAME=SOFT[:HARD], such as nofile=1024:4096",
-                        Pairs::ulimit)
-                .list("host", "list", "Entries of /etc/hosts: NAME:IP", Pairs::host)
+                .list("ulimit", "ulimit", "Ulimits: NAME=SOFT[:HARD], such as nofile=1024:4096", Pairs::ulimit)
+                .list("host", "list", "Entries in /etc/hosts: NAME:IP", Pairs::host)
                 .list("dns", "list", "DNS servers", Pairs::dns)
                 .list("dns-option", "DNS options")
                 .list("dns-search", "DNS search domains")
@@ -86,7 +82,7 @@ final class ServiceFlags {
                 .text("image", "Image of the containers")
                 .list("env-file", "Files with environment variables to add, one per line")
                 .bool("force", "Replace the tasks even if nothing else changes")
-                .bool("rollback", "Go back to the previous specification");
+                .bool("rollback", "Roll back to the previous spec");
         flags.section("Add and remove");
         addAndRemove(flags, "label", "list", "service labels", _ -> {});
         addAndRemove(flags, "container-label", "list", "container labels", _ -> {});
@@ -94,8 +90,8 @@ final class ServiceFlags {
         addAndRemove(flags, "env", "list", "environment variables", _ -> {});
         addAndRemove(flags, "group", "list", "supplementary groups", _ -> {});
         addAndRemove(flags, "sysctl", "list", "kernel parameters", _ -> {});
-        addAndRemove(flags, "ulimit", "ulimit", "limits of processes", Pairs::ulimit);
-        addAndRemove(flags, "host", "list", "entries of /etc/hosts", Pairs::host);
+        addAndRemove(flags, "ulimit", "ulimit", "resource limits (ulimits)", Pairs::ulimit);
+        addAndRemove(flags, "host", "list", "entries in /etc/hosts", Pairs::host);
         addAndRemove(flags, "dns", "list", "DNS servers", Pairs::dns);
         addAndRemove(flags, "dns-option", "list", "DNS options", _ -> {});
         addAndRemove(flags, "dns-search", "list", "DNS search domains", _ -> {});
@@ -131,27 +127,27 @@ final class ServiceFlags {
     private static Flags common(Flags flags, boolean create) {
         flags.section("Service")
                 .bool("detach", 'd', "Return immediately: do not wait until the tasks run")
-                .quiet("Show no progress")
+                .quiet("Do not show progress")
                 .count("replicas", "", "Number of tasks")
                 .count("max-concurrent", "", "Number of tasks of a job that run at the same time")
-                .count("replicas-max-per-node", "0", "Maximum number of tasks on one node (0: any number)")
+                .count("replicas-max-per-node", "0", "Maximum number of tasks on one node (0: no limit)")
                 .section("Container")
                 .text("workdir", 'w', "Working directory in the container")
                 .text("user", 'u', "User or UID[:GROUP]")
                 .text("hostname", "Host name of the containers")
                 .checked("entrypoint", "command", "", "Replaces the image's entrypoint", ShellWords::split)
-                .bool("init", "Run an init process in each container: it forwards signals and removes ended processes")
+                .bool("init", "Run an init process in each container: it forwards signals and reaps zombie processes")
                 .bool("tty", 't', "Allocate a terminal")
-                .bool("read-only", "Mount the container's root file system read only")
+                .bool("read-only", "Mount the container's root file system read-only")
                 .text("isolation", "Isolation of the containers")
                 .text("stop-signal", "Signal that stops a container")
-                .duration("stop-grace-period", "", "Time between the stop signal and the kill" + unless(create, "10s"))
+                .duration(
+                        "stop-grace-period",
+                        "",
+                        "Time to wait after the stop signal before killing a container" + unless(create, "10s"))
                 .list("cap-add", "Add capabilities")
                 .list("cap-drop", "Drop capabilities")
-                .integer(
-                        "oom-score-adj",
-                        "0",
-                        "How readily the host kills the container when memory is short (-1000 to 1000)")
+                .integer("oom-score-adj", "0", "Adjust the container's OOM score (-1000 to 1000)")
                 .checked(
                         "credential-spec",
                         "credential-spec",
@@ -170,16 +166,16 @@ final class ServiceFlags {
 
     private static void health(Flags flags, boolean create) {
         flags.section("Health check")
-                .text("health-cmd", "Command that checks the health: exit code 0 is healthy")
+                .text("health-cmd", "Health check command: exit code 0 means healthy")
                 .duration("health-interval", "", "Time between two checks" + unless(create, "30s"))
                 .duration("health-timeout", "", "Maximum time for one check" + unless(create, "30s"))
-                .duration("health-start-period", "", "Time after the start in which failures do not count")
+                .duration("health-start-period", "", "Start period, in which failed checks do not count")
                 .duration("health-start-interval", "", "Time between two checks in the start period")
                 .integer(
                         "health-retries",
                         "0",
-                        "Failures in a row that make a container unhealthy" + unless(create, "3"))
-                .bool("no-healthcheck", "Switch off the image's health check");
+                        "Consecutive failures that make a container unhealthy" + unless(create, "3"))
+                .bool("no-healthcheck", "Disable the image's health check");
     }
 
     private static void resources(Flags flags, boolean create) {
@@ -188,10 +184,10 @@ final class ServiceFlags {
                 .decimal("reserve-cpu", "CPUs that a node must have free, such as 0.5")
                 .bytes("limit-memory", "Maximum memory, such as 512M")
                 .bytes("reserve-memory", "Memory that a node must have free, such as 512M")
-                .integer("limit-pids", "0", "Maximum number of processes (0: any number)")
+                .integer("limit-pids", "0", "Maximum number of processes (0: no limit)")
                 .bytes("memory-swap", "Maximum memory and swap together")
                 .notYet()
-                .integer("memory-swappiness", "-1", "How readily memory is swapped (0 to 100)")
+                .integer("memory-swappiness", "-1", "Memory swappiness (0 to 100)")
                 .notYet()
                 .section("Output")
                 .text("log-driver", "Log driver: json-file, local, syslog, fluentd, gelf, journald or none")
@@ -199,17 +195,17 @@ final class ServiceFlags {
                 .section("Restart")
                 .text("restart-condition", "When to restart a task: none, on-failure or any" + unless(create, "any"))
                 .duration("restart-delay", "", "Time before a restart" + unless(create, "5s"))
-                .count("restart-max-attempts", "", "Maximum number of restarts" + unless(create, "any number"))
-                .duration("restart-window", "", "Time in which restarts are counted for the maximum");
+                .count("restart-max-attempts", "", "Maximum number of restarts" + unless(create, "no limit"))
+                .duration("restart-window", "", "Time window in which restarts count toward the maximum");
     }
 
     private static void updates(Flags flags, String kind, String actions, boolean create) {
         flags.section(kind.equals("update") ? "Rolling update" : "Rollback")
                 .count(kind + "-parallelism", create ? "1" : "0", "Tasks replaced at the same time (0: all)")
-                .duration(kind + "-delay", "0s", "Time between two tasks")
-                .duration(kind + "-monitor", "0s", "Time after a task's start in which a failure counts; 0s means 5s")
+                .duration(kind + "-delay", "0s", "Delay between tasks")
+                .duration(kind + "-monitor", "0s", "Time to monitor each new task for failure; 0s means 5s")
                 .text(kind + "-failure-action", "What to do after a failure: " + actions + unless(create, "pause"))
-                .ratio(kind + "-max-failure-ratio", "Share of tasks that may fail, from 0 to 1")
+                .ratio(kind + "-max-failure-ratio", "Fraction of tasks that may fail, from 0 to 1")
                 .text(kind + "-order", "start-first or stop-first" + unless(create, "stop-first"));
     }
 }

@@ -29,7 +29,7 @@ final class ServiceHistory {
         return Command.of(
                 "history",
                 "[OPTIONS] SERVICE",
-                "Show the revisions of a service, and what each of them changed",
+                "Show a service's revisions and their changes",
                 ServiceHistory::flags,
                 ServiceHistory::run);
     }
@@ -38,7 +38,7 @@ final class ServiceHistory {
         return new Flags()
                 .format()
                 .bool("runs", "Show only the runs of a scheduled job")
-                .bool("show-values", "Show values that may be passwords, too");
+                .bool("show-values", "Also show values that may be passwords");
     }
 
     private static int run(Invocation invocation) {

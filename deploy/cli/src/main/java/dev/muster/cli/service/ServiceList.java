@@ -29,7 +29,7 @@ public final class ServiceList {
     private ServiceList() {}
 
     public static Flags flags() {
-        return new Flags().filter().format().quiet("Show ids only");
+        return new Flags().filter().format().quiet("Show only IDs");
     }
 
     static int run(Invocation invocation) {

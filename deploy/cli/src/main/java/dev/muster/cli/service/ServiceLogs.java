@@ -48,14 +48,14 @@ final class ServiceLogs {
                 .bool("details", "Show the attributes of each line")
                 .bool("follow", 'f', "Keep printing new lines")
                 .text("grep", 'g', "pattern", "", "Show only lines that match a regular expression")
-                .bool("no-resolve", "Show ids, not names")
-                .bool("no-task-ids", "Show no task ids")
-                .bool("no-trunc", "Show ids in full")
+                .bool("no-resolve", "Show IDs instead of names")
+                .bool("no-task-ids", "Do not show task IDs")
+                .bool("no-trunc", "Do not truncate IDs")
                 .bool("raw", "Print the output unchanged, without the names of the tasks")
-                .text("since", "From this time on: a timestamp, or a duration such as 42m")
-                .text("tail", 'n', "string", "all", "Number of last lines of each task")
-                .bool("timestamps", 't', "Show the time of each line")
-                .text("until", "Before this time: a timestamp, or a duration such as 42m");
+                .text("since", "Show logs since a timestamp, or a duration such as 42m")
+                .text("tail", 'n', "string", "all", "Number of lines to show from the end of each task's log")
+                .bool("timestamps", 't', "Show timestamps")
+                .text("until", "Show logs before a timestamp, or a duration such as 42m");
     }
 
     static int run(Invocation invocation) {
@@ -89,7 +89,7 @@ final class ServiceLogs {
         invocation.arguments().find("since").ifPresent(since -> options.setSince(time("since", since)));
         invocation.arguments().find("until").ifPresent(until -> options.setUntil(time("until", until)));
         if (options.getFollow() && options.hasUntil()) {
-            throw new CommandFailure("--follow and --until exclude each other");
+            throw new CommandFailure("--follow and --until cannot be combined");
         }
         String pattern = invocation.text("grep");
         long around = Long.parseLong(invocation.text("context"));
@@ -113,7 +113,7 @@ final class ServiceLogs {
         searched |= response.getSearched();
         if (!searched && response.getMessagesCount() > 0) {
             throw new CommandFailure(
-                    "the daemon runs an earlier version of Muster, which does not know --grep and --until");
+                    "the daemon runs an older version of Muster, which does not support --grep and --until");
         }
         PrintStream last = invocation.console().out();
         for (LogMessage message : response.getMessagesList()) {

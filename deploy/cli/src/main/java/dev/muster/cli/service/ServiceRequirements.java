@@ -17,8 +17,8 @@ import java.util.List;
 final class ServiceRequirements {
 
     private static final String DEPENDENCY =
-            "NAME, NAME:healthy or NAME:completed; with \",restart\", new tasks when that one"
-                    + " gets new ones; with \",optional\", only if it exists; with \",unless-failed\", only while it has not failed";
+            "NAME, NAME:healthy or NAME:completed. Add \",restart\" to restart with that service, \",optional\" to"
+                    + " ignore it if it does not exist, or \",unless-failed\" to stop waiting if it fails";
     private static final String DEVICE = "PATH[:PATH_IN_CONTAINER][:rwm]";
 
     private ServiceRequirements() {}

@@ -86,7 +86,7 @@ final class ServiceScale {
 
     private static Service scale(Invocation invocation, String name, String value) {
         if (!value.matches("[0-9]{1,18}")) {
-            throw new CommandFailure("invalid replicas value " + value + ": expected a whole number from 0 on");
+            throw new CommandFailure("invalid replicas value " + value + ": expected a whole number of 0 or more");
         }
         Service service = ServiceCommands.named(invocation, name);
         refuseIfAutoscaled(service.getSpec(), Long.parseLong(value));

@@ -24,8 +24,8 @@ final class ServiceStop {
         return Command.of(
                 "stop",
                 "[OPTIONS] SERVICE [SERVICE...]",
-                "Stop all tasks of services, and keep their number of replicas",
-                () -> new Flags().bool("detach", 'd', "Return immediately: do not wait until the tasks have ended"),
+                "Stop all tasks of services, but keep the replica count",
+                () -> new Flags().bool("detach", 'd', "Return immediately: do not wait until the tasks have stopped"),
                 invocation -> each(
                         invocation,
                         id -> invocation.call(

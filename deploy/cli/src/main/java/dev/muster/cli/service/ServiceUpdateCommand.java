@@ -70,7 +70,7 @@ final class ServiceUpdateCommand {
         return Command.of(
                 "promote",
                 "[OPTIONS] SERVICE",
-                "Accept the canaries of a service, and continue its update",
+                "Promote a service's canaries, and continue its update",
                 ServiceUpdateCommand::waitFlags,
                 ServiceUpdateCommand::promote);
     }
@@ -89,12 +89,15 @@ final class ServiceUpdateCommand {
     private static Flags waitFlags() {
         return new Flags()
                 .bool("detach", 'd', "Return immediately: do not wait until the tasks run")
-                .quiet("Show no progress");
+                .quiet("Do not show progress");
     }
 
     static Flags rollbackFlags() {
         return waitFlags()
-                .count("to", "0", "Go back to this revision (see service history); replicas stay as they are");
+                .count(
+                        "to",
+                        "0",
+                        "Roll back to this revision (see `service history`); the replica count does not change");
     }
 
     static int rollback(Invocation invocation) {

@@ -120,7 +120,7 @@ final class SpecFromFlags {
     static Optional<Driver> logDriver(Arguments flags) {
         if (flags.text("log-driver").isEmpty()) {
             if (flags.has("log-opt")) {
-                throw new CommandFailure("--log-opt needs --log-driver: options belong to a driver");
+                throw new CommandFailure("--log-opt needs --log-driver");
             }
             return Optional.empty();
         }

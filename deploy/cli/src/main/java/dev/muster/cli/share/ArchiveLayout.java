@@ -50,8 +50,9 @@ final class ArchiveLayout {
 
     private Map<String, ArchivedImage> read() throws IOException {
         if (!files.has(INDEX) && !files.has(LIST)) {
-            throw new TarFailure("the archive has neither index.json nor manifest.json: it is cut off, or is not from"
-                    + " `docker save` or a builder. For the files of one file system, use `muster image import`");
+            throw new TarFailure(
+                    "the archive has neither index.json nor manifest.json: it is truncated, or is not from `docker"
+                            + " save` or a builder. For an archive of a file system, use `muster image import`");
         }
         if (files.has(INDEX)) {
             for (JsonValue entry : document(INDEX).items("manifests")) {
@@ -89,7 +90,7 @@ final class ArchiveLayout {
     private ArchivedImage follow(JsonValue entry, int depth) throws IOException {
         countEntry();
         if (depth > MAX_DEPTH) {
-            throw new TarFailure("the archive's indexes are nested more than " + MAX_DEPTH + " deep");
+            throw new TarFailure("the archive's indexes are nested more than " + MAX_DEPTH + " levels deep");
         }
         if (!isLinux(entry.at("platform")) || !entry.text("mediaType").matches("|.*\\.(manifest|index)\\..*")) {
             return ArchivedImage.EMPTY;
@@ -126,7 +127,7 @@ final class ArchiveLayout {
         List<String> diffIds = config.texts("rootfs", "diff_ids");
         if (diffIds.size() != layerFiles.size()) {
             throw new TarFailure("the archive is damaged: a manifest has " + layerFiles.size()
-                    + " layers, and its configuration " + diffIds.size());
+                    + " layers, but its configuration lists " + diffIds.size());
         }
         if (!layerFiles.stream().allMatch(files::has)) {
             return absent(config);

@@ -91,7 +91,7 @@ record ImageArchive(String title, TarFile files) implements AutoCloseable {
         return switch (failure) {
             case NoSuchFileException _ -> "no such file or directory";
             case AccessDeniedException _ -> "permission denied";
-            case EOFException _ -> "the archive is cut off";
+            case EOFException _ -> "the archive is truncated";
             case ZipException _ -> "the archive is damaged: " + failure.getMessage();
             default -> String.valueOf(failure.getMessage());
         };

@@ -43,7 +43,7 @@ final class ImageSource {
             }
         }
         throw new CommandFailure("cannot find the image " + name + ":\n  " + String.join("\n  ", reasons)
-                + "\nBuild or pull it first, or give an archive with --input");
+                + "\nBuild or pull it first, or specify an archive with --input");
     }
 
     private Optional<ImageArchive> fromNode(String name, List<String> reasons) {
@@ -76,9 +76,9 @@ final class ImageSource {
         if (!tool.name().equals("docker")
                 && tool.ask("manifest", "exists", name).status() == 0) {
             // Neither program can write all platforms to a pipe.
-            console.warn(
-                    "WARNING: " + tool.name() + " saves one platform of " + name + ". For all, share the file that `"
-                            + tool.name() + " manifest push --all " + name + " oci-archive:FILE` writes");
+            console.warn("WARNING: " + tool.name() + " saves one platform of " + name
+                    + ". To share all platforms, share the file that `" + tool.name() + " manifest push --all " + name
+                    + " oci-archive:FILE` writes");
         }
         // Docker's form keeps the health check, and spends no time compressing layers that the cluster has.
         var arguments =

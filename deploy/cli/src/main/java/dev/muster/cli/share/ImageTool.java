@@ -61,10 +61,10 @@ public record ImageTool(String name, Path path, Console console) {
     private Optional<String> daemonProblem() {
         var server = ask("version", "--format", "{{json .Server}}");
         if (server.status() != 0) {
-            return Optional.of("docker does not answer: "
+            return Optional.of("docker does not respond: "
                     + server.err().lines().findFirst().orElse(""));
         }
-        return server.out().contains("\"Muster\"") ? Optional.of("docker talks to Muster") : Optional.empty();
+        return server.out().contains("\"Muster\"") ? Optional.of("docker is connected to Muster") : Optional.empty();
     }
 
     /** The program with these arguments, in the caller's directory and environment. */

@@ -49,9 +49,9 @@ final class Retries {
 
     private void pause(String reason) {
         if (++attempts == MAX_ATTEMPTS) {
-            throw new UnreachableFailure(reason + "\nRepeat the command: it goes on where it stopped");
+            throw new UnreachableFailure(reason + "\nRun the command again: it continues where it stopped");
         }
-        progress.warn("Trying again: " + reason);
+        progress.warn("Retrying: " + reason);
         long end = nanos.getAsLong() + Duration.ofSeconds(attempts - 1L).toNanos();
         for (long left = end - nanos.getAsLong(); left > 0; left = end - nanos.getAsLong()) {
             LockSupport.parkNanos(left);

@@ -38,7 +38,8 @@ public final class ShareCommands {
                         .text(
                                 "input",
                                 'i',
-                                "Archive to read, or - for standard input. Without names, all its images are shared")
+                                "Archive to read, or - for standard input. If you specify no names, all its images"
+                                        + " are shared")
                         .quiet("Show names and digests only"),
                 ShareCommands::share);
     }
@@ -49,7 +50,7 @@ public final class ShareCommands {
             return shareArchive(invocation, sharing);
         }
         if (invocation.operands().isEmpty()) {
-            throw new UsageFailure("name an image, or give an archive with --input", UsageFailure.ARGUMENTS);
+            throw new UsageFailure("specify an image, or an archive with --input", UsageFailure.ARGUMENTS);
         }
         invocation.operands().forEach(sharing::check);
         return EachOf.run(invocation, typed -> {
@@ -78,7 +79,7 @@ public final class ShareCommands {
             names.forEach(name -> images.put(name, archive.image(name)));
             if (images.containsKey("")) {
                 throw new CommandFailure(
-                        archive.title() + " has an image without a name. Say what to share: muster image share -i "
+                        archive.title() + " has an image without a name. Specify a name for it: muster image share -i "
                                 + invocation.text("input") + " NAME");
             }
             images.forEach((name, image) -> printDigest(invocation, name, sharing.share(name, image)));
@@ -92,7 +93,7 @@ public final class ShareCommands {
         }
         if (console.terminal().in()) {
             throw new CommandFailure(
-                    "standard input is a terminal. Send an archive: docker save NAME | muster image share -i -");
+                    "standard input is a terminal. Pipe an archive to it: docker save NAME | muster image share -i -");
         }
         return ImageArchive.read(console, "standard input", console.in());
     }
@@ -123,7 +124,7 @@ public final class ShareCommands {
         if (pruned.getBusy() > 0) {
             invocation
                     .console()
-                    .warn("Kept " + pruned.getBusy() + " that a deploy may be about to use: try again in a minute.");
+                    .warn("Kept " + pruned.getBusy() + " that a deploy may need soon: try again in a minute.");
         }
         return 0;
     }
@@ -132,7 +133,7 @@ public final class ShareCommands {
         return Command.of(
                 "unshare",
                 "NAME[:TAG] [NAME[:TAG]...]",
-                "Remove names of shared images; services keep the images that they use",
+                "Stop sharing images; services keep those that they use",
                 Flags::none,
                 invocation -> EachOf.run(invocation, name -> unshare(invocation, name)));
     }
@@ -149,8 +150,8 @@ public final class ShareCommands {
         if (!services.isEmpty()) {
             invocation
                     .console()
-                    .warn("The image is kept for " + String.join(", ", services) + ". Where a stack or a command names "
-                            + name + ", its registry is asked from now on.");
+                    .warn("The image is kept for " + String.join(", ", services)
+                            + ". From now on, stacks and commands that use " + name + " pull it from its registry.");
         }
     }
 }

@@ -104,7 +104,7 @@ public final class SharedList {
         }
         if (!key.equals("reference")) {
             throw new CommandFailure("invalid filter '" + key + "=" + value
-                    + "': shared images have reference=PATTERN and dangling=true|false");
+                    + "': valid filters for shared images are reference=PATTERN and dangling=true|false");
         }
         var pattern = Pattern.compile(
                 Stream.of(value.split("\\*+", -1)).map(Pattern::quote).collect(Collectors.joining("[^/]*")));

@@ -121,7 +121,7 @@ public final class Sharing {
             if (invocation.console().nanos().getAsLong() - start > STORE_TIMEOUT.toNanos()) {
                 throw new CommandFailure(
                         request.getName() + " is not shared: after " + DurationText.exact(STORE_TIMEOUT)
-                                + " it is only " + holders + ". Check `muster node ls`, and repeat the command");
+                                + " it is only " + holders + ". Check `muster node ls`, and run the command again");
             }
             progress.show(step + ": " + holders);
             request.setRepeat(true);
@@ -135,7 +135,7 @@ public final class Sharing {
                 .collect(Collectors.joining(", "));
         if (platforms.isEmpty()) {
             throw new CommandFailure(
-                    "the archive lacks files of " + name + " for " + absent + ": save the image again");
+                    "the archive is missing files of " + name + " for " + absent + ": save the image again");
         }
         if (Set.copyOf(platforms).size() < platforms.size()) {
             throw new CommandFailure("several images for one platform could be " + name + " ("
@@ -145,7 +145,7 @@ public final class Sharing {
             invocation
                     .console()
                     .warn("WARNING: " + name + " is shared for " + String.join(", ", platforms)
-                            + " only: the archive lacks " + absent);
+                            + " only: the archive does not contain " + absent);
         }
     }
 
@@ -194,7 +194,8 @@ public final class Sharing {
             if (failure.daemonMessage().equals("page not found")) {
                 throw new DaemonFailure(
                         "unimplemented",
-                        "this daemon runs an earlier version, which has no shared images: upgrade the cluster, or use a registry");
+                        "this daemon runs an older version, which does not support shared images: upgrade the cluster,"
+                                + " or use a registry");
             }
             throw failure;
         }

@@ -71,6 +71,6 @@ public final class TemporaryFile {
 
     private static CommandFailure cannotWrite(Path directory, IOException failure) {
         return new CommandFailure("cannot write a temporary file in " + directory + ": " + ImageArchive.reason(failure)
-                + ". Set TMPDIR to a directory with room for the image");
+                + ". Set TMPDIR to a directory with enough space for the image");
     }
 }

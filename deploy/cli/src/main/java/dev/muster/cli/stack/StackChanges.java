@@ -67,7 +67,7 @@ final class StackChanges {
             parts.add("pre_start has to succeed first");
         }
         if (tasks.getCanaries() > 0) {
-            parts.add("none restarts before the promotion of " + tasks.getCanaries()
+            parts.add("no task restarts before the promotion of " + tasks.getCanaries()
                     + (tasks.getCanaries() == 1 ? " canary" : " canaries"));
         }
         if (tasks.getWaitsForCount() > 0) {
@@ -105,7 +105,7 @@ final class StackChanges {
                 + " to update, " + count(changes, StackAction.Action.REMOVE) + " to remove; "
                 + counted(sum(changes, TaskTurnover::getReplacedTotal), "restart") + ", "
                 + sum(changes, TaskTurnover::getStarted) + " start, " + sum(changes, TaskTurnover::getStopped) + " stop"
-                + (services > 1 ? ". " + services + " services begin at the same time." : "");
+                + (services > 1 ? ". " + services + " services start updating at the same time." : "");
     }
 
     private static long count(List<StackAction> changes, StackAction.Action which) {

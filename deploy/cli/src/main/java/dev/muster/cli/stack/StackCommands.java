@@ -40,7 +40,7 @@ public final class StackCommands {
                 Command.of(
                         "config",
                         "[OPTIONS]",
-                        "Check stack files and print the result of merging them",
+                        "Validate and merge stack files, and print the result",
                         StackCommands::configFlags,
                         StackCommands::config),
                 Command.of(
@@ -67,7 +67,7 @@ public final class StackCommands {
                 Command.of(
                         "history",
                         "[OPTIONS] STACK",
-                        "List the deploys of a stack, with their results",
+                        "List a stack's deploys and their results",
                         () -> new Flags().format(),
                         StackHistory::list),
                 Command.of("ls", "[OPTIONS]", "List stacks", () -> new Flags().format(), StackList::run)
@@ -84,7 +84,7 @@ public final class StackCommands {
                 Command.of(
                         "rollback",
                         "[OPTIONS] STACK",
-                        "Take the services, secrets and configs of a stack back to an earlier deploy",
+                        "Roll back a stack's services, secrets and configs to an earlier deploy",
                         StackHistory::rollbackFlags,
                         StackHistory::rollBack),
                 Command.of(
@@ -102,7 +102,7 @@ public final class StackCommands {
     }
 
     private static Flags configFlags() {
-        return StackSources.flags().bool("skip-interpolation", "Leave variables as they are");
+        return StackSources.flags().bool("skip-interpolation", "Do not substitute variables");
     }
 
     private static int config(Invocation invocation) {
@@ -167,7 +167,7 @@ public final class StackCommands {
     }
 
     private static Flags removeFlags() {
-        return new Flags().boolTrue("detach", 'd', "Do not wait for the tasks to end");
+        return new Flags().boolTrue("detach", 'd', "Do not wait for the tasks to stop");
     }
 
     private static int remove(Invocation invocation) {

@@ -22,7 +22,7 @@ final class StackDeploy {
 
     static final ExitCodes EXIT_CODES = ExitCodes.of(1)
             .with(0, "the stack is deployed, and with --detach=false all its services run or wait for promotion")
-            .with(1, "the stack was refused and nothing has changed, or a service cannot run")
+            .with(1, "the stack was rejected and nothing was changed, or a service cannot run")
             .with(StackProgress.TIMEOUT, "the --timeout has expired; the deploy continues")
             .with(
                     StackProgress.INTERRUPTED,
@@ -34,10 +34,10 @@ final class StackDeploy {
         return StackRequest.flags()
                 .addAll(StackBuild.flags())
                 .boolTrue("detach", 'd', "Return immediately (default); --detach=false waits until the tasks run")
-                .duration("timeout", "", "Longest time to wait for the tasks, such as 5m (means --detach=false)")
-                .quiet("Show no progress")
+                .duration("timeout", "", "Maximum time to wait for the tasks, such as 5m (implies --detach=false)")
+                .quiet("Do not show progress")
                 .bool("dry-run", "Change nothing, and show what would change, as stack diff does")
-                .text("format", "With --dry-run: 'json' for a line of JSON for each change");
+                .text("format", "With --dry-run: 'json' prints one line of JSON per change");
     }
 
     static int run(Invocation invocation) {
@@ -78,7 +78,7 @@ final class StackDeploy {
             throw new CommandFailure("--push and --builder need --build");
         }
         if (invocation.is("build") && invocation.is("strict-swarm")) {
-            throw new CommandFailure("--strict-swarm ignores build: leave out either it or --build");
+            throw new CommandFailure("--build cannot be combined with --strict-swarm, which ignores build sections");
         }
     }
 
@@ -88,10 +88,10 @@ final class StackDeploy {
         }
         Duration timeout = GoDuration.parse(invocation.text("timeout"));
         if (timeout.isNegative() || timeout.isZero()) {
-            throw new CommandFailure("--timeout must be longer than 0");
+            throw new CommandFailure("--timeout must be greater than 0");
         }
         if (invocation.arguments().has("detach") && invocation.is("detach")) {
-            throw new CommandFailure("--timeout waits, and --detach does not: leave one of them out");
+            throw new CommandFailure("--timeout and --detach cannot be combined");
         }
         return Optional.of(timeout);
     }

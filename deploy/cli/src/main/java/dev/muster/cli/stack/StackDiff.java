@@ -18,14 +18,14 @@ final class StackDiff {
     static final ExitCodes EXIT_CODES = ExitCodes.of(ERROR)
             .with(0, "a deploy would change nothing")
             .with(CHANGES, "a deploy would change something")
-            .with(ERROR, "the files have mistakes, or the cluster refuses them or does not answer");
+            .with(ERROR, "the files have errors, or the cluster rejects them or does not respond");
 
     private StackDiff() {}
 
     static Flags flags() {
         return StackRequest.flags()
-                .bool("show-values", "Show values that may be passwords: of the environment, and of drivers' options")
-                .text("format", "'json' for a line of JSON for each change");
+                .bool("show-values", "Show environment values and driver options that may be passwords")
+                .text("format", "'json' prints one line of JSON per change");
     }
 
     static int run(Invocation invocation) {

@@ -20,10 +20,14 @@ final class StackFollow {
                 .text("git", "url", "", "Address of the repository: https://HOST/PATH or USER@HOST:PATH")
                 .text("branch", "Branch or tag to follow, instead of the repository's default")
                 .list("compose-file", 'c', "strings", "Stack file, as a path in the repository", _ -> {})
-                .text("credentials", "secret", "", "Secret with USER:TOKEN, or with an SSH key and the server's keys")
-                .list("env", 'e', "Variable for the stack files: NAME=VALUE, or NAME for its value here")
+                .text(
+                        "credentials",
+                        "secret",
+                        "",
+                        "Secret with USER:TOKEN, or with an SSH key and the server's host keys")
+                .list("env", 'e', "Variable for the stack files: NAME=VALUE, or NAME to take the value from your shell")
                 .bool("no-resolve-image", "Do not ask registries for digests")
-                .bool("prune", "Remove the stack's objects that the files no longer name, except volumes");
+                .bool("prune", "Remove the stack's objects that are no longer in the files, except volumes");
     }
 
     static int follow(Invocation invocation) {
@@ -39,7 +43,8 @@ final class StackFollow {
         if (!served) {
             invocation
                     .console()
-                    .warn("The webhook needs the dashboard: `muster dashboard` opens it, and prints its address.");
+                    .warn("The webhook needs the dashboard. To enable it and print its address, run `muster"
+                            + " dashboard`.");
         }
         return 0;
     }
@@ -65,7 +70,7 @@ final class StackFollow {
         String variable = EnvFile.expand(given, invocation.console());
         if (variable.indexOf('=') < 1) {
             throw new CommandFailure(
-                    "--env " + Pairs.key(given) + ": write NAME=VALUE, or the name of a variable that is set");
+                    "--env " + Pairs.key(given) + ": use NAME=VALUE, or the name of a variable that is set");
         }
         return variable;
     }

@@ -43,9 +43,9 @@ final class StackHistory {
         var request = StackHistoryRequest.newBuilder().setName(stack).build();
         var deploys = invocation.call(ReleaseCalls.stackHistory(), request).getDeploysList();
         if (deploys.isEmpty()) {
-            throw new CommandFailure(
-                    "stack " + stack
-                            + " has no recorded deploys: only those of `muster stack deploy`, the dashboard and a followed repository are recorded");
+            throw new CommandFailure("stack " + stack
+                    + " has no recorded deploys: only deploys from `muster stack deploy`, the dashboard or a"
+                    + " followed repository are recorded");
         }
         LISTING.print(
                 invocation.console(),
@@ -80,12 +80,10 @@ final class StackHistory {
 
     static Flags rollbackFlags() {
         return new Flags()
-                .text(
-                        "to",
-                        "The number of a deploy in `stack history` (default: the last earlier one that has succeeded)")
+                .text("to", "The number of a deploy in `stack history` (default: the previous successful deploy)")
                 .bool("dry-run", "Show the plan, and change nothing")
                 .boolTrue("detach", 'd', "Return immediately (default); --detach=false waits until the tasks run")
-                .quiet("Show no progress");
+                .quiet("Do not show progress");
     }
 
     /** Does exactly what the plan has shown, or nothing. */
@@ -100,12 +98,12 @@ final class StackHistory {
         }
         var shown = invocation.call(
                 ReleaseCalls.rollBackStack(), request.clone().setDryRun(true).build());
-        invocation.print("Back to deploy " + shown.getTo() + ", made "
+        invocation.print("Rollback to deploy " + shown.getTo() + ", from "
                 + LetterCase.lower(RelativeTime.ago(shown.getDeployedAt(), invocation.now())) + ":");
         var changes = shown.getPlan().getActionsList().stream()
                 .filter(action -> action.getAction() != StackAction.Action.UNCHANGED)
                 .toList();
-        (changes.isEmpty() ? List.of("No service, secret or config changes") : StackChanges.text(changes))
+        (changes.isEmpty() ? List.of("No services, secrets or configs change") : StackChanges.text(changes))
                 .forEach(invocation::print);
         shown.getPlan().getWarningsList().forEach(invocation.console()::warn);
         if (invocation.is("dry-run")) {
@@ -118,7 +116,7 @@ final class StackHistory {
             new StackProgress(invocation, invocation.is("quiet"), stack)
                     .await(StackDeploy.services(done, true), StackDeploy.services(done, false), Optional.empty());
         } else if (!changes.isEmpty()) {
-            invocation.print("The rollback has begun. `muster stack history " + stack + "` shows its result");
+            invocation.print("The rollback has started. `muster stack history " + stack + "` shows its result");
         }
         return 0;
     }

@@ -43,7 +43,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
 
     static Flags flags() {
         return StackSources.flags()
-                .bool("prune", "Remove the stack's objects that the files no longer name, except volumes")
+                .bool("prune", "Remove the stack's objects that are no longer in the files, except volumes")
                 .text(
                         "resolve-image",
                         "string",
@@ -72,7 +72,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
         } else {
             invocation
                     .console()
-                    .warn("the stack's variables, env files and included files have more than "
+                    .warn("the stack's variables, env files and included files are larger than "
                             + SizeText.of(StackTexts.MAX_BYTES)
                             + ", so the cluster does not keep them for the dashboard");
         }
@@ -90,7 +90,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
             throw StackSources.failure(read.problems());
         }
         if (read.entries().isEmpty()) {
-            invocation.console().warn("--build has no effect: no service has build:");
+            invocation.console().warn("--build has no effect: no service has a build section");
             return this;
         }
         StackSpec stack = StackBuild.run(invocation, request.getStack(), read.entries(), buildPlan(invocation));
@@ -100,7 +100,9 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
     /** The request for the images that exist already. */
     StackRequest unbuilt(Invocation invocation) {
         if (!builds.services().isEmpty() && !invocation.is("strict-swarm")) {
-            invocation.console().warn("Not building " + String.join(", ", builds.services()) + ": --build does that");
+            invocation
+                    .console()
+                    .warn("Not building " + String.join(", ", builds.services()) + ": use --build to build images");
         }
         if (request.getStack().getBuildOnlyCount() > 0) {
             // An earlier leader would look for these images at Docker Hub.
@@ -120,7 +122,8 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
                         .build());
         if (!response.hasBuildPlan()) {
             throw new CommandFailure(
-                    "the cluster runs an earlier version, which cannot use build: upgrade it, or push the images to a registry and name them with image:");
+                    "the cluster runs an older version, which does not support build sections: upgrade it, or push the"
+                            + " images to a registry and specify them with `image:`");
         }
         return response.getBuildPlan();
     }

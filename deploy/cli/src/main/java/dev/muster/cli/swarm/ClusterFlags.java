@@ -13,7 +13,7 @@ final class ClusterFlags {
 
     static Flags addTo(Flags flags) {
         return flags.duration("cert-expiry", "2160h0m0s", "How long the nodes' certificates are valid")
-                .duration("dispatcher-heartbeat", "5s", "How often nodes report")
+                .duration("dispatcher-heartbeat", "5s", "Interval between the nodes' heartbeats")
                 .count("max-snapshots", "0", "Number of old Raft snapshots to keep")
                 .text("name", "string", "", "Name of the cluster, which the dashboard shows")
                 .count("snapshot-interval", "10000", "Log entries between Raft snapshots")

@@ -26,7 +26,7 @@ final class JoinTokenOption {
         String given = invocation.text("token");
         String file = invocation.text("token-file");
         if (!given.isEmpty() && !file.isEmpty()) {
-            throw new CommandFailure("--token and --token-file cannot be given together");
+            throw new CommandFailure("--token and --token-file cannot be combined");
         }
         if (given.equals(STDIN) || file.equals(STDIN)) {
             return text(invocation.console().in(), "standard input");

@@ -15,16 +15,20 @@ final class RouteFlags {
     static Flags flags() {
         return new Flags()
                 .section("Routes")
-                .text("acme-dns", "provider", "", "DNS provider, as lego names it, for wildcards and private hosts")
-                .text("acme-dns-secret", "secret", "", "Secret with the DNS provider's variables, as lines KEY=VALUE")
-                .text("acme-eab-secret", "secret", "", "Secret with KEY_ID:HMAC_KEY, if the authority needs an account")
+                .text("acme-dns", "provider", "", "DNS provider (lego's name for it), for wildcards and private hosts")
+                .text("acme-dns-secret", "secret", "", "Secret with the DNS provider's variables, as KEY=VALUE lines")
+                .text(
+                        "acme-eab-secret",
+                        "secret",
+                        "",
+                        "Secret with KEY_ID:HMAC_KEY, if the CA requires an external account")
                 .text(
                         "acme-email",
                         "address",
                         "",
-                        "Order certificates, and accept the authority's terms; '' stops ordering")
-                .text("acme-root", "file", "", "Root certificate to trust when connecting to the authority")
-                .text("acme-url", "url", "", "Directory of the ACME authority; '' for Let's Encrypt")
+                        "Email address for ordering certificates; accepts the CA's terms; '' stops ordering")
+                .text("acme-root", "file", "", "Root certificate to trust when connecting to the CA")
+                .text("acme-url", "url", "", "Directory URL of the ACME CA; '' for Let's Encrypt")
                 .text("dashboard-name", "host", "", "Host name of the dashboard: HOST[,tls=internal|secret:NAME]")
                 .list("route-constraint", "Only nodes that match serve routes; replaces the list, '' clears it")
                 .checked(
@@ -95,7 +99,7 @@ final class RouteFlags {
             return List.of(0, 0);
         }
         if (!text.matches("[1-9][0-9]{0,4},[1-9][0-9]{0,4}")) {
-            throw new SyntaxFailure("write the ports for HTTP and HTTPS, such as 8080,8443");
+            throw new SyntaxFailure("expected the HTTP and HTTPS ports, such as 8080,8443");
         }
         return Stream.of(text.split(",", -1)).map(Integer::valueOf).toList();
     }

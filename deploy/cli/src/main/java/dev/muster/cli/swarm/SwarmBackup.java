@@ -38,7 +38,7 @@ final class SwarmBackup {
 
     static int backup(Invocation invocation) {
         if (invocation.is("to-target") != invocation.operands().isEmpty()) {
-            throw new CommandFailure("give either a file, - for standard output, or --to-target");
+            throw new CommandFailure("specify either a file, - for standard output, or --to-target");
         }
         if (invocation.is("to-target")) {
             var sent = invocation.call(NodeCalls.sendState(), SendStateRequest.getDefaultInstance());
@@ -50,7 +50,7 @@ final class SwarmBackup {
         String name = invocation.arguments().first();
         if (name.equals(STDOUT)) {
             if (invocation.console().terminal().out()) {
-                throw new CommandFailure("a backup cannot be written to a terminal: redirect it, or name a file");
+                throw new CommandFailure("a backup cannot be written to a terminal: redirect it, or specify a file");
             }
             receive(invocation, invocation.console().out());
             if (invocation.console().out().checkError()) {

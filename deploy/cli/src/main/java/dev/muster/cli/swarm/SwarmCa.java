@@ -29,8 +29,8 @@ final class SwarmCa {
                 .text("ca-key", "pem-file", "", "File with the key of the new root certificate (PEM)")
                 .duration("cert-expiry", "2160h0m0s", "How long the nodes' certificates are valid")
                 .bool("detach", 'd', "Return immediately: do not wait for the end of the rotation")
-                .quiet("Show no progress")
-                .bool("rotate", "Replace the root certificate with a new one, or with the given one"));
+                .quiet("Do not show progress")
+                .bool("rotate", "Replace the root certificate with a new one, or with the one in --ca-cert"));
     }
 
     static int run(Invocation invocation) {

@@ -32,10 +32,10 @@ public final class SwarmCommands {
                 Command.of(
                         "backup",
                         "[OPTIONS] [FILE|-]",
-                        "Write the state of the whole cluster to a file, or to the backup target",
+                        "Back up the cluster's state to a file or the backup target",
                         SwarmBackup::backupFlags,
                         SwarmBackup::backup),
-                Command.of("init", "[OPTIONS]", "Start a cluster", SwarmInit::flags, SwarmInit::run),
+                Command.of("init", "[OPTIONS]", "Create a cluster", SwarmInit::flags, SwarmInit::run),
                 Command.of(
                         "join", "[OPTIONS] HOST:PORT", "Join a cluster", SwarmCommands::joinFlags, SwarmCommands::join),
                 Command.of(
@@ -69,11 +69,7 @@ public final class SwarmCommands {
                 .text("data-path-addr", "Address for the containers' traffic: IP or interface")
                 .text("listen-addr", "node-addr", "0.0.0.0:2377", "Address to listen on")
                 .text("token", "Join token of the cluster; -: read it from standard input")
-                .text(
-                        "token-file",
-                        "file",
-                        "",
-                        "File with the token: other users cannot see it in the list of processes");
+                .text("token-file", "file", "", "File with the token, which keeps it out of the process list");
     }
 
     private static int join(Invocation invocation) {
@@ -106,7 +102,9 @@ public final class SwarmCommands {
     }
 
     private static Flags tokenFlags() {
-        return new Flags().quiet("Show the token only").bool("rotate", "Make a new token; the old one becomes invalid");
+        return new Flags()
+                .quiet("Show the token only")
+                .bool("rotate", "Create a new token; the old one becomes invalid");
     }
 
     private static int joinToken(Invocation invocation) {

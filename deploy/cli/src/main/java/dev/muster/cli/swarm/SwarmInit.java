@@ -65,8 +65,8 @@ final class SwarmInit {
                 "default-addr-pool-mask-length",
                 "external-ca")) {
             if (invocation.arguments().has(flag) && inSwarm(invocation)) {
-                throw new CommandFailure("--" + flag + " cannot be given with --force-new-cluster: the cluster keeps"
-                        + " its current settings");
+                throw new CommandFailure("--" + flag
+                        + " cannot be combined with --force-new-cluster: the cluster keeps its current settings");
             }
         }
     }

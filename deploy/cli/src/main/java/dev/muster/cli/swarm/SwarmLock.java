@@ -29,7 +29,7 @@ final class SwarmLock {
     static Flags keyFlags() {
         return new Flags()
                 .quiet("Show the key only")
-                .bool("rotate", "Make a new key; managers that do not answer now still need the old one");
+                .bool("rotate", "Create a new key; managers that are unreachable now still need the old one");
     }
 
     static int unlock(Invocation invocation) {
@@ -42,7 +42,7 @@ final class SwarmLock {
         }
         var key = Question.secret(invocation.console(), "Enter unlock key: ")
                 .orElseThrow(() -> new CommandFailure(
-                        "this terminal would show the key: give it on standard input instead (stty does not"
+                        "this terminal would show the key: pass it on standard input instead (stty does not"
                                 + " work here)"));
         var request = UnlockRequest.newBuilder().setKey(key).build();
         invocation.call(NodeCalls.unlock(), request);
@@ -56,8 +56,8 @@ final class SwarmLock {
             if (!quiet) {
                 // A manager that has just gone down is not yet known as unreachable, so no warning would name it.
                 invocation.print(
-                        "Successfully rotated manager unlock key. A manager that was away needs the old one when it"
-                                + " comes back.\n");
+                        "Successfully rotated manager unlock key. A manager that was unreachable needs the old one"
+                                + " when it comes back.\n");
             }
             warnOfManagersWithOldKey(invocation);
         }
@@ -90,9 +90,8 @@ final class SwarmLock {
                     .collect(Collectors.joining(", "));
             invocation
                     .console()
-                    .warn("WARNING: keep the old key too. These managers do not answer, and need it when they come"
-                            + " back: "
-                            + names);
+                    .warn("WARNING: keep the old key too. These managers do not respond, and need it when they"
+                            + " come back: " + names);
         }
     }
 
@@ -116,8 +115,8 @@ final class SwarmLock {
     }
 
     private static String text(String key) {
-        return "A manager that was restarted is locked. To unlock it, run 'muster swarm unlock' there and give it this"
-                + " key:\n\n    " + key + "\n\nKeep the key in a password manager: without it no manager that was"
-                + " restarted can be used again.\n";
+        return "A manager that was restarted is locked. To unlock it, run 'muster swarm unlock' there and enter this"
+                + " key:\n\n    " + key
+                + "\n\nKeep the key in a password manager: without it, a restarted manager cannot be unlocked.\n";
     }
 }

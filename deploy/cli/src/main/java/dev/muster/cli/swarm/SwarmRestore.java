@@ -44,7 +44,7 @@ final class SwarmRestore {
         return new Flags()
                 .text("advertise-addr", "Address for other nodes: IP or interface, :PORT")
                 .text("at", "time", "", "With --from: the newest state up to this time")
-                .text("credentials", "file", "", "With --from: file with lines KEY=VALUE, such as AWS_ACCESS_KEY_ID")
+                .text("credentials", "file", "", "With --from: file with KEY=VALUE lines, such as AWS_ACCESS_KEY_ID")
                 .text("data-path-addr", "Address for the containers' traffic: IP or interface")
                 .text(
                         "from",
@@ -68,8 +68,8 @@ final class SwarmRestore {
                     + ": current node (" + response.getNodeId() + ") is now its only manager. It has "
                     + response.getServices()
                     + " services and " + response.getNodes()
-                    + " nodes from the backup; nodes that know this address come back by"
-                    + " themselves, others join again.");
+                    + " nodes from the backup; nodes that know this address reconnect automatically, and the"
+                    + " others must join again.");
         }
         response.getWarningsList().forEach(invocation.console()::warn);
         return 0;
@@ -77,7 +77,7 @@ final class SwarmRestore {
 
     private static RestoreResponse restore(Invocation invocation, RestoreRequest request) {
         if (invocation.text("from").isEmpty() == invocation.operands().isEmpty()) {
-            throw new CommandFailure("give either a file, - for standard input, or --from TARGET");
+            throw new CommandFailure("specify either a file, - for standard input, or --from TARGET");
         }
         if (invocation.operands().isEmpty()) {
             return TargetRestore.run(invocation, request, () -> key(invocation));
@@ -189,14 +189,14 @@ final class SwarmRestore {
     private static String key(Invocation invocation) {
         return Question.secret(invocation.console(), "Enter the unlock key of the backup: ")
                 .orElseThrow(() -> new CommandFailure(
-                        "this terminal would show the key: give it on standard input instead (stty does not"
+                        "this terminal would show the key: pass it on standard input instead (stty does not"
                                 + " work here)"));
     }
 
     private static String keyOnTerminal(Invocation invocation) {
         return Question.secretOnTerminal(invocation.console(), "Enter the unlock key of the backup: ")
                 .orElseThrow(() -> new CommandFailure(
-                        "the backup is sealed with the managers' unlock key, and there is no terminal to ask for it:"
-                                + " name the backup's file, and give the key on standard input"));
+                        "the backup is encrypted with the managers' unlock key, and there is no terminal to"
+                                + " ask for it: specify the backup file, and pass the key on standard input"));
     }
 }

@@ -33,7 +33,11 @@ final class SwarmUpdate {
     static Flags flags() {
         return ClusterFlags.addTo(ExternalCaFlag.addTo(new Flags()
                         .bool("autolock", "Lock managers: a manager needs the unlock key after each restart")
-                        .text("notify", "secret", "", "Report failures to the URL in this secret; '' stops it")))
+                        .text(
+                                "notify",
+                                "secret",
+                                "",
+                                "Report failures to the URL in this secret; '' disables notifications")))
                 .addAll(RouteFlags.flags());
     }
 

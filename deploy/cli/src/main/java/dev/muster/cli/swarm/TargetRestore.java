@@ -37,7 +37,7 @@ final class TargetRestore {
         if (terminal) {
             from.setPassword(Question.secret(invocation.console(), "Enter the state password: ")
                     .orElseThrow(() ->
-                            new CommandFailure("this terminal would show the password: give it on standard input")));
+                            new CommandFailure("this terminal would show the password: pass it on standard input")));
         } else {
             var lines = PasswordText.lines(invocation.console());
             lines.stream()

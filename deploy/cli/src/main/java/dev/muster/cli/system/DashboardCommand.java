@@ -14,7 +14,7 @@ public final class DashboardCommand {
         return Command.of(
                 "dashboard",
                 "",
-                "Print a link that signs one browser in to the dashboard, within 10 minutes",
+                "Print a one-time dashboard sign-in link, valid for 10 minutes",
                 Flags::new,
                 DashboardCommand::run);
     }
@@ -24,11 +24,12 @@ public final class DashboardCommand {
         invocation.print(dashboard.getUrl());
         invocation
                 .console()
-                .warn("This link signs one browser in, within 10 minutes."
+                .warn("This sign-in link works once, and is valid for 10 minutes."
                         + (dashboard.getFingerprint().isEmpty()
                                 ? ""
-                                : " The browser will warn that it does not know the certificate, which the cluster has"
-                                        + " signed. Its SHA-256 fingerprint is " + dashboard.getFingerprint()));
+                                : " The browser will show a warning, because the certificate is signed by the"
+                                        + " cluster's own CA. Its SHA-256 fingerprint is "
+                                        + dashboard.getFingerprint()));
         if (!dashboard.getWarning().isEmpty()) {
             invocation.console().warn("WARNING: " + dashboard.getWarning());
         }

@@ -28,7 +28,7 @@ final class DialCommand {
                     invocation.console().out());
             return 0;
         } catch (IOException failure) {
-            throw invocation.failure("the connection to the daemon broke: " + failure.getMessage());
+            throw invocation.failure("the connection to the daemon was lost: " + failure.getMessage());
         }
     }
 }

@@ -40,7 +40,7 @@ public final class InfoCommand {
         return Command.of(
                 "info",
                 "[OPTIONS]",
-                "Show the daemon and its cluster",
+                "Show information about the daemon and cluster",
                 () -> new Flags().formatWithShorthand(),
                 InfoCommand::run);
     }

@@ -26,7 +26,7 @@ final class PruneCommand {
     }
 
     private static Flags flags() {
-        return Prune.flags(new Flags().bool("all", 'a', "Also remove images that have a name"))
+        return Prune.flags(new Flags().bool("all", 'a', "Also remove tagged images"))
                 .bool("volumes", "Also remove anonymous volumes");
     }
 
@@ -37,13 +37,14 @@ final class PruneCommand {
         if (volumes && filters.stream().anyMatch(filter -> filter.startsWith("until="))) {
             throw invocation.failure("The \"until\" filter is not supported with \"--volumes\"");
         }
-        String removed = ":\n  - all stopped containers of this node\n"
-                + "  - all networks that no service and no running container uses\n"
-                + (volumes ? "  - all anonymous volumes of this node that no task uses\n" : "")
-                + (all
-                        ? "  - all images of this node that no task uses\n"
-                        : "  - all images of this node without a name\n")
-                + "  - the build cache of this node\n";
+        String removed =
+                ":\n  - all stopped containers on this node\n  - all networks that are not used by a service or a"
+                        + " running container\n"
+                        + (volumes ? "  - all anonymous volumes on this node that no task uses\n" : "")
+                        + (all
+                                ? "  - all images on this node that no task uses\n"
+                                : "  - all images on this node without a tag\n")
+                        + "  - the build cache of this node\n";
         Prune.confirm(invocation, "system", removed);
         long bytes = StandaloneCommands.prune(invocation, filters);
         pruneNetworks(invocation, filters);

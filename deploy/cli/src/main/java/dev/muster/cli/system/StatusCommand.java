@@ -30,7 +30,7 @@ public final class StatusCommand {
     private static final ExitCodes EXIT_CODES = ExitCodes.of(2)
             .with(0, "nothing is failing; there may be warnings")
             .with(1, "something is failing, or the managers have no majority")
-            .with(2, "the daemon cannot be asked");
+            .with(2, "the daemon cannot be reached");
 
     private StatusCommand() {}
 
@@ -46,8 +46,10 @@ public final class StatusCommand {
 
     private static Flags flags() {
         return new Flags()
-                .text("format", "'json' for a line of JSON for each problem")
-                .text("dismiss", "Accept the rollback of this stack or service, or the smaller number of 'managers'");
+                .text("format", "'json' prints one line of JSON per problem")
+                .text(
+                        "dismiss",
+                        "Dismiss the warning about this stack's or service's rollback, or about fewer 'managers'");
     }
 
     private static int run(Invocation invocation) {

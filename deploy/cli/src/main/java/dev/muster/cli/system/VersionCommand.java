@@ -27,13 +27,13 @@ public final class VersionCommand {
         return Command.of(
                 "version",
                 "[OPTIONS]",
-                "Show the versions of the command and of the daemon",
+                "Show the client and daemon versions",
                 VersionCommand::flags,
                 VersionCommand::run);
     }
 
     private static Flags flags() {
-        return new Flags().formatWithShorthand().bool("client", "Show the command's version only");
+        return new Flags().formatWithShorthand().bool("client", "Show only the client version");
     }
 
     private static int run(Invocation invocation) {

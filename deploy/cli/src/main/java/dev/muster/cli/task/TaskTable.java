@@ -61,9 +61,9 @@ public final class TaskTable {
         return new Flags()
                 .filter()
                 .format()
-                .bool("no-resolve", "Show ids, not names")
+                .bool("no-resolve", "Show IDs instead of names")
                 .bool("no-trunc", "Do not truncate the output")
-                .quiet("Show ids only");
+                .quiet("Show only IDs");
     }
 
     public static ListTasksResponse fetch(Invocation invocation, List<Filter> filters) {

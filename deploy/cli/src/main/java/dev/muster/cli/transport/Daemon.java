@@ -68,7 +68,7 @@ public final class Daemon implements AutoCloseable {
         try {
             return call.responses().parseFrom(answer);
         } catch (InvalidProtocolBufferException failure) {
-            throw new UnreachableFailure("The answer of the daemon at " + address() + " to " + call.name()
+            throw new UnreachableFailure("The response from the daemon at " + address() + " to " + call.name()
                     + " cannot be read: " + failure.getMessage());
         }
     }
@@ -163,7 +163,7 @@ public final class Daemon implements AutoCloseable {
             var answers = new ArrayList<R>();
             receive(exchange.body(), call.responses(), answers::add);
             if (answers.size() != 1) {
-                throw new IOException(answers.size() + " answers instead of one");
+                throw new IOException(answers.size() + " responses instead of one");
             }
             return answers.getFirst();
         } catch (IOException failure) {
@@ -231,14 +231,16 @@ public final class Daemon implements AutoCloseable {
     }
 
     private UnreachableFailure unreachable(IOException failure) {
-        return new UnreachableFailure("No answer from the Muster daemon at " + address() + ": " + failure.getMessage());
+        return new UnreachableFailure(
+                "No response from the Muster daemon at " + address() + ": " + failure.getMessage());
     }
 
     /** The daemon also breaks a stream when it loses the node that it relays to. */
     private UnreachableFailure broken(IOException failure) {
         return new UnreachableFailure(
-                "The connection to the Muster daemon at " + address() + " broke: " + failure.getMessage()
-                        + ". That daemon may have stopped or, for a container of another node, that node or the leader");
+                "The connection to the Muster daemon at " + address() + " was lost: " + failure.getMessage()
+                        + ". The daemon may have stopped. If the container is on another node, that node or the leader"
+                        + " may have stopped");
     }
 
     @Override

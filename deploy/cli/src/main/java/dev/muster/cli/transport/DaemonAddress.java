@@ -89,9 +89,9 @@ public sealed interface DaemonAddress {
         if (!authority.path().isEmpty() || !authority.user().isEmpty()) {
             throw new UnreachableFailure("unable to parse docker host `" + text + "`: expected tcp://HOST:PORT");
         }
-        TlsFiles files = tls.orElseThrow(() -> new UnreachableFailure("host " + text
-                + ": use --tlsverify, with your certificates in ~/.docker. Without TLS, whoever reaches the port would"
-                + " own the host"));
+        TlsFiles files = tls.orElseThrow(() -> new UnreachableFailure(
+                "host " + text + ": use --tlsverify, with your certificates in ~/.docker. Without TLS, anyone who can"
+                        + " reach the port would control the host"));
         String host = authority.host().isEmpty() ? "localhost" : authority.host();
         return new Remote(host, authority.port().isEmpty() ? TLS_PORT : Integer.parseInt(authority.port()), files);
     }

@@ -38,16 +38,16 @@ final class Envelopes {
     static <T> Optional<T> next(InputStream stream, Parser<T> messages) throws IOException {
         byte[] head = stream.readNBytes(5);
         if (head.length < 5) {
-            throw new IOException("the stream broke off");
+            throw new IOException("the stream ended unexpectedly");
         }
         int flags = head[0];
         int length = ByteBuffer.wrap(head, 1, 4).getInt();
         if (length < 0 || length > MAX || (flags & COMPRESSED) != 0) {
-            throw new IOException("the stream has an envelope that cannot be read");
+            throw new IOException("the stream has a message that cannot be read");
         }
         byte[] payload = stream.readNBytes(length);
         if (payload.length < length) {
-            throw new IOException("the stream broke off");
+            throw new IOException("the stream ended unexpectedly");
         }
         if ((flags & END_OF_STREAM) != 0) {
             endOfStream(new String(payload, StandardCharsets.UTF_8));

@@ -95,13 +95,13 @@ final class HttpExchange {
             String line = line(input);
             String[] words = line.split(" ", 3);
             if (words.length < 2 || !words[0].startsWith("HTTP/1.") || !words[1].matches("[1-5][0-9]{2}")) {
-                throw new IOException("the answer is not HTTP: " + line.substring(0, Math.min(40, line.length())));
+                throw new IOException("the response is not HTTP: " + line.substring(0, Math.min(40, line.length())));
             }
             Map<String, String> headers = new HashMap<>();
             for (String header = line(input); !header.isEmpty(); header = line(input)) {
                 int colon = header.indexOf(':');
                 if (colon < 1 || headers.size() >= MAX_HEADERS) {
-                    throw new IOException("the answer's headers are broken");
+                    throw new IOException("the response has invalid headers");
                 }
                 headers.put(
                         LetterCase.lower(header.substring(0, colon).strip()),
@@ -121,7 +121,7 @@ final class HttpExchange {
                 throw new EOFException("the daemon closed the connection");
             }
             if (line.size() >= MAX_LINE) {
-                throw new IOException("the answer has a line that is too long");
+                throw new IOException("the response has a line that is too long");
             }
             line.write(next);
         }
@@ -153,7 +153,7 @@ final class HttpExchange {
     byte[] bytes(int maxBytes) throws IOException {
         byte[] bytes = body().readNBytes(maxBytes + 1);
         if (bytes.length > maxBytes) {
-            throw new IOException("the answer is larger than " + maxBytes + " bytes");
+            throw new IOException("the response is larger than " + maxBytes + " bytes");
         }
         return bytes;
     }
@@ -182,7 +182,7 @@ final class HttpExchange {
             }
             int number = input.read(target, offset, (int) Math.min(length, left));
             if (number < 0) {
-                throw new EOFException("the daemon closed the connection before the end of its answer");
+                throw new EOFException("the daemon closed the connection before the end of its response");
             }
             left -= number;
             return number;
@@ -210,7 +210,7 @@ final class HttpExchange {
             }
             int number = input.read(target, offset, (int) Math.min(length, left));
             if (number < 0) {
-                throw new EOFException("the daemon closed the connection before the end of its answer");
+                throw new EOFException("the daemon closed the connection before the end of its response");
             }
             left -= number;
             return number;
@@ -218,14 +218,14 @@ final class HttpExchange {
 
         private void nextChunk() throws IOException {
             if (!first && !line(input).isEmpty()) {
-                throw new IOException("the answer's chunks are broken");
+                throw new IOException("the response has invalid chunks");
             }
             first = false;
             String size = line(input);
             int semicolon = size.indexOf(';');
             String hex = (semicolon < 0 ? size : size.substring(0, semicolon)).strip();
             if (!hex.matches("[0-9a-fA-F]{1,8}")) {
-                throw new IOException("the answer's chunks are broken");
+                throw new IOException("the response has invalid chunks");
             }
             left = Long.parseLong(hex, 16);
             if (left == 0) {

@@ -39,15 +39,17 @@ final class PemKey {
             throw new UnreachableFailure(file + " has no private key in PEM format (--tlskey)");
         }
         if (block.group(1).startsWith("ENCRYPTED") || block.group(2).contains("ENCRYPTED")) {
-            throw new UnreachableFailure(file + " is protected by a password, which Docker's clients do not support"
-                    + " either. Write it without: openssl pkey -in " + file + " -out key.pem");
+            throw new UnreachableFailure(file
+                    + " is protected by a password, which Docker's clients do not support either. To remove the"
+                    + " password, run: openssl pkey -in "
+                    + file + " -out key.pem");
         }
         try {
             byte[] key = Base64.getMimeDecoder().decode(block.group(2));
             byte[] pkcs8 = block.group(1).isEmpty() ? key : pkcs8(key, certified);
             return KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
         } catch (GeneralSecurityException | IllegalArgumentException _) {
-            throw new UnreachableFailure(file + " has no private key of the certificate's kind, "
+            throw new UnreachableFailure(file + " has no private key of the same type as the certificate, "
                     + certified.getAlgorithm() + " (--tlskey)");
         }
     }

@@ -29,7 +29,7 @@ final class ServerCheck extends X509ExtendedTrustManager {
             checkServerTrusted(chain, type);
             // Without a socket, the JDK does not look at the name.
             throw new CertificateException("its certificate is for " + String.join(", ", names(chain[0]))
-                    + ", not for the name or address that you gave");
+                    + ", not for the name or address that you specified");
         }
     }
 
@@ -40,7 +40,7 @@ final class ServerCheck extends X509ExtendedTrustManager {
         } catch (CertificateException _) {
             checkDates(chain[0]);
             throw new CertificateException("its certificate is not signed by "
-                    + files.authority().map(file -> "an authority in " + file).orElse("a well-known authority")
+                    + files.authority().map(file -> "a CA in " + file).orElse("a well-known CA")
                     + " (--tlscacert)");
         }
     }
@@ -52,8 +52,8 @@ final class ServerCheck extends X509ExtendedTrustManager {
             throw new CertificateException(
                     "its certificate has expired: " + certificate.getNotAfter().toInstant());
         } catch (CertificateNotYetValidException _) {
-            throw new CertificateException("its certificate is valid only from "
-                    + certificate.getNotBefore().toInstant() + " on: is this host's clock right?");
+            throw new CertificateException("its certificate is not valid before "
+                    + certificate.getNotBefore().toInstant() + ": check this host's clock");
         }
     }
 

@@ -119,7 +119,7 @@ final class SshConnection implements Connection {
                         ? "\nLog in as root or as a member of the socket's group, or use a client certificate over TCP"
                         : "";
         return new UnreachableFailure("Cannot connect to the Muster daemon at " + address + ": "
-                + (words.isEmpty() ? "no answer" : words) + hint);
+                + (words.isEmpty() ? "no response" : words) + hint);
     }
 
     @Override

@@ -85,11 +85,11 @@ final class TlsConnection implements Connection {
         String reason = String.valueOf(failure.getMessage());
         String to = "Cannot connect to the Muster daemon at " + address;
         if (failure instanceof UnknownHostException) {
-            throw new UnreachableFailure(to + ": no host has the name " + address.host());
+            throw new UnreachableFailure(to + ": cannot resolve the host name " + address.host());
         }
         boolean silent = reason.equals("Read timed out");
         if (silent || reason.contains("Unsupported or unrecognized SSL message")) {
-            throw new UnreachableFailure(to + ": what listens there does not speak TLS, but perhaps plain HTTP");
+            throw new UnreachableFailure(to + ": the server there does not use TLS; it may use plain HTTP");
         }
         if (failure instanceof ConnectException || failure instanceof SocketTimeoutException) {
             throw new UnreachableFailure(
@@ -100,7 +100,7 @@ final class TlsConnection implements Connection {
             throw new UnreachableFailure(to + ": " + certificate.getMessage());
         }
         if (failure instanceof SSLException && reason.contains("fatal alert")) {
-            throw new UnreachableFailure(to + ": it refuses " + shown(address) + " (" + reason + ")");
+            throw new UnreachableFailure(to + ": it rejects " + shown(address) + " (" + reason + ")");
         }
         return failure;
     }
@@ -109,7 +109,7 @@ final class TlsConnection implements Connection {
         return address.tls()
                 .certificate()
                 .map(file -> "the client's certificate, " + file)
-                .orElse("clients without a certificate: name yours with --tlscert and --tlskey");
+                .orElse("clients without a certificate: specify yours with --tlscert and --tlskey");
     }
 
     /**
@@ -121,7 +121,7 @@ final class TlsConnection implements Connection {
             return failure;
         }
         throw new UnreachableFailure("The Muster daemon at " + address
-                + " closed the connection without an answer. Perhaps it refuses " + shown(address));
+                + " closed the connection without a response. It may be rejecting " + shown(address));
     }
 
     /**
@@ -149,7 +149,7 @@ final class TlsConnection implements Connection {
             } catch (SocketException failure) {
                 throw end(failure);
             } catch (SocketTimeoutException _) {
-                throw new IOException("no answer within " + socket.getSoTimeout() / 1000 + " s");
+                throw new IOException("no response within " + socket.getSoTimeout() / 1000 + " s");
             }
         }
     }

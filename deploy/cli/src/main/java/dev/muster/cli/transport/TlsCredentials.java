@@ -62,8 +62,9 @@ final class TlsCredentials {
             return new KeyManager[0];
         }
         if (files.certificate().isEmpty() || files.key().isEmpty()) {
-            throw new UnreachableFailure("a client's certificate needs its key, and a key its certificate: name them"
-                    + " with --tlscert and --tlskey, or have cert.pem and key.pem in DOCKER_CERT_PATH");
+            throw new UnreachableFailure(
+                    "a client certificate and its key must be used together: specify them with --tlscert and --tlskey,"
+                            + " or put cert.pem and key.pem in DOCKER_CERT_PATH");
         }
         List<Certificate> chain = certificates(files.certificate().get(), "--tlscert");
         Path file = files.key().get();
@@ -94,12 +95,12 @@ final class TlsCredentials {
     private static byte[] read(Path file, String flag) {
         try {
             if (Files.size(file) > MAX_BYTES) {
-                throw new UnreachableFailure(file + " is too large to be the file that " + flag + " needs");
+                throw new UnreachableFailure(file + " is too large for " + flag);
             }
             return Files.readAllBytes(file);
         } catch (NoSuchFileException _) {
-            throw new UnreachableFailure("there is no file " + file + ": name yours with " + flag
-                    + ", or its directory in DOCKER_CERT_PATH");
+            throw new UnreachableFailure("the file " + file + " does not exist: specify yours with " + flag
+                    + ", or set DOCKER_CERT_PATH to its directory");
         } catch (IOException failure) {
             throw new UnreachableFailure("cannot read " + file + " (" + flag + "): " + failure.getMessage());
         }

@@ -66,8 +66,9 @@ final class UnixChannel implements Connection {
                     + ": run the command as root, or as a member of the socket's group (musterd --group)");
         }
         return new UnreachableFailure("Cannot connect to the Muster daemon at " + address
-                + ". Is the musterd daemon running? Start it with 'systemctl start musterd' or 'musterd', or name"
-                + " its socket with -H or MUSTER_HOST (" + address.socket() + ": " + reason + ")");
+                + ". Is the musterd daemon running? Start it with 'systemctl start musterd' or 'musterd', or specify"
+                + " its socket with -H or MUSTER_HOST ("
+                + address.socket() + ": " + reason + ")");
     }
 
     /** Stops using the selector, which serves only one thread: from now on one thread may read while another writes. */
@@ -164,7 +165,7 @@ final class UnixChannel implements Connection {
             if (timeout.isPresent()) {
                 millis = timeout.get().toMillis() - (nanos.getAsLong() - start) / 1_000_000;
                 if (millis <= 0) {
-                    throw new IOException("no answer within " + DurationText.exact(timeout.get()));
+                    throw new IOException("no response within " + DurationText.exact(timeout.get()));
                 }
             }
             selector.select(millis);

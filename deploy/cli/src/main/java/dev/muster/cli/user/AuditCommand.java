@@ -32,8 +32,8 @@ public final class AuditCommand {
         return new Flags()
                 .filter()
                 .format()
-                .count("last", "50", "Show this many entries, the latest first; 0: all that are kept")
-                .text("since", "From this time on: a timestamp, or a duration such as 42m");
+                .count("last", "50", "Show this many entries, the latest first; 0 shows all")
+                .text("since", "Show logs since a timestamp, or a duration such as 42m");
     }
 
     private static int list(Invocation invocation) {

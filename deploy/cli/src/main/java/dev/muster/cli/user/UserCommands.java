@@ -32,7 +32,7 @@ public final class UserCommands {
                 Command.of(
                         "add",
                         "[OPTIONS] USER",
-                        "Add a user; the password is asked for, or read from standard input",
+                        "Add a user; reads the password from a prompt or standard input",
                         UserCommands::addFlags,
                         UserCommands::add),
                 Command.of("ls", "[OPTIONS]", "List users", UserCommands::listFlags, UserCommands::list)
@@ -41,26 +41,21 @@ public final class UserCommands {
                 Command.of(
                         "passwd",
                         "USER",
-                        "Give a user another password, and sign the user out everywhere",
+                        "Change a user's password, and sign the user out everywhere",
                         Flags::none,
                         UserCommands::changePassword),
-                Command.of(
-                                "rm",
-                                "USER [USER...]",
-                                "Remove users, who are signed out immediately",
-                                Flags::none,
-                                UserCommands::remove)
+                Command.of("rm", "USER [USER...]", "Remove users, and sign them out", Flags::none, UserCommands::remove)
                         .alias("remove"),
                 Command.of(
                         "role",
                         "USER viewer|responder|deployer|operator|admin",
-                        "Give a user another role, and sign the user out everywhere",
+                        "Change a user's role, and sign the user out everywhere",
                         Flags::none,
                         UserCommands::changeRole),
                 Command.of(
                         "token",
                         "NAME",
-                        "Print a new token that reads only metrics on the dashboard's port; rm revokes it",
+                        "Create a token for reading metrics on the dashboard's port; `rm` revokes it",
                         Flags::none,
                         UserCommands::token));
     }
@@ -71,9 +66,9 @@ public final class UserCommands {
                         "role",
                         "string",
                         "viewer",
-                        "viewer: can only read; responder: also scales, restarts and rolls back; deployer: also"
-                                + " changes images; operator: also"
-                                + " changes what runs, and so can become root on the nodes and admin; admin: everything");
+                        "viewer: read-only; responder: can also scale, restart and roll back; deployer: can also"
+                                + " change images; operator: can also change what runs, and so can become root on the"
+                                + " nodes and admin; admin: everything");
     }
 
     private static int add(Invocation invocation) {
@@ -112,15 +107,16 @@ public final class UserCommands {
             throw new CommandFailure("a password is needed");
         }
         if (console.terminal().in() && !ask(invocation, "Again: ").equals(password)) {
-            throw new CommandFailure("the two passwords differ: nothing has changed");
+            throw new CommandFailure("the passwords do not match: nothing was changed");
         }
         return password;
     }
 
     private static String ask(Invocation invocation, String question) {
         return Question.secret(invocation.console(), question)
-                .orElseThrow(() -> new CommandFailure("this terminal would show the password: give it on standard input"
-                        + " instead (stty does not work here)"));
+                .orElseThrow(() -> new CommandFailure(
+                        "this terminal would show the password: pass it on standard input instead (stty does"
+                                + " not work here)"));
     }
 
     private static int changeRole(Invocation invocation) {

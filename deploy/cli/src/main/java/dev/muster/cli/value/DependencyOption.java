@@ -15,7 +15,7 @@ public final class DependencyOption {
         List<String> words = Arrays.asList(text.split(",", -1));
         String[] first = words.getFirst().split(":", 2);
         if (first[0].isEmpty()) {
-            throw new SyntaxFailure("invalid dependency: " + text + " names no service");
+            throw new SyntaxFailure("invalid dependency: " + text + " has no service name");
         }
         Dependency.Builder dependency = Dependency.newBuilder()
                 .setService(first[0])

@@ -29,7 +29,7 @@ public final class PublishOption {
 
     public static void checkCount(List<String> texts) {
         if (texts.stream().mapToLong(text -> parse(text).size()).sum() > PortSpec.MAX_PORTS) {
-            throw new SyntaxFailure("the command names more than " + PortSpec.MAX_PORTS + " ports");
+            throw new SyntaxFailure("the command specifies more than " + PortSpec.MAX_PORTS + " ports");
         }
     }
 
@@ -56,7 +56,7 @@ public final class PublishOption {
         }
         if (published.first() != 0 && published.size() != target.size()) {
             throw new SyntaxFailure("published has " + published.size() + " ports and target has " + target.size()
-                    + ": give both the same number");
+                    + ": both must have the same number of ports");
         }
         port.setTargetPort(target.first()).setPublishedPort(published.first());
         return PortSpec.range(port.build(), target.size(), false);
@@ -75,8 +75,7 @@ public final class PublishOption {
             int first = number(what, text.substring(0, dash));
             int last = number(what, text.substring(dash + 1));
             if (first == 0 || last < first) {
-                throw new SyntaxFailure(
-                        "invalid " + what + " (" + text + "): a range goes from the lower port to the higher");
+                throw new SyntaxFailure("invalid " + what + " (" + text + "): a range must start with the lower port");
             }
             return new Range(first, last);
         }

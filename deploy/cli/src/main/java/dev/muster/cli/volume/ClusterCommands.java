@@ -40,8 +40,8 @@ final class ClusterCommands {
                 Command.of(
                         "detach",
                         "[OPTIONS] VOLUME",
-                        "Take a cluster volume from a lost node",
-                        () -> new Flags().bool("force", 'f', "Confirm that the host is off"),
+                        "Detach a cluster volume from a lost node",
+                        () -> new Flags().bool("force", 'f', "Confirm that the host is powered off"),
                         ClusterCommands::detach),
                 Command.of(
                         "update",
@@ -56,14 +56,14 @@ final class ClusterCommands {
         return new Flags()
                 .text("availability", "string", "active", "Cluster volume: active, pause or drain")
                 .text("group", "Cluster volume: its group, for mounts of group:NAME")
-                .bytes("limit-bytes", "Cluster volume: its largest size")
-                .bytes("required-bytes", "Cluster volume: its least size")
-                .text("scope", "string", "single", "Cluster volume: on a single node at a time, or multi")
+                .bytes("limit-bytes", "Cluster volume: maximum size")
+                .bytes("required-bytes", "Cluster volume: minimum size")
+                .text("scope", "string", "single", "Cluster volume: single (one node at a time) or multi")
                 .list("secret", "Cluster volume: a secret for the driver, as KEY=SECRET")
                 .text("sharing", "string", "none", "Cluster volume: none, readonly, onewriter or all")
-                .list("topology-preferred", "Cluster volume: where it should be, as KEY=VALUE,...")
-                .list("topology-required", "Cluster volume: where it may be, as KEY=VALUE,...")
-                .text("type", "string", "mount", "Cluster volume: only mount");
+                .list("topology-preferred", "Cluster volume: preferred topology, as KEY=VALUE,...")
+                .list("topology-required", "Cluster volume: required topology, as KEY=VALUE,...")
+                .text("type", "string", "mount", "Cluster volume: only mount is supported");
     }
 
     /** The spec in Docker's format; empty for a volume of this node. */
@@ -122,7 +122,7 @@ final class ClusterCommands {
     private static int update(Invocation invocation) {
         var name = invocation.arguments().first();
         if (!invocation.arguments().has("availability")) {
-            throw invocation.failure("only the availability of a volume can change: add --availability");
+            throw invocation.failure("only the availability of a volume can be changed: add --availability");
         }
         var availability =
                 ClusterVolumes.parse("availability", invocation.text("availability"), ClusterVolumeSpec.Use.values());

@@ -28,7 +28,7 @@ final class DataCommands {
                         "backup",
                         "[OPTIONS] VOLUME",
                         "Back up a volume now",
-                        () -> waiting().text("node", "The node, if several have a volume of this name"),
+                        () -> waiting().text("node", "The node, if several have a volume with this name"),
                         DataCommands::backup),
                 Command.of(
                         "cancel",
@@ -39,15 +39,14 @@ final class DataCommands {
                 Command.of(
                         "forget",
                         "VOLUME [VOLUME...]",
-                        "Forget where volumes are, and keep their data",
+                        "Forget volumes' locations, but keep their data",
                         Flags::none,
                         DataCommands::forget),
                 Command.of(
                         "move",
                         "[OPTIONS] VOLUME [NODE]",
                         "Move a volume and its tasks to another node",
-                        () -> waiting()
-                                .bool("force", 'f', "Leave behind directories inside the volume that cannot be copied"),
+                        () -> waiting().bool("force", 'f', "Skip directories in the volume that cannot be copied"),
                         DataCommands::move),
                 Command.of(
                         "promote",
@@ -57,7 +56,7 @@ final class DataCommands {
                                 .bool(
                                         "force",
                                         'f',
-                                        "Use it although a backup is newer, or tasks have started with an empty volume"),
+                                        "Use it even if a backup is newer, or tasks have started with an empty volume"),
                         DataCommands::promote),
                 Command.of(
                         "restore",
@@ -68,13 +67,13 @@ final class DataCommands {
                 Command.of(
                         "status",
                         "[OPTIONS]",
-                        "Show where data is, its backups and its standby copies",
+                        "Show volumes' locations, backups and standby copies",
                         () -> new Flags().format(),
                         StorageStatus::print));
     }
 
     private static Flags waiting() {
-        return new Flags().bool("detach", 'd', "Print the operation's id, and do not wait");
+        return new Flags().bool("detach", 'd', "Print the operation ID, and do not wait");
     }
 
     private static int await(Invocation invocation, StorageResponse begun) {
@@ -107,19 +106,19 @@ final class DataCommands {
 
     private static Flags restoreFlags() {
         return waiting()
-                .text("as", "Restore into a new volume of this name")
+                .text("as", "Restore into a new volume with this name")
                 .text("at", "The newest backup up to this time: 2026-01-02T03:00:00Z, or 2h for two hours ago")
-                .bool("missing", "Bring back all volumes whose node is down or removed, each from its newest copy")
+                .bool("missing", "Restore all volumes whose node is down or removed, each from its newest copy")
                 .text("node", "The node that gets the data");
     }
 
     private static int restore(Invocation invocation) {
         boolean missing = invocation.is("missing");
         if (missing != invocation.operands().isEmpty()) {
-            throw new CommandFailure("give either a volume or --missing");
+            throw new CommandFailure("specify either a volume or --missing");
         }
         if (missing && !invocation.text("as").isEmpty()) {
-            throw new CommandFailure("--as names one volume, so it cannot be used with --missing");
+            throw new CommandFailure("--as applies to one volume, so it cannot be combined with --missing");
         }
         var request = RestoreVolumeRequest.newBuilder()
                 .setMissing(missing)

@@ -49,7 +49,7 @@ public final class VolumeCommands {
                 Command.of(
                         "inspect",
                         "[OPTIONS] VOLUME [VOLUME...]",
-                        "Show volumes in full",
+                        "Show volume details",
                         () -> new Flags().formatWithShorthand(),
                         VolumeCommands::inspect),
                 Command.of(
@@ -66,7 +66,7 @@ public final class VolumeCommands {
                 Command.of(
                         "prune",
                         "[OPTIONS]",
-                        "Remove volumes that no task uses",
+                        "Remove unused volumes",
                         VolumeCommands::pruneFlags,
                         VolumeCommands::prune),
                 Command.of(
@@ -147,10 +147,10 @@ public final class VolumeCommands {
                 invocation,
                 "volume",
                 all
-                        ? " all volumes of this node that no task uses, also those of services that are stopped or"
-                                + " scaled to 0.\n"
-                                + "`muster node prune --named-volumes NODE` keeps the volumes that services name."
-                        : " anonymous volumes of this node that no task uses.");
+                        ? " all volumes on this node that no task uses, including those of services that are stopped"
+                                + " or scaled to 0.\n`muster node prune --named-volumes NODE` keeps the volumes that"
+                                + " services refer to."
+                        : " anonymous volumes on this node that no task uses.");
         Prune.printSpace(invocation.console(), prune(invocation, all, invocation.list("filter")));
         return 0;
     }

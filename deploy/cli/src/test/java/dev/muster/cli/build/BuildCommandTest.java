@@ -110,7 +110,7 @@ class BuildCommandTest {
     void aDockerThatTalksToMusterIsNoBuilder() throws IOException {
         lab.program("docker", "echo '{\"Name\":\"Muster\"}'");
         lab.environment.put("PATH", directory + "/bin");
-        assertThat(lab.run("build .", "").err()).contains("docker talks to Muster", "apt install buildah");
+        assertThat(lab.run("build .", "").err()).contains("docker is connected to Muster", "apt install buildah");
     }
 
     @Test
@@ -157,7 +157,7 @@ class BuildCommandTest {
     void anEarlierLeaderGetsNoMadeUpName() {
         lab.daemon.on(ControlCalls.applyStack(), ApplyStackResponse.getDefaultInstance());
         assertThat(lab.run("stack deploy -c - s", "services: {a: {build: .}}").err())
-                .contains("earlier version");
+                .contains("older version");
         assertThat(lab.daemon.sent(ControlCalls.applyStack()).getDryRun()).isTrue();
     }
 

@@ -43,7 +43,7 @@ class ContextCommandsTest {
         createdByDocker();
         assertThat(run("context", "ls").out()).isEqualTo("""
             NAME        DESCRIPTION               DOCKER ENDPOINT                  ERROR
-            default *   The daemon of this host   unix:///run/muster/muster.sock\s\s\s
+            default *   The daemon on this host   unix:///run/muster/muster.sock\s\s\s
             prod        The shop                  ssh://root@node-1             \s\s\s
             """);
         assertThat(run("context", "ls", "-q").out()).isEqualTo("default\nprod\n");

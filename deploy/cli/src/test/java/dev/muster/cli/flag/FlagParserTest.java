@@ -107,7 +107,7 @@ class FlagParserTest {
         --quiet=x        | invalid argument "x" for "-q, --quiet" flag: "x" is neither true nor false
         --delay=x        | invalid argument "x" for "--delay" flag: time: invalid duration "x"
         --limit=5x       | invalid argument "5x" for "--limit" flag: invalid suffix: 'x'
-        --replicas=-1    | invalid argument "-1" for "--replicas" flag: "-1" is not a whole number from 0 on
+        --replicas=-1    | invalid argument "-1" for "--replicas" flag: "-1" is not a whole number of 0 or more
         --filter=x       | invalid argument "x" for "-f, --filter" flag: bad format of filter (expected name=value)
         --tls            | --tls is not supported yet
         """)

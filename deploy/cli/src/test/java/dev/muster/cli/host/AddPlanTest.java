@@ -65,7 +65,7 @@ class AddPlanTest {
     void takesTheNewestOtherBuildOfTheVersionWithAWarning() {
         Join join = join(host(5), deb(OLD), deb(NEW), deb(NEXT));
         assertThat(join.install()).containsExactly(deb(NEW));
-        assertThat(join.warnings()).singleElement().asString().contains(NEW, "another build", "bbbbbbbb");
+        assertThat(join.warnings()).singleElement().asString().contains(NEW, "a different build", "bbbbbbbb");
     }
 
     @Test
@@ -73,8 +73,8 @@ class AddPlanTest {
         refuses(
                 plan(deb(NEXT), deb("muster", BUILD, "arm64")),
                 host(5),
-                "version 0.1.0 for amd64, and /debs has only " + NEXT + " for amd64, " + BUILD + " for arm64");
-        refuses(plan(deb(NEXT)), host(5), "'muster node upgrade' first");
+                "version 0.1.0 for amd64, but /debs has only " + NEXT + " for amd64, " + BUILD + " for arm64");
+        refuses(plan(deb(NEXT)), host(5), "first upgrade the cluster with 'muster node upgrade'");
     }
 
     @Test
@@ -94,7 +94,7 @@ class AddPlanTest {
 
     @Test
     void refusesAHostWithALaterVersion() {
-        refuses(plan(deb(BUILD)), host(5, "muster=" + NEXT), "later than the cluster's 0.1.0");
+        refuses(plan(deb(BUILD)), host(5, "muster=" + NEXT), "newer than the cluster's 0.1.0");
     }
 
     @Test
@@ -110,7 +110,7 @@ class AddPlanTest {
     @Test
     void refusesEveryHostThatMayBelongToAnotherCluster() {
         refuses(plan(deb(BUILD)), member(5), "it belongs to another cluster");
-        refuses(plan(deb(BUILD)), host(5, "has=membership"), "its daemon does not answer");
+        refuses(plan(deb(BUILD)), host(5, "has=membership"), "its daemon does not respond");
         refuses(plan(deb(BUILD)), withDaemon(host(5), LocalNodeState.LOCAL_LOCKED, ""), "muster swarm unlock");
         refuses(plan(deb(BUILD)), withDaemon(host(5), LocalNodeState.LOCAL_PENDING, ""), "still starting");
     }
@@ -141,7 +141,10 @@ class AddPlanTest {
 
     @Test
     void aHostNameIsFreeOnlyIfItsNodeIsDownOrWasThisHost() {
-        refuses(plan(deb(BUILD)), host(5, "name=node-2"), "its host name node-2 is also that of the node at 10.0.0.2");
+        refuses(
+                plan(deb(BUILD)),
+                host(5, "name=node-2"),
+                "its host name node-2 is already used by the node at 10.0.0.2");
         assertThat(join(host(5, "name=node-3"), deb(BUILD)).warnings())
                 .singleElement()
                 .asString()

@@ -65,9 +65,9 @@ class HeartbeatPlanTest {
     @Test
     void warnsOnlyWhileAnUpgradeHasThePeriodRaised() {
         assertThat(HeartbeatPlan.warning(spec("90s", "3s")))
-                .contains("'muster node upgrade' has raised the heartbeat period, so a lost node is noticed only after"
-                        + " 4m30s. If no upgrade is running, run the upgrade again, or"
-                        + " 'muster swarm update --dispatcher-heartbeat 3s'");
+                .contains("'muster node upgrade' has raised the heartbeat period, so a lost node is detected only after"
+                        + " 4m30s. If no upgrade is running, run the upgrade again, or 'muster swarm update"
+                        + " --dispatcher-heartbeat 3s'");
         assertThat(HeartbeatPlan.warning(spec("3s", "3s"))).isEmpty();
         assertThat(HeartbeatPlan.warning(spec("90s"))).isEmpty();
     }

@@ -65,8 +65,8 @@ class HostTest {
                 "255|Host key verification failed.|run 'ssh -p 2222 ann@web' once, check the fingerprint",
                 "255|REMOTE HOST IDENTIFICATION HAS CHANGED! Host key verification failed.|its host key differs",
                 "255|ann@web: Permission denied (publickey).|ssh-add",
-                "255|Timeout, server web not responding.|the connection ended during the step (Timeout, server web",
-                "255|\"\"|the connection ended during the step: run the command again",
+                "255|Timeout, server web not responding.|the connection was lost during the step (Timeout, server web",
+                "255|\"\"|the connection was lost during the step: run the command again",
                 "1|sudo: a password is required|sudo without a password",
                 "127|muster: 1: exec: sudo: not found|log in as root",
                 "1|apt cannot install the package|apt cannot install the package"
@@ -80,7 +80,7 @@ class HostTest {
     void stopsAProgramAtItsTimeLimit() {
         assertThatThrownBy(
                         () -> Subprocess.run(List.of("tail", "-f", "/dev/null"), List.of(), Duration.ZERO, "the step"))
-                .hasMessageStartingWith("the step did not end within");
+                .hasMessageStartingWith("the step did not finish within");
     }
 
     @ParameterizedTest

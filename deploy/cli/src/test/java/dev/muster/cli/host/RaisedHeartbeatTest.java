@@ -29,9 +29,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class RaisedHeartbeatTest {
-    private static final String RAISED = "Raised the heartbeat period from 20s to 1m30s, so that nodes keep their tasks"
-            + " while they restart. Until it is set back, a lost node is noticed only after 4m30s.";
-    private static final String SET_BACK = "Set the heartbeat period back to 20s.";
+    private static final String RAISED =
+            "Raised the heartbeat period from 20s to 1m30s, so that nodes keep their tasks while they restart. Until"
+                    + " it is restored, a lost node is detected only after 4m30s.";
+    private static final String SET_BACK = "Restored the heartbeat period to 20s.";
 
     /** The command's clock advances by this much whenever it is read. */
     private static final Duration TICK = Duration.ofSeconds(10);
@@ -166,9 +167,10 @@ class RaisedHeartbeatTest {
 
         assertThatThrownBy(heartbeat::restore)
                 .isInstanceOf(CommandFailure.class)
-                .hasMessage("The heartbeat period could not be set back (after 30s: no leader), so a lost node is"
-                        + " noticed only after 4m30s. When the managers work, run the upgrade again, or"
-                        + " 'muster swarm update --dispatcher-heartbeat 20s'.");
+                .hasMessage(
+                        "The heartbeat period could not be restored (after 30s: no leader), so a lost node is detected"
+                                + " only after 4m30s. When the managers are available, run the upgrade again, or"
+                                + " 'muster swarm update --dispatcher-heartbeat 20s'.");
     }
 
     @Test
@@ -178,7 +180,7 @@ class RaisedHeartbeatTest {
 
         heartbeat.close();
 
-        assertThat(said().getLast()).startsWith("WARNING: The heartbeat period could not be set back (not an admin)");
+        assertThat(said().getLast()).startsWith("WARNING: The heartbeat period could not be restored (not an admin)");
     }
 
     @Test

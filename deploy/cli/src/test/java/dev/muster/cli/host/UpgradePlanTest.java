@@ -68,7 +68,7 @@ class UpgradePlanTest {
     @Test
     void theDockerPackageIsUpgradedToo() {
         HostFacts host = member(4, "muster=" + OLD, "muster-docker=" + OLD);
-        refuses(host, "put muster-docker_" + NEW + "_all.deb beside");
+        refuses(host, "put muster-docker_" + NEW + "_all.deb next to");
         Deb docker = deb("muster-docker", NEW, "amd64");
         var plan = UpgradePlan.of(packages(deb(NEW), deb("muster-docker", BUILD, "amd64"), docker));
         assertThat(plan.decide(host, Optional.empty(), NODES).install()).containsExactly(deb(NEW), docker);
@@ -79,13 +79,13 @@ class UpgradePlanTest {
 
     @Test
     void refusesHostsThatItCannotUpgrade() {
-        refuses(member(4, "muster=" + NEXT), "there is no downgrade");
-        refuses(member(4), "not from the package");
+        refuses(member(4, "muster=" + NEXT), "downgrades are not supported");
+        refuses(member(4), "not installed from the package");
         refuses(member(9, "muster=" + OLD), "another cluster");
-        refuses(host(4, "has=command"), "its daemon does not answer");
-        refuses(withDaemon(host(4), LocalNodeState.LOCAL_INACTIVE, ""), "is in no cluster");
+        refuses(host(4, "has=command"), "its daemon does not respond");
+        refuses(withDaemon(host(4), LocalNodeState.LOCAL_INACTIVE, ""), "is not in a cluster");
         assertThatThrownBy(() -> PLAN.decide(member(4, "muster=" + OLD), Optional.of(manager(2, false)), NODES))
-                .hasMessage("ssh leads to another node, node-4 (id4)");
+                .hasMessage("ssh connects to a different node, node-4 (id4)");
         assertThatThrownBy(() -> PLAN.decide(member(4, "muster=" + OLD), Optional.empty(), List.of(down(worker(4)))))
                 .hasMessageStartingWith("node-4 is Down");
     }

@@ -178,8 +178,9 @@ class PortCheckTest {
     void aManagerOfAnEarlierVersionTestsNothing() {
         manager.refuse(ControlCalls.probeNewHost(), 404, "not_found", "page not found");
         assertThat(check(ROLE_WORKER).warnings())
-                .containsExactly("the ports were not tested with node-1 and node-2:"
-                        + " the manager or the host runs an earlier version");
+                .containsExactly(
+                        "the ports were not tested with node-1 and node-2: the manager or the host runs an older"
+                                + " version");
     }
 
     @Test
@@ -202,6 +203,6 @@ class PortCheckTest {
         hostSays(ProbeClusterResponse.newBuilder().setReady(ready).build());
         assertThatThrownBy(() -> check(ROLE_WORKER))
                 .isInstanceOf(UnreachableFailure.class)
-                .hasMessageContaining("broke off");
+                .hasMessageContaining("was aborted");
     }
 }

@@ -67,10 +67,10 @@ class FailedDependencyTest {
                 List.of(app, migrate, new ServiceProgress("slow", false)), View.End.Failed::message);
 
         assertThat(view.end()).contains(new View.End.Failed("""
-            migrate: task migrate.1 has failed, and is not tried again: exit 1
+            migrate: task migrate.1 has failed, and will not be retried: exit 1
             See `muster service ps --no-trunc migrate`.
             app: waits for migrate, which has failed
-            To run it again as it is: muster service update --force migrate\
+            To run it again unchanged: muster service update --force migrate\
             """, Optional.empty()));
     }
 
@@ -99,7 +99,7 @@ class FailedDependencyTest {
                 .contains(new View.End.Failed("""
                     migrate: rolled back
                     app: waits for migrate, which has failed
-                    To try the new version of migrate again, repeat the deploy.\
+                    To retry the new version of migrate, deploy again.\
                     """, Optional.empty()));
     }
 

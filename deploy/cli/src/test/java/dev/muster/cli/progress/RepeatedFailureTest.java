@@ -58,8 +58,8 @@ class RepeatedFailureTest {
         Task third = ended(TaskState.TASK_REJECTED, "three");
         assertThat(check(WEB, 1, third, first, next, second))
                 .contains(new View.End.Failed(
-                        "task web.1 has failed 3 times, and is tried again: three\n"
-                                + "See `muster service ps --no-trunc web`.",
+                        "task web.1 has failed 3 times, and will be retried: three\nSee `muster service ps"
+                                + " --no-trunc web`.",
                         Optional.of("t4")));
     }
 
@@ -80,7 +80,7 @@ class RepeatedFailureTest {
         assertThat(check(WEB, 2, after(9, starting))).isEmpty();
         assertThat(check(WEB, 3, after(9, ended(TaskState.TASK_FAILED, "why")), after(10, starting)))
                 .hasValueSatisfying(
-                        end -> assertThat(end.toString()).contains("has failed 3 times, and is tried again: why"));
+                        end -> assertThat(end.toString()).contains("has failed 3 times, and will be retried: why"));
     }
 
     @Test
@@ -93,7 +93,7 @@ class RepeatedFailureTest {
                 .isInstanceOfSatisfying(
                         View.End.Failed.class,
                         end -> assertThat(end.message())
-                                .startsWith("task web.1 has failed, and is not tried again: task: non-zero exit (1)"));
+                                .startsWith("task web.1 has failed, and will not be retried: task: non-zero exit (1)"));
         Service twice = restarting(RestartPolicy.newBuilder().setMaxAttempts(2));
         assertThat(check(twice, 6, failed)).isPresent();
     }
@@ -176,6 +176,6 @@ class RepeatedFailureTest {
                 .isInstanceOfSatisfying(
                         View.End.Failed.class,
                         end -> assertThat(end.message())
-                                .startsWith("task web.1 has ended 3 times, and is tried again: its command ends"));
+                                .startsWith("task web.1 has ended 3 times, and will be retried: its command exits"));
     }
 }

@@ -133,7 +133,7 @@ class StackProgressTest {
         observe(api, snapshot("", FAILED), 0);
         assertThat(ServiceProgress.open(Duration.ofMinutes(2), List.of(web, api)))
                 .isEqualTo("""
-            These services have not converged within 2m0s. The deploy goes on in the cluster.
+            These services have not converged within 2m0s. The deploy continues in the cluster.
             s_api: 0 out of 1 tasks, no such file\
             """);
     }
@@ -172,6 +172,6 @@ class StackProgressTest {
                 .isInstanceOfSatisfying(
                         View.End.Held.class,
                         held -> assertThat(held.message())
-                                .contains("muster service promote", "s_api waits for the update of s_web."));
+                                .contains("muster service promote", "s_api is waiting for the update of s_web."));
     }
 }

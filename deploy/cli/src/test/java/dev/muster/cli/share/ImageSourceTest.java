@@ -69,11 +69,11 @@ class ImageSourceTest {
 
         assertThat(share("app:1")).isEqualTo(new Run(1, "", """
             cannot find the image app:1:
-              docker talks to Muster
+              docker is connected to Muster
               podman is not installed
               buildah: image not known
               the node does not have it
-            Build or pull it first, or give an archive with --input
+            Build or pull it first, or specify an archive with --input
             """));
     }
 
@@ -103,7 +103,7 @@ class ImageSourceTest {
 
     @Test
     void refusesWrongCommandLines() {
-        assertThat(share("").err()).startsWith("name an image");
+        assertThat(share("").err()).startsWith("specify an image");
         assertThat(share("--from ctr app").err()).contains("must be one of docker, podman, buildah, node");
         assertThat(share("--from node -i app.tar").err()).contains("cannot be combined");
         assertThat(share("-i none.tar").err()).endsWith("none.tar: no such file or directory\n");

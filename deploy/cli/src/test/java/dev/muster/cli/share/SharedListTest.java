@@ -78,11 +78,11 @@ class SharedListTest {
         daemon.on(ImageCalls.unshareImage(), message("services: 'web'", UnshareImageResponse.class));
 
         assertThat(daemon.run("image unshare app"))
-                .isEqualTo(
-                        new Run(
-                                0,
-                                "Unshared: app:latest\n",
-                                "The image is kept for web. Where a stack or a command names app:latest, its registry is asked from now on.\n"));
+                .isEqualTo(new Run(
+                        0,
+                        "Unshared: app:latest\n",
+                        "The image is kept for web. From now on, stacks and commands that use app:latest pull"
+                                + " it from its registry.\n"));
         assertThat(daemon.sent(ImageCalls.unshareImage()).getName()).isEqualTo("app:latest");
     }
 

@@ -118,7 +118,7 @@ class SharingTest {
         Run run = share(saved("app:1", large));
 
         assertThat(run.status()).isZero();
-        assertThat(run.err()).startsWith("Trying again: No answer").hasLineCount(2);
+        assertThat(run.err()).startsWith("Retrying: No response").hasLineCount(2);
         assertThat(manager.receivedBytes() - large.length).isBetween(0L, 5000L);
     }
 
@@ -126,7 +126,7 @@ class SharingTest {
     void aRepeatedCommandResumesACompressedLayer() throws IOException {
         byte[] large = layer(LayerUploads.PART_BYTES * 3 / 2, 64);
         manager.unanswered = _ -> manager.receivedBytes() > LayerUploads.PART_BYTES;
-        assertThat(refusal(saved("app:1", large))).endsWith("Repeat the command: it goes on where it stopped\n");
+        assertThat(refusal(saved("app:1", large))).endsWith("Run the command again: it continues where it stopped\n");
         assertThat(manager.layers).isEmpty();
         manager.unanswered = _ -> false;
 
@@ -200,8 +200,8 @@ class SharingTest {
                 share(archive.layout(nested + ",'annotations':{'io.containerd.image.name':'docker.io/library/app:1'}"));
 
         assertThat(run.err())
-                .isEqualTo(
-                        "WARNING: app:1 is shared for linux/amd64, linux/arm64 only: the archive lacks linux/s390x, linux/arm/v7\n");
+                .isEqualTo("WARNING: app:1 is shared for linux/amd64, linux/arm64 only: the archive does not contain"
+                        + " linux/s390x, linux/arm/v7\n");
         assertThat(sharedDiffIds()).containsExactly(List.of(digest(ONE)), List.of(digest(TWO)));
         assertThat(manager.layers.get(digest(ONE)).getDigest()).isEqualTo(digest(gzip(ONE)));
     }
@@ -239,7 +239,7 @@ class SharingTest {
                     .startsWith("cannot read standard input: ")
                     .hasLineCount(1);
         }
-        assertThat(refusal(Arrays.copyOf(gzip(archive), 500))).endsWith("the archive is cut off\n");
+        assertThat(refusal(Arrays.copyOf(gzip(archive), 500))).endsWith("the archive is truncated\n");
         assertThat(manager.daemon.requests()).isEmpty();
     }
 
@@ -252,7 +252,7 @@ class SharingTest {
         assertThat(refusal(replaced(saved("app:1", json("good")), "good", "bad!")))
                 .isEqualTo("cannot send 0/layer.tar of standard input: the layer is damaged\n");
         assertThat(refusal(replaced(saved("app:1", ONE), "\"0/", "\"1/")))
-                .contains("lacks files of app:1 for linux/amd64");
+                .contains("is missing files of app:1 for linux/amd64");
         assertThat(refusal(replaced(saved("app:1", ONE), "linux", "plan9"))).contains("no image for Linux");
         assertThat(refusal(
                         new TestArchive().file("index.json", new byte[5 << 20]).end()))
@@ -270,7 +270,7 @@ class SharingTest {
         assertThat(refusal(saved("app:1", ONE))).contains("not a swarm manager").hasLineCount(1);
         manager.daemon.refuse(ImageCalls.findLayers(), 404, "", "page not found");
         assertThat(refusal(saved("app:1", ONE)))
-                .contains("runs an earlier version")
+                .contains("runs an older version")
                 .hasLineCount(1);
     }
 }

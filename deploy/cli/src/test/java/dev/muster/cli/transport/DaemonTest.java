@@ -171,7 +171,7 @@ class DaemonTest {
         assertThatThrownBy(() ->
                         daemon.stream(ControlCalls.serviceLogs(), ServiceLogsRequest.getDefaultInstance(), _ -> {}))
                 .isInstanceOf(UnreachableFailure.class)
-                .hasMessageContaining("the stream broke off");
+                .hasMessageContaining("the stream ended unexpectedly");
     }
 
     private static ServiceLogsResponse line(String text) {
@@ -207,7 +207,7 @@ class DaemonTest {
         });
         assertThatThrownBy(() -> impatient.call(ControlCalls.getService(), GetServiceRequest.getDefaultInstance()))
                 .isInstanceOf(UnreachableFailure.class)
-                .hasMessageContaining("no answer within 50 ms");
+                .hasMessageContaining("no response within 50 ms");
     }
 
     @Test

@@ -171,7 +171,7 @@ class TlsTest {
         String[] flags = credentials("client.pem", "key.pem");
         flags[2] = FILES.resolve("client.pem").toString();
         assertThat(version(daemon("daemon.pem"), flags).err())
-                .contains("its certificate is not signed by an authority in " + flags[2]);
+                .contains("its certificate is not signed by a CA in " + flags[2]);
     }
 
     @Test
@@ -182,7 +182,7 @@ class TlsTest {
                 "--tlscacert",
                 FILES.resolve("ca.pem").toString());
         assertThat(run.status()).isEqualTo(1);
-        assertThat(run.err()).contains("it refuses clients without a certificate: name yours with --tlscert");
+        assertThat(run.err()).contains("it rejects clients without a certificate: specify yours with --tlscert");
     }
 
     @Test
@@ -204,7 +204,8 @@ class TlsTest {
             Run run = version("tcp://localhost:" + server.getLocalPort(), credentials("client.pem", "key.pem"));
             assertThat(run.status()).isEqualTo(1);
             assertThat(run.err())
-                    .contains("closed the connection without an answer. Perhaps it refuses the client's certificate, ");
+                    .contains(
+                            "closed the connection without a response. It may be rejecting the client's certificate, ");
         }
     }
 
@@ -222,7 +223,7 @@ class TlsTest {
             });
             String host = "tcp://localhost:" + server.getLocalPort();
             assertThat(version(host, credentials("client.pem", "key.pem")).err())
-                    .contains("does not speak TLS, but perhaps plain HTTP");
+                    .contains("does not use TLS; it may use plain HTTP");
         }
     }
 
@@ -241,13 +242,14 @@ class TlsTest {
     void namesTheFileWithWhichSomethingIsWrong() {
         String host = "tcp://localhost:1";
         assertThat(version(host, "--tlsverify").err())
-                .contains("there is no file " + directory.resolve(".docker/ca.pem") + ": name yours with --tlscacert");
+                .contains("the file " + directory.resolve(".docker/ca.pem")
+                        + " does not exist: specify yours with --tlscacert");
         assertThat(version(host, credentials("client.pem", "key-locked.pem")).err())
                 .contains("key-locked.pem is protected by a password");
         assertThat(version(host, credentials("client.pem", "ca.pem")).err()).contains("ca.pem has no private key");
         assertThat(version(host, credentials("key.pem", "key.pem")).err()).contains("key.pem has no certificate");
         assertThat(version(host, credentials("client.pem", "key-pkcs1.pem")).err())
-                .contains("key-pkcs1.pem has no private key of the certificate's kind, EC");
+                .contains("key-pkcs1.pem has no private key of the same type as the certificate, EC");
     }
 
     @Test

@@ -63,7 +63,7 @@ final class LogRoutes {
         if (tail.matches("[0-9]{1,18}")) {
             options.setTail(Long.parseLong(tail));
         } else if (!tail.isEmpty() && !tail.equals("all")) {
-            throw new HttpFailure(400, "invalid tail '" + tail + "': a number of lines, or all");
+            throw new HttpFailure(400, "invalid tail '" + tail + "': expected a number of lines, or all");
         }
         request.time("since").map(Timestamps::of).ifPresent(options::setSince);
         return options.build();

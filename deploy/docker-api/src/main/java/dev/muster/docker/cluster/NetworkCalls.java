@@ -72,7 +72,7 @@ record NetworkCalls(NodeNetworks here, Supplier<Calls> manager) {
         } catch (RpcFailure e) {
             throw e.code() == RpcCode.NOT_FOUND && own.isPresent()
                     ? new RpcFailure(
-                            RpcCode.NOT_FOUND, e.text() + " in the cluster: services cannot use a network of one host")
+                            RpcCode.NOT_FOUND, e.text() + " in the cluster: services cannot use a host's local network")
                     : e;
         }
     }

@@ -101,7 +101,7 @@ final class ContainerRelay {
             throw broken(e.text());
         }
         if (!exchange.answered()) {
-            throw broken("its node has sent no response");
+            throw broken("its node did not respond");
         }
         if (out != null) {
             out.flush();
@@ -129,7 +129,7 @@ final class ContainerRelay {
                 out = client.output();
                 sendInput(client.input());
             }
-            case UNRECOGNIZED -> throw broken("its node answers in a form that this manager does not know");
+            case UNRECOGNIZED -> throw broken("its node responded in a format that this manager does not support");
         }
     }
 

@@ -56,7 +56,7 @@ public record DockerCommits(Containers containers, UserImages images) {
                         "No such container: " + request.query("container")
                                 + " (commit works on the container's own node)"));
         if (container.standalone().isEmpty() && !container.runs()) {
-            throw new HttpFailure(409, "a service's container has no files unless it runs");
+            throw new HttpFailure(409, "a service's container has files only while it is running");
         }
         var image =
                 container.image().orElseThrow(() -> new HttpFailure(409, "the container's image is not on this node"));

@@ -73,7 +73,8 @@ final class ExecRoutes {
         if (body.path("Privileged").asBoolean()) {
             throw new HttpFailure(
                     403,
-                    "a command has no more privileges than its container: run a service with --privileged instead");
+                    "a command cannot have more privileges than its container: run a service with --privileged"
+                            + " instead");
         }
         var keys = AttachRoute.detachKeys(body.path("DetachKeys").asText(""));
         var container = containers.apply(request.id());
@@ -166,7 +167,7 @@ final class ExecRoutes {
 
     /** As in Docker, a client that attaches finds the error in the stream. Compose starts commands twice, and relies on that. */
     private static void refuseSecondStart(DockerRequest request, JsonNode body) throws IOException {
-        var problem = "exec command " + request.id() + " has been started already";
+        var problem = "exec command " + request.id() + " has already been started";
         if (body.path("Detach").asBoolean()) {
             throw new HttpFailure(409, problem);
         }

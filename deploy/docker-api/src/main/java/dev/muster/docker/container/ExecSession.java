@@ -91,7 +91,7 @@ final class ExecSession {
                     && !first.get().hasEnd()) {
                 first = command.next();
             }
-            track(first.orElseThrow(() -> new IOException("it sent no answer")));
+            track(first.orElseThrow(() -> new IOException("it did not respond")));
             var error = first.get().getEnd().getError();
             if (!error.isEmpty()) {
                 throw new HttpFailure(400, error);
@@ -102,7 +102,7 @@ final class ExecSession {
             command.close();
             throw e instanceof HttpFailure refusal
                     ? refusal
-                    : new HttpFailure(500, "the command's node has gone: " + e.getMessage());
+                    : new HttpFailure(500, "the connection to the command's node was lost: " + e.getMessage());
         }
     }
 
@@ -117,11 +117,11 @@ final class ExecSession {
     /** A command whose connection breaks ends as failed: Docker's clients take a missing exit code for 0. */
     private static ExecOutput next(Conversation<ExecInput, ExecOutput> command) {
         try {
-            return command.next().orElseThrow(() -> new IOException("its node has sent no exit code"));
+            return command.next().orElseThrow(() -> new IOException("its node did not send an exit code"));
         } catch (IOException e) {
             var end = ExecEnd.newBuilder()
                     .setExitCode(1)
-                    .setError("the connection to the command broke: " + e.getMessage());
+                    .setError("the connection to the command was lost: " + e.getMessage());
             return ExecOutput.newBuilder().setEnd(end).build();
         }
     }
@@ -215,7 +215,7 @@ final class ExecSession {
             }
             command.send(ExecInput.newBuilder().setEndOfData(true).build());
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "command {0} takes no more input: {1}", id, e.getMessage());
+            LOG.log(System.Logger.Level.DEBUG, "command {0} no longer accepts input: {1}", id, e.getMessage());
         }
     }
 

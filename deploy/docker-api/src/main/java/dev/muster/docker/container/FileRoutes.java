@@ -140,7 +140,7 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
                 case NoSuchFileException _ -> "no file can be created there";
                 case AccessDeniedException _ -> "permission denied";
                 case FileSystemException file ->
-                    Objects.requireNonNullElse(file.getReason(), "another file is in the way");
+                    Objects.requireNonNullElse(file.getReason(), "a conflicting file already exists");
                 default -> Objects.requireNonNullElse(e.getMessage(), "the archive is incomplete");
             };
             throw new ContainerFailure(

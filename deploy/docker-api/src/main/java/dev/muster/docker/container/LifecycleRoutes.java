@@ -156,7 +156,7 @@ record LifecycleRoutes(Containers containers) {
     void remove(DockerRequest request) throws IOException, InterruptedException {
         if (request.isOn("link")) {
             throw new HttpFailure(
-                    409, "cannot remove the default name of the container: name a link as CONTAINER/ALIAS");
+                    409, "cannot remove the default name of the container: specify a link as CONTAINER/ALIAS");
         }
         containers.own(request.id(), "service rm' or 'service scale").remove(request.isOn("force"), request.isOn("v"));
         request.exchange().respond(204);
@@ -182,8 +182,8 @@ record LifecycleRoutes(Containers containers) {
         if (!container.runs()) {
             throw new ContainerFailure(
                     ContainerFailure.Kind.UNSUPPORTED,
-                    "a container that has ended is not started again: its service "
-                            + container.task().getServiceName() + " starts another one in its place");
+                    "an exited container cannot be restarted: its service "
+                            + container.task().getServiceName() + " starts a new one instead");
         }
         request.exchange().respond(304);
     }

@@ -32,7 +32,7 @@ final class Unsupported {
                         "GET",
                         "/containers/{id}/attach/ws",
                         rule("AttachContainer"),
-                        refusal("websockets are not served: attach without one"));
+                        refusal("WebSockets are not available: attach without a WebSocket"));
     }
 
     private static Rule rule(String action) {

@@ -305,7 +305,7 @@ public final class StandaloneForms {
     }
 
     private static HttpFailure unsupported(String flag) {
-        return new HttpFailure(501, "not supported: a container with " + flag + ". Leave that option out");
+        return new HttpFailure(501, "not supported: a container with " + flag + ". Remove that option");
     }
 
     static JsonNode at(JsonNode json, String name) {

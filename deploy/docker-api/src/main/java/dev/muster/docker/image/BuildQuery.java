@@ -41,9 +41,9 @@ record BuildQuery(DockerRequest request) {
 
     private static final Map<String, String> REFUSED = Map.of(
             "remote",
-            "a context from a URL: the daemon fetches none, so send the files",
+            "a context from a URL: the daemon does not download contexts, so send the files",
             "squash",
-            "--squash: copy the files into a last stage instead",
+            "--squash: copy the files into a final stage instead",
             "cgroupparent",
             "--cgroup-parent",
             "securityopt",

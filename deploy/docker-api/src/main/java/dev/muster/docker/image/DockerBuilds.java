@@ -22,8 +22,8 @@ import java.util.Map;
 public record DockerBuilds(Builds builds, DockerTransfers transfers, InstantSource clock) {
     /** The advice for a client that asks for BuildKit. */
     public static final String NO_BUILDKIT =
-            "this daemon has no BuildKit, and buildx can start its own only where musterd runs with"
-                    + " --allow-privileged. Set DOCKER_BUILDKIT=0 to build with this node's buildah, or use `muster build`";
+            "this daemon has no BuildKit, and buildx can start its own only if musterd runs with --allow-privileged."
+                    + " Set DOCKER_BUILDKIT=0 to build with this node's buildah, or use `muster build`";
 
     /** The id of the build cache, which is one entry. */
     public static final String CACHE_ID = "buildah";
@@ -58,7 +58,7 @@ public record DockerBuilds(Builds builds, DockerTransfers transfers, InstantSour
             transfers.events().image("tag", id, name.familiar());
         }
         if (query.isSet("cachefrom")) {
-            client.print("[Warning] --cache-from was not used: only this node's build cache is\n");
+            client.print("[Warning] --cache-from was not used: only this node's build cache is used\n");
         }
         messages.send(DockerJson.object().set("aux", DockerJson.object().put("ID", id)));
         if (request.isOn("q")) {

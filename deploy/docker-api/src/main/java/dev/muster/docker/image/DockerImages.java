@@ -38,8 +38,8 @@ public record DockerImages(
         UserImages images, Supplier<Optional<Set<String>>> ofServices, InstantSource clock, HostEvents events) {
 
     private static final String NO_SEARCH =
-            "searching for images is not supported: only Docker Hub has a search, and this daemon asks no registry"
-                    + " that nothing here needs. Search at https://hub.docker.com/search";
+            "searching for images is not supported: only Docker Hub offers a search, and this daemon only contacts"
+                    + " registries that its images need. Search at https://hub.docker.com/search";
 
     private static Rule changing(String action) {
         return Rule.of(UserRole.OPERATOR, action, ObjectType.IMAGE).recording(Recorded.OUTCOME);

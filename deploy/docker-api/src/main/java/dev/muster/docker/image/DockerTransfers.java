@@ -110,7 +110,7 @@ public record DockerTransfers(UserImages images, HostEvents events, Function<Ima
                 ? images.pullShared(ref, digest.get(), progress)
                 : images.pull(ref, platform, auth, progress);
         if (digest.isPresent()) {
-            messages.status(ref.familiar() + " is shared with the cluster, so no registry was asked");
+            messages.status(ref.familiar() + " is shared with the cluster, so it was not pulled from a registry");
         }
         events.image("pull", ref.familiar(), ref.familiarName());
         messages.status("Digest: " + pulled.digest());
@@ -149,8 +149,8 @@ public record DockerTransfers(UserImages images, HostEvents events, Function<Ima
         messages.status("The push refers to repository [" + ref.name() + "]");
         if (shared.apply(ref).isPresent()) {
             messages.status(
-                    "Deploys take the shared image of this name, not the registry's, until `muster image unshare "
-                            + ref.familiar() + "`");
+                    "Deploys use the shared image with this name, not the registry's, until you run `muster image"
+                            + " unshare " + ref.familiar() + "`");
         }
         PushedImage pushed = images.push(ref, auth, (layer, phase, done, total) -> {
             String id = shortId(layer);
@@ -163,7 +163,8 @@ public record DockerTransfers(UserImages images, HostEvents events, Function<Ima
         });
         events.image("push", ref.familiar(), ref.familiarName());
         if (pushed.ofIndex()) {
-            messages.status("Only the image for this node was pushed: it does not have those for other platforms");
+            messages.status(
+                    "Only the image for this node was pushed: the node does not have the images for other platforms");
         }
         String tag = ref.tag().orElse("latest");
         messages.status(tag + ": digest: " + pushed.digest() + " size: " + pushed.bytes());
@@ -240,8 +241,8 @@ public record DockerTransfers(UserImages images, HostEvents events, Function<Ima
             throw new HttpFailure(
                     source.isEmpty() ? 400 : 501,
                     source.isEmpty()
-                            ? "fromImage or fromSrc must say which image is wanted"
-                            : "the daemon fetches no files: get " + source
+                            ? "fromImage or fromSrc must specify an image"
+                            : "the daemon does not download files: download " + source
                                     + " yourself, as in `curl -L URL | docker import" + " - NAME`");
         }
         String repository = request.query("repo");
@@ -264,7 +265,7 @@ public record DockerTransfers(UserImages images, HostEvents events, Function<Ima
 
     private void save(DockerRequest request, List<String> names) throws IOException, InterruptedException {
         if (names.isEmpty()) {
-            throw new HttpFailure(400, "names must say which images are wanted");
+            throw new HttpFailure(400, "names must specify at least one image");
         }
         platforms(request).forEach(platform -> images.checkPlatform(platform, names));
         try (ImageArchive archive = images.save(names)) {

@@ -69,7 +69,7 @@ final class ImageFilter {
 
     private static String only(Filter filter) {
         if (filter.getValuesCount() != 1) {
-            throw new HttpFailure(400, "invalid filter '" + filter.getKey() + "': it takes one image");
+            throw new HttpFailure(400, "invalid filter '" + filter.getKey() + "': expected one image");
         }
         return filter.getValues(0);
     }

@@ -59,7 +59,7 @@ public record DockerRequest(Exchange exchange) {
             case "1", "t", "T", "true", "TRUE", "True" -> true;
             case "", "0", "f", "F", "false", "FALSE", "False" -> false;
             case String word ->
-                throw new HttpFailure(400, "invalid value for " + parameter + ": " + word + ": it is true or false");
+                throw new HttpFailure(400, "invalid value for " + parameter + ": " + word + ": expected true or false");
         };
     }
 

@@ -37,7 +37,7 @@ public record DockerRouter(Router router, ToIntFunction<RuntimeException> status
                 throw new HttpFailure(status.applyAsInt(e), String.valueOf(e.getMessage()));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IOException("the client has gone, or the daemon is stopping", e);
+                throw new IOException("the client has disconnected, or the daemon is stopping", e);
             }
         });
         return this;

@@ -33,7 +33,8 @@ public record Pruning(Optional<Instant> createdBefore, List<String> with, List<S
 
     private static Instant moment(List<String> values, Instant now) {
         if (values.size() != 1) {
-            throw new HttpFailure(400, "invalid filter 'until': it takes one time, not " + values.size());
+            throw new HttpFailure(
+                    400, "invalid filter 'until': expected one timestamp or duration, not " + values.size());
         }
         try {
             return Moment.parse(values.getFirst(), now);

@@ -39,13 +39,13 @@ public record DockerDiskUse(Supplier<DiskUse> measure, Builds builds) {
     private JsonNode show(DockerRequest request) throws InterruptedException {
         Set<String> types = Set.copyOf(request.exchange().queryAll("type"));
         if (!TYPES.containsAll(types)) {
-            throw new HttpFailure(400, "unknown object type in " + types + ": known are " + TYPES);
+            throw new HttpFailure(400, "unknown object type in " + types + ": valid options are " + TYPES);
         }
         DiskUse use;
         try {
             use = measure.get();
         } catch (RuntimeFailure failure) {
-            throw new HttpFailure(503, "cannot measure what is on disk: " + failure.getMessage());
+            throw new HttpFailure(503, "cannot measure the disk usage: " + failure.getMessage());
         }
         ObjectNode body = DockerJson.object();
         if (wanted(types, "image")) {

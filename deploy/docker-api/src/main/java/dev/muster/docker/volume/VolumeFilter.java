@@ -40,7 +40,9 @@ public final class VolumeFilter {
             case "0", "f", "F", "false", "FALSE", "False" -> false;
             default ->
                 throw new HttpFailure(
-                        400, "invalid filter '" + filter.getKey() + "=" + filter.getValuesList() + "': true or false");
+                        400,
+                        "invalid filter '" + filter.getKey() + "=" + filter.getValuesList()
+                                + "': expected true or false");
         };
     }
 }

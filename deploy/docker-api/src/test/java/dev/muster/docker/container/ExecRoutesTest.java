@@ -133,7 +133,7 @@ class ExecRoutesTest {
                 .contains("\"Running\":false,\"ExitCode\":3", "\"arguments\":[\"-l\"]", "\"ContainerID\":\"c1\"");
         var again = client.post("/exec/" + id + "/start", "{}");
         assertThat(again.status()).isEqualTo(200);
-        assertThat(again.body()).endsWith("has been started already\r\n");
+        assertThat(again.body()).endsWith("has already been started\r\n");
         assertThat(client.post("/exec/" + id + "/start", "{\"Detach\":true}").status())
                 .isEqualTo(409);
         assertThat(commands).isEmpty();

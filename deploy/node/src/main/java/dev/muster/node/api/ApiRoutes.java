@@ -115,8 +115,8 @@ final class ApiRoutes {
         new RpcRoutes(router).unary(NodeCalls.dashboard(), _ -> {
             throw new ControlFailure(
                     RpcCode.FAILED_PRECONDITION,
-                    "links to the dashboard are made only on a manager's own socket: run `muster dashboard` there, or"
-                            + " over ssh");
+                    "dashboard links can only be created through a manager's local socket: run `muster dashboard`"
+                            + " there, or over ssh");
         });
         return router;
     }

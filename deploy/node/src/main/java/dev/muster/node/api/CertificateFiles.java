@@ -50,7 +50,7 @@ final class CertificateFiles {
                 inUse = content;
                 LOG.log(
                         System.Logger.Level.INFO,
-                        "the dashboard has the certificate of {0}, valid until {1}",
+                        "the dashboard uses the certificate from {0}, valid until {1}",
                         certificate,
                         next.certificate().getNotAfter().toInstant());
             }
@@ -85,7 +85,9 @@ final class CertificateFiles {
 
     private void complain(String why) {
         String text = "--dashboard-cert " + certificate + ": " + why + ". The dashboard "
-                + (server.isPresent() ? "keeps the certificate that it has" : "has one that the cluster has signed");
+                + (server.isPresent()
+                        ? "keeps its current certificate"
+                        : "uses a certificate signed by the cluster's CA");
         if (!text.equals(problem)) {
             LOG.log(System.Logger.Level.WARNING, "{0}", text);
         }

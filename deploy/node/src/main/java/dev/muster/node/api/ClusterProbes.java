@@ -62,7 +62,7 @@ final class ClusterProbes {
                 .addAllPeers(request.getPeersList())
                 .addAllEndpoints(request.getEndpointsList());
         if (!permits.tryAcquire()) {
-            throw new ControlFailure(RpcCode.RESOURCE_EXHAUSTED, "the ports of this host are being tested already");
+            throw new ControlFailure(RpcCode.RESOURCE_EXHAUSTED, "the ports of this host are already being tested");
         }
         try {
             var probe = PortProbe.open(spec.build(), listeners);
@@ -101,7 +101,7 @@ final class ClusterProbes {
             caller.send(ProbeClusterResponse.newBuilder().setReport(report).build());
             caller.end();
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "a port check was broken off: {0}", e.getMessage());
+            LOG.log(System.Logger.Level.DEBUG, "a port check was aborted: {0}", e.getMessage());
         }
     }
 }

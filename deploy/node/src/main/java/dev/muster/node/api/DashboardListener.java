@@ -210,7 +210,7 @@ final class DashboardListener implements AutoCloseable {
             if (state().nodes().size() > 1
                     && (found.isEmpty() || !ownAddresses().toList().containsAll(found))) {
                 warnings.add("only this manager knows the link's code. If " + name
-                        + " leads to another node, begin the link with " + link.getUrl());
+                        + " resolves to another node, start the link with " + link.getUrl());
             }
             link.setUrl("https://" + new HostPort(name, publicAddress().port()))
                     .setFingerprint(

@@ -38,11 +38,11 @@ record DashboardSettings(
         DashboardOptions options = daemon.dashboard;
         Path certificate = options.certificate;
         Path key = options.key;
-        require((certificate == null) == (key == null), "--dashboard-cert and --dashboard-key need each other");
+        require((certificate == null) == (key == null), "--dashboard-cert and --dashboard-key must be used together");
         boolean byOthers = !options.proxies.isEmpty() || !options.provider.isEmpty();
         require(
                 !byOthers || !options.groups.isEmpty(),
-                "nobody would have a role: say who has which with --dashboard-group GROUP=ROLE. The group * is"
+                "nobody would have a role: assign roles with --dashboard-group GROUP=ROLE. The group * matches"
                         + " everybody");
         GroupRoles roles = GroupRoles.parse(options.groups);
         return new DashboardSettings(
@@ -63,7 +63,7 @@ record DashboardSettings(
                                 role -> "--dashboard-group *=" + role.word()
                                         + " gives this role to everybody who can sign in at "
                                         + settings.issuer()
-                                        + ". At Google, and where people register themselves, that is anybody in"
+                                        + ". With Google, or any provider with open registration, that is anybody in"
                                         + " the world: give roles to groups instead, or to a Google domain with --dashboard-oidc-claim hd"));
     }
 
@@ -76,7 +76,7 @@ record DashboardSettings(
     private static AddressRange range(String text) {
         return AddressRange.parse(text)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "--dashboard-proxy " + text + ": it is an address, or a range such as 192.0.2.0/28"));
+                        "--dashboard-proxy " + text + ": expected an address, or a range such as 192.0.2.0/28"));
     }
 
     private static Optional<OpenId.Settings> provider(
@@ -101,7 +101,9 @@ record DashboardSettings(
                 String secret = Files.readString(path).strip();
                 if (secret.length() < shortest) {
                     throw new HttpFailure(
-                            503, "the secret in " + path + " is too short: it has to have " + shortest + " characters");
+                            503,
+                            "the secret in " + path + " is too short: it must have at least " + shortest
+                                    + " characters");
                 }
                 return secret;
             } catch (IOException e) {

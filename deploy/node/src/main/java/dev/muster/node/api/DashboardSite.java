@@ -126,7 +126,7 @@ public final class DashboardSite implements AutoCloseable {
     /** A link that signs one browser in. */
     DashboardResponse link() {
         if (isOff()) {
-            throw new HttpFailure(503, "the dashboard is switched off on this host: --dashboard-addr off");
+            throw new HttpFailure(503, "the dashboard is disabled on this host: --dashboard-addr off");
         }
         return follow().link(codes.make());
     }
@@ -140,7 +140,7 @@ public final class DashboardSite implements AutoCloseable {
         Cluster cluster = manager.states()
                 .current()
                 .cluster()
-                .orElseThrow(() -> new HttpFailure(503, "this manager does not know the cluster yet"));
+                .orElseThrow(() -> new HttpFailure(503, "this manager has not loaded the cluster's state yet"));
         if (site.isEmpty()) {
             var fresh = new DashboardListener(
                     host, part.member().orElseThrow().identity(), manager, settings, codes, metrics, PORT);

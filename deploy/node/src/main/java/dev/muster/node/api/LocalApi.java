@@ -74,7 +74,7 @@ public final class LocalApi implements AutoCloseable {
             return Optional.of(
                     FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByGroupName(name));
         } catch (UserPrincipalNotFoundException e) {
-            String problem = "there is no group " + name + ": create it with 'groupadd --system " + name + "'";
+            String problem = "the group " + name + " does not exist: create it with 'groupadd --system " + name + "'";
             if (options.group != null) {
                 throw new IOException(problem, e);
             }
@@ -115,7 +115,7 @@ public final class LocalApi implements AutoCloseable {
         if (Files.exists(link) && !Files.isSameFile(link, socket)) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "{0} belongs to another program, and does not lead to this daemon: stop that program, remove the"
+                    "{0} belongs to another program, and does not point to this daemon: stop that program, remove the"
                             + " file and restart musterd",
                     link);
             return;

@@ -86,7 +86,7 @@ final class LocalStatus {
             answer.setContainers(worker.inventory().containerCounts())
                     .setImages(worker.inventory().imageCount());
         } catch (RuntimeFailure e) {
-            answer.addWarnings("containerd does not answer: " + e.getMessage());
+            answer.addWarnings("containerd does not respond: " + e.getMessage());
         }
         return answer;
     }

@@ -84,10 +84,7 @@ final class ManagerComponent implements AutoCloseable {
                     failing = false;
                 } catch (RuntimeException e) {
                     if (!failing) {
-                        LOG.log(
-                                System.Logger.Level.ERROR,
-                                thread.getName() + " is not up to date; it is tried again",
-                                e);
+                        LOG.log(System.Logger.Level.ERROR, thread.getName() + " is not up to date; retrying", e);
                     }
                     failing = true;
                 }

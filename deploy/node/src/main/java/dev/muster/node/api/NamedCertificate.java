@@ -35,7 +35,7 @@ final class NamedCertificate {
 
     private Served read(Route route, HostCertificate source, Instant now) {
         if (source.getChainPem().isEmpty()) {
-            throw new PkiFailure(source.getProblem().isEmpty() ? "it is not issued yet" : source.getProblem());
+            throw new PkiFailure(source.getProblem().isEmpty() ? "it has not been issued yet" : source.getProblem());
         }
         return served.filter(known -> known.route().equals(route)
                         && known.source().equals(source)

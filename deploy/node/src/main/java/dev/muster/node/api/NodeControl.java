@@ -128,7 +128,7 @@ final class NodeControl {
         if (!joined.awaitSession(JOIN_TIMEOUT) || (manager && !joined.awaitManager(JOIN_TIMEOUT))) {
             String why = joined.problem();
             throw ControlFailure.unavailable(
-                    why.isEmpty() ? SwarmMessages.JOIN_TIMEOUT : SwarmMessages.JOIN_TIMEOUT + " So far: " + why);
+                    why.isEmpty() ? SwarmMessages.JOIN_TIMEOUT : SwarmMessages.JOIN_TIMEOUT + " Last error: " + why);
         }
     }
 

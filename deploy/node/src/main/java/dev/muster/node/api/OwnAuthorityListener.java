@@ -47,7 +47,7 @@ final class OwnAuthorityListener implements AutoCloseable {
         }
         if (authority == null || certificate == null || key == null || host.options().dockerAddress == null) {
             throw new IllegalArgumentException(
-                    "tlscacert, tlscert and tlskey need each other, and a TCP address to serve");
+                    "tlscacert, tlscert and tlskey must be used together, and need a TCP address to listen on");
         }
         try {
             var server = GivenCertificate.read(
@@ -63,7 +63,7 @@ final class OwnAuthorityListener implements AutoCloseable {
 
     private static HttpCaller caller(Exchange exchange) {
         var certificate =
-                exchange.certificate().orElseThrow(() -> new HttpFailure(401, "a client's certificate is needed"));
+                exchange.certificate().orElseThrow(() -> new HttpFailure(401, "a client certificate is required"));
         return new HttpCaller(
                 "client " + certificate.getSubjectX500Principal().getName(), UserRole.ADMIN, exchange.address());
     }

@@ -75,8 +75,7 @@ public final class RemoteApi implements AutoCloseable {
             Optional<Cluster> cluster = states.current().cluster();
             Optional<Member> member = part.member();
             if (cluster.isEmpty() || member.isEmpty()) {
-                reportProblem(
-                        System.Logger.Level.INFO, "that takes a manager of a swarm, and none runs on this node now");
+                reportProblem(System.Logger.Level.INFO, "this node is not a running swarm manager");
                 return;
             }
             if (listener.isEmpty()) {

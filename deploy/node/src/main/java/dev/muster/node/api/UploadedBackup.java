@@ -109,7 +109,7 @@ final class UploadedBackup {
             }
             new ResticRepositories(directory).removeLeftovers();
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "an uploaded backup stays in {0}: delete it. {1}", directory, e);
+            LOG.log(System.Logger.Level.WARNING, "an uploaded backup was left in {0}: delete it. {1}", directory, e);
         }
     }
 }

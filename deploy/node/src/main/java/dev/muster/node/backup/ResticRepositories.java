@@ -96,7 +96,10 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
             restic.prune();
         } catch (WorkFailure | ProgramFailure e) {
             // The state has arrived. Trying again would add a snapshot each time to a target that only appends.
-            LOG.log(System.Logger.Level.WARNING, "old states stay at the backup target: {0}", e.getMessage());
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "old state backups were not removed from the backup target: {0}",
+                    e.getMessage());
         }
     }
 
@@ -110,7 +113,7 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
             return wanted.isEmpty()
                     ? Optional.empty()
                     : named(wanted, to.save(images(wanted), manager, at))
-                            .map(names -> manager + " lacks layers of these shared images: " + names
+                            .map(names -> manager + " is missing layers of these shared images: " + names
                                     + ". If no other manager has them, share them again or unshare them");
         } catch (IOException | WorkFailure | ProgramFailure e) {
             return Optional.of("the shared images were not sent: " + reason(e));
@@ -128,7 +131,7 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
                 var backups = new ImageBackups(
                         restic, store(), state.cluster().orElseThrow().getId());
                 return named(wanted, backups.restore(images(wanted), savedAt))
-                        .map(names -> "The backup target lacks layers of these shared images: " + names
+                        .map(names -> "The backup target is missing layers of these shared images: " + names
                                 + ". Share them again.");
             } catch (IOException | WorkFailure | ProgramFailure e) {
                 return Optional.of("The shared images were not restored: " + reason(e)

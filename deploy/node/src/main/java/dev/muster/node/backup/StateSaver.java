@@ -76,7 +76,7 @@ public final class StateSaver implements AutoCloseable {
         } catch (RuntimeException e) {
             // The loss of the majority is reported elsewhere.
             var level = closed || e instanceof ControlFailure ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING;
-            LOG.log(level, "saving the state is tried again: {0}", e);
+            LOG.log(level, "cannot save the state, retrying: {0}", e);
             return RETRY;
         }
     }

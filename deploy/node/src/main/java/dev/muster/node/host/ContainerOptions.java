@@ -34,56 +34,54 @@ public final class ContainerOptions {
             names = "--log-driver",
             paramLabel = "NAME",
             description =
-                    "The log driver to use if neither the service nor the cluster names one (default: json-file).")
+                    "The default log driver, if neither the service nor the cluster sets one (default: json-file).")
     String logDriver = "";
 
-    @Option(names = "--log-opt", paramLabel = "K=V", description = "An option of that log driver; may be repeated.")
+    @Option(names = "--log-opt", paramLabel = "K=V", description = "An option for that log driver; may be repeated.")
     Map<String, String> logOptions = Map.of();
 
     @Option(
             names = "--default-ulimit",
             paramLabel = "NAME=SOFT[:HARD]",
-            description = "A default ulimit for containers that do not set it; may be repeated.")
+            description = "A default ulimit for containers; may be repeated.")
     Map<String, String> ulimits = Map.of();
 
     @Option(
             names = "--dns",
             paramLabel = "IP",
-            description = "A DNS server for containers that name none, instead of the host's; may be repeated.")
+            description = "A default DNS server for containers, instead of the host's; may be repeated.")
     List<String> dnsServers = List.of();
 
     @Option(
             names = "--dns-search",
             paramLabel = "DOMAIN",
-            description = "A search domain for containers that name none, instead of the host's; may be repeated.")
+            description = "A default DNS search domain for containers, instead of the host's; may be repeated.")
     List<String> dnsSearch = List.of();
 
     @Option(
             names = "--dns-opt",
             paramLabel = "OPTION",
-            description = "A resolver option for containers that name none, instead of the host's; may be repeated.")
+            description = "A default DNS option for containers, instead of the host's; may be repeated.")
     List<String> dnsOptions = List.of();
 
     @Option(
             names = "--default-address-pool",
             paramLabel = "base=CIDR,size=BITS",
-            description =
-                    "A range from which bridge networks get their subnets; may be repeated (default: parts of /20 from"
-                            + " 172.18.0.0 on).")
+            description = "An address pool for bridge networks; may be repeated (default: /20 subnets, starting at"
+                    + " 172.18.0.0).")
     List<String> addressPools = List.of();
 
     @Option(
             names = "--userns-remap",
             paramLabel = "USER[:GROUP]",
             description =
-                    "Run containers as the ids that /etc/subuid and /etc/subgid give this user; 'default' needs no"
-                            + " user.")
+                    "Run containers with this user's IDs from /etc/subuid and /etc/subgid; 'default' needs no user.")
     String usernsRemap = "";
 
     @Option(
             names = "--plugin-dir",
             paramLabel = "DIR",
-            description = "Where volume plugins have their sockets or .spec files; may be repeated (default:"
+            description = "A directory with volume plugins' sockets or .spec files; may be repeated (default:"
                     + " /run/docker/plugins, /etc/docker/plugins and /usr/lib/docker/plugins).")
     List<Path> pluginDirs = List.of();
 

@@ -52,11 +52,11 @@ record CredentialPrograms(SearchPath path, Duration timeout) {
             var credentials = new Credentials(
                     json.path("Username").asText(""), json.path("Secret").asText(""));
             if (!credentials.isValid()) {
-                throw failure(program + " printed no usable Username and Secret" + advice);
+                throw failure(program + " did not print a valid Username and Secret" + advice);
             }
             return credentials;
         } catch (IOException _) {
-            throw failure(program + " printed no JSON" + advice);
+            throw failure(program + " did not print JSON" + advice);
         } catch (ProgramFailure e) {
             throw failure(e.getMessage() + advice);
         } catch (InterruptedException _) {

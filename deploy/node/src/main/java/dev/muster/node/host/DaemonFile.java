@@ -108,17 +108,17 @@ public final class DaemonFile {
             alone.check();
             return Optional.empty();
         } catch (CommandLine.OverwrittenOptionException e) {
-            return Optional.of("may have only one " + e.getOverwritten().paramLabel());
+            return Optional.of("can have only one " + e.getOverwritten().paramLabel());
         } catch (CommandLine.ParameterException e) {
             return Optional.of("has the value \"" + e.getValue() + "\": expected " + expected(e.getArgSpec()));
         } catch (IllegalArgumentException e) {
-            return Optional.of("is wrong: " + e.getMessage());
+            return Optional.of("is invalid: " + e.getMessage());
         }
     }
 
     private static String expected(CommandLine.Model.@Nullable ArgSpec option) {
         return switch (option == null ? "" : option.paramLabel()) {
-            case "" -> "another one";
+            case "" -> "a different value";
             case "N" -> "a whole number";
             case "K=V" -> "NAME=VALUE";
             case "LEVEL" -> "debug, info, warn or error";

@@ -19,7 +19,7 @@ final class DaemonJson {
     }
 
     private static final List<Mistake> MISTAKES = List.of(
-            new Mistake("character \\('[/#]'", "JSON has no comments: remove it"),
+            new Mistake("character \\('[/#]'", "JSON does not allow comments: remove this one"),
             new Mistake(
                     "character \\('[\u2018\u2019\u201C\u201D\u201E']'|token '[\u2018\u201C\u201E]",
                     "use straight double quotes: \""),
@@ -27,21 +27,21 @@ final class DaemonJson {
                     "code (?:160|8203|8239|12288|65279)\\b",
                     "there is an invisible character, such as a no-break space: type a plain space"),
             new Mistake("character \\('`'", "``` is Markdown, not JSON: delete this line"),
-            new Mistake("Duplicate field '([^']*)'", "\"$1\" is there twice: remove one"),
+            new Mistake("Duplicate field '([^']*)'", "\"$1\" appears twice: remove one"),
             new Mistake(
                     "(?:Non-standard|Unrecognized) token '([^']*)'",
-                    "$1 is not a value: write a number, true, false, or a text in double quotes"),
+                    "$1 is not a value: use a number, true, false, or a string in double quotes"),
             new Mistake("end-of-input", "the file ends too early: a closing quote, ] or } is missing"),
             new Mistake(
                     "Trailing token|Unexpected close marker.*[Rr]oot",
-                    "there is more after the last }: all keys go into one {...}"),
+                    "there is text after the last }: all keys go into one {...}"),
             new Mistake("close marker '(.)': expected '(.)'", "$2 is missing before $1"),
-            new Mistake("expecting comma", "a comma is missing before this place"),
+            new Mistake("expecting comma", "a comma is missing before this position"),
             new Mistake("expecting a colon", "a colon is missing after the key"),
             new Mistake("character \\('[\\]}]'", "remove the comma after the last entry, or add the missing value"),
             new Mistake("double-quote to start field name", "a key needs double quotes"),
-            new Mistake("character escape", "write a backslash twice"),
-            new Mistake("Illegal unquoted character", "a closing quote is missing, or the text has a tab"));
+            new Mistake("character escape", "escape the backslash with a second backslash"),
+            new Mistake("Illegal unquoted character", "a closing quote is missing, or the string contains a tab"));
 
     private DaemonJson() {}
 
@@ -67,6 +67,6 @@ final class DaemonJson {
                 return found.replaceFirst(mistake.explanation());
             }
         }
-        return "expected a text in double quotes, a number, true, false, [...] or {...}";
+        return "expected a string in double quotes, a number, true, false, [...] or {...}";
     }
 }

@@ -39,14 +39,14 @@ final class DaemonKeys {
 
     /** Keys for which Muster supports only one value. */
     private static final Map<String, Fixed> FIXED = Map.of(
-            "live-restore", new Fixed("true", "containers always outlive the daemon"),
+            "live-restore", new Fixed("true", "containers always keep running when the daemon stops"),
             "userland-proxy", new Fixed("false", "the kernel forwards published ports"),
-            "icc", new Fixed("false", "in the network bridge, containers reach each other only through links"),
-            "storage-driver", new Fixed("overlay2", "layers are always kept with overlayfs"),
+            "icc", new Fixed("false", "in the default bridge network, containers reach each other only through links"),
+            "storage-driver", new Fixed("overlay2", "layers are always stored with overlayfs"),
             "ip-forward", new Fixed("true", "containers need forwarding to reach the outside"),
             "ip-masq", new Fixed("true", "containers reach the outside with the host's address"),
-            "iptables", new Fixed("true", "Muster always keeps its own rules, in nftables"),
-            "ip6tables", new Fixed("true", "Muster always keeps its own rules, in nftables; see --no-ipv6-ports"),
+            "iptables", new Fixed("true", "Muster always manages its own rules, in nftables"),
+            "ip6tables", new Fixed("true", "Muster always manages its own rules, in nftables; see --no-ipv6-ports"),
             "ipv6", new Fixed("false", "IPv6 is a setting of each network: network create --ipv6"),
             "default-runtime", new Fixed("runc", "choose the program that starts containers with --oci-runtime"));
 
@@ -97,8 +97,9 @@ final class DaemonKeys {
                 problem = Optional.ofNullable(e.getMessage());
             }
             if (keys.options.stream().anyMatch(INVISIBLE.asPredicate())) {
-                keys.notes.add("\"" + field.getKey() + "\" has a value with a control character, or with a blank at its"
-                        + " start or end: that is part of the value");
+                keys.notes.add("\"" + field.getKey()
+                        + "\" has a value with a control character, or a leading or trailing space, which"
+                        + " becomes part of the value");
             }
             settings.add(new Setting(field.getKey(), keys.options, keys.notes, problem));
         }
@@ -115,7 +116,8 @@ final class DaemonKeys {
             case "proxies" -> fields(value).forEach(each -> proxy(each.getKey(), text(each.getValue())));
             case "data-root" ->
                 throw new IllegalArgumentException(
-                        "names Docker's own data: remove it, and give Muster another directory with --data-dir");
+                        "points to Docker's data directory: remove it, and give Muster another directory with"
+                                + " --data-dir");
             case "group" -> add(key, text(value).isEmpty() ? "root" : text(value));
             case "tls", "tlsverify" -> truth(value);
             case "ip-forward-no-drop" -> add(key, truth(value) ? "true" : "");
@@ -205,7 +207,8 @@ final class DaemonKeys {
             require(
                     file.path("tlsverify").asBoolean(),
                     "has " + url
-                            + ", which needs \"tlsverify\": true. Without it everyone on the network would be root here");
+                            + ", which needs \"tlsverify\": true. Without it, anyone on the network would have root"
+                            + " access to this host");
             add("docker-addr", url.substring("tcp://".length()));
         }
     }
@@ -213,7 +216,7 @@ final class DaemonKeys {
     private void proxy(String name, String value) {
         require(
                 name.matches("(https?|no)-proxy"),
-                "has \"" + name + "\", which is none of http-proxy, https-proxy and no-proxy");
+                "has \"" + name + "\", which is not http-proxy, https-proxy or no-proxy");
         add(name, value);
     }
 
@@ -239,7 +242,7 @@ final class DaemonKeys {
     }
 
     private static String text(JsonNode value) {
-        require(value.isValueNode() && !value.isNull(), "needs a single value where it has a list, an object or null");
+        require(value.isValueNode() && !value.isNull(), "needs a single value instead of a list, an object or null");
         return value.canConvertToExactIntegral() && value.canConvertToLong()
                 ? Long.toString(value.asLong())
                 : value.asText();

@@ -23,16 +23,16 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "musterd",
-        description = "The Muster daemon: runs a host's part of a cluster.",
+        description = "The Muster daemon, which runs on every node of a cluster.",
         sortOptions = false,
         usageHelpAutoWidth = true,
         footer = {
             "",
             "Environment:",
-            "      MUSTER_HEAP            Maximum heap size of the daemon, such as 2g or 800m (default: a quarter"
-                    + " of the",
-            "                               host's, 512m to 8g). Managers hold the cluster's state in it, which may"
-                    + " take",
+            "      MUSTER_HEAP            Maximum heap size of the daemon, such as 2g or 800m (default: a"
+                    + " quarter of the",
+            "                               host's memory, 512m to 8g). Managers hold the cluster's state in it, which"
+                    + " may take",
             "                               almost half of the smallest manager's heap.",
             "      MUSTERD_JAVA_OPTS      More options for the Java runtime."
         })
@@ -43,34 +43,34 @@ public final class DaemonOptions {
     @Option(
             names = "--config-file",
             paramLabel = "FILE",
-            description = "Options in the form of Docker's daemon.json (default: ${DEFAULT-VALUE}, if it exists).")
+            description = "Options in the format of Docker's daemon.json (default: ${DEFAULT-VALUE}, if it exists).")
     public Path configFile = Path.of("/etc/muster/daemon.json");
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "State of the node, of containerd and of volumes (default: ${DEFAULT-VALUE}).")
+            description = "Directory for the node's state, containerd and volumes (default: ${DEFAULT-VALUE}).")
     public Path dataDir = Path.of("/var/lib/muster");
 
     @Option(
             names = "--run-dir",
             paramLabel = "DIR",
-            description =
-                    "Files that last until a reboot: secrets in memory, pinned namespaces (default: ${DEFAULT-VALUE}).")
+            description = "Directory for runtime files, such as secrets and namespaces (default: ${DEFAULT-VALUE}).")
     public Path runDir = Path.of("/run/muster");
 
     @Option(
             names = "--socket",
             paramLabel = "PATH",
-            description = "The control socket; docker.sock beside it is a link to it (default: muster.sock in the run"
-                    + " directory).")
+            description =
+                    "The control socket; docker.sock in the same directory links to it (default: muster.sock in the"
+                            + " run directory).")
     @Nullable
     public Path socket;
 
     @Option(
             names = "--socket-link",
             paramLabel = "PATH",
-            description = "Make another link to the control socket, such as /var/run/docker.sock; may be repeated.")
+            description = "Create another link to the control socket, such as /var/run/docker.sock; may be repeated.")
     public List<Path> socketLinks = List.of();
 
     @Option(
@@ -83,8 +83,9 @@ public final class DaemonOptions {
 
     @Option(
             names = "--replace-docker",
-            description = "Make the links volumes and containers in /var/lib/docker, unless Docker's data is there, and"
-                    + " let the group docker use the control socket. The package muster-docker sets this.")
+            description = "Link /var/lib/docker/volumes and /var/lib/docker/containers to Muster's, unless they contain"
+                    + " Docker's data, and let the docker group use the control socket. The muster-docker"
+                    + " package sets this.")
     public boolean replaceDocker;
 
     @Mixin
@@ -93,8 +94,9 @@ public final class DaemonOptions {
     @Option(
             names = "--docker-addr",
             paramLabel = "HOST:PORT",
-            description = "Serve the API over TCP too, while this node is a manager, to clients with a certificate of"
-                    + " `muster client create`: 0.0.0.0:2376, for example.")
+            description =
+                    "On a manager, also serve the API over TCP, such as on 0.0.0.0:2376. Clients need a certificate"
+                            + " from `muster client create`.")
     @Nullable
     public String dockerAddress;
 
@@ -108,7 +110,8 @@ public final class DaemonOptions {
             names = "--tlscacert",
             paramLabel = "FILE",
             description =
-                    "Use your own certificate authority for --docker-addr, on workers too. Every client with a certificate from it is an admin. Needs --tlscert and --tlskey.")
+                    "Use your own CA for --docker-addr, on workers too. Every client with a certificate from it is an"
+                            + " admin. Needs --tlscert and --tlskey.")
     @Nullable
     public Path tlsAuthority;
 
@@ -123,28 +126,30 @@ public final class DaemonOptions {
     @Option(
             names = "--metrics-addr",
             paramLabel = "HOST:PORT",
-            description = "The address for Prometheus metrics, over plain HTTP; off disables it (default:"
-                    + " ${DEFAULT-VALUE}). The pages have the names of services, nodes and images: open them to trusted"
-                    + " networks only, or set --metrics-token-file.")
+            description =
+                    "The address for Prometheus metrics, over plain HTTP; off disables it (default: ${DEFAULT-VALUE})."
+                            + " Metrics contain service, node and image names: expose them to trusted networks only,"
+                            + " or set --metrics-token-file.")
     public String metricsAddress = "127.0.0.1:" + METRICS_PORT;
 
     @Option(
             names = "--metrics-token-file",
             paramLabel = "FILE",
-            description = "Answer only clients that send the token in this file (Authorization: Bearer).")
+            description = "Require the token in this file for metrics (Authorization: Bearer).")
     @Nullable
     public Path metricsTokenFile;
 
     @Option(
             names = "--metrics-container-label",
             paramLabel = "LABEL",
-            description = "A container label to add to container metrics, besides swarm's own; may be repeated.")
+            description = "A container label to add to container metrics, in addition to swarm's own; may be repeated.")
     public List<String> metricsContainerLabels = List.of();
 
     @Option(
             names = "--listen-addr",
             paramLabel = "HOST:PORT",
-            description = "Where other nodes connect, unless init or join says otherwise (default: ${DEFAULT-VALUE}).")
+            description = "The address to listen on for other nodes, unless init or join sets one (default:"
+                    + " ${DEFAULT-VALUE}).")
     public String listenAddress = "0.0.0.0:2377";
 
     @Option(
@@ -156,7 +161,7 @@ public final class DaemonOptions {
     @Option(
             names = "--advertise-addr",
             paramLabel = "IP|INTERFACE",
-            description = "The address that other nodes use, unless init or join says otherwise.")
+            description = "The address that other nodes use, unless init or join sets one.")
     @Nullable
     public String advertiseAddress;
 
@@ -180,45 +185,49 @@ public final class DaemonOptions {
             names = "--oci-runtime",
             paramLabel = "PROGRAM",
             description =
-                    "The program that starts containers: crun, runc, or the path of another one (default: crun, which"
-                            + " starts them faster, where version 1.8 or later is installed and works; else runc).")
+                    "The OCI runtime: crun, runc or a path (default: crun, which starts containers faster, if version"
+                            + " 1.8 or later is installed and works; otherwise runc).")
     @Nullable
     public String ociRuntime;
 
     @Option(
             names = "--egress-subnet",
             paramLabel = "CIDR",
-            description = "The subnet for outgoing traffic of this host's containers (default: the first free one"
-                    + " from 172.18.0.0/16 on).")
+            description = "The subnet for containers' outgoing traffic (default: the first free one, starting at"
+                    + " 172.18.0.0/16).")
     public String egressSubnet = "";
 
     @Option(
             names = "--ip-forward-no-drop",
-            description = "Let this host route between its other networks, also if Muster has switched forwarding on.")
+            description =
+                    "Let this host route between its other networks, even if it was Muster that enabled IP forwarding.")
     public boolean ipForwardNoDrop;
 
     @Option(
             names = "--open-firewall",
-            description = "Keep marked rules in this host's other firewalls (Docker's, ufw, firewalld) that let"
-                    + " containers, published ports and the tunnels between nodes pass.")
+            description =
+                    "Add rules to this host's other firewalls (Docker, ufw, firewalld) to allow container traffic,"
+                            + " published ports and tunnels between nodes.")
     public boolean openFirewall;
 
     @Option(
             names = "--no-ipv6-ports",
-            description = "Give containers and published ports IPv4 only, and leave this host's IPv6 settings alone.")
+            description =
+                    "Use only IPv4 for containers and published ports, and do not change this host's IPv6 settings.")
     public boolean noIpv6Ports;
 
     @Option(
             names = "--no-bpf-shortcuts",
-            description = "Load no BPF programs for overlay networks, and remove those of an earlier run. TCP is about"
-                    + " a tenth slower.")
+            description =
+                    "Do not use BPF programs for overlay networks, and remove existing ones. TCP is about 10 percent"
+                            + " slower.")
     public boolean noBpfShortcuts;
 
     @Option(
             names = "--name-prefix",
             paramLabel = "TEXT",
-            description =
-                    "Prefix for the names of this daemon's links and nftables tables (default: ${DEFAULT-VALUE}).")
+            description = "Prefix for the names of this daemon's network interfaces and nftables tables (default:"
+                    + " ${DEFAULT-VALUE}).")
     public String namePrefix = "mu";
 
     @Option(
@@ -235,8 +244,8 @@ public final class DaemonOptions {
             names = "--generic-resource",
             paramLabel = "KIND=N|KIND=NAME,...",
             description =
-                    "Resources that services can request with --generic-resource: a number of a kind, or the names of each,"
-                            + " which containers find in DOCKER_RESOURCE_KIND; may be repeated.")
+                    "Resources that services can request with --generic-resource: a count, or a list of names, which"
+                            + " containers get in DOCKER_RESOURCE_KIND; may be repeated.")
     public List<String> genericResources = List.of();
 
     @Option(
@@ -252,7 +261,7 @@ public final class DaemonOptions {
             description = "DEBUG, INFO, WARNING or ERROR (default: ${DEFAULT-VALUE}).")
     public System.Logger.Level logLevel = System.Logger.Level.INFO;
 
-    @Option(names = "--validate", description = "Check the file of --config-file and exit.")
+    @Option(names = "--validate", description = "Validate the --config-file and exit.")
     public boolean validate;
 
     @Option(names = "--version", description = "Print the version and exit.")

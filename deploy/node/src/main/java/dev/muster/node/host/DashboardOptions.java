@@ -10,15 +10,16 @@ public final class DashboardOptions {
     @Option(
             names = "--dashboard-addr",
             paramLabel = "HOST:PORT",
-            description = "Where this host serves the dashboard as a manager, once `muster dashboard` has asked any"
-                    + " manager for it; off: nowhere. Default: the address that other nodes use, and port 9377.")
+            description =
+                    "The dashboard's address on a manager; off disables it. The port opens after the cluster's first"
+                            + " `muster dashboard` (default: the advertised address, port 9377).")
     public String address = "";
 
     @Option(
             names = "--dashboard-cert",
             paramLabel = "FILE",
-            description = "A dashboard certificate that browsers trust, in PEM, with its chain. It is read"
-                    + " again when it changes. Needs --dashboard-key.")
+            description = "A dashboard certificate that browsers trust (PEM, with its chain). It is reloaded when it"
+                    + " changes. Needs --dashboard-key.")
     @Nullable
     public Path certificate;
 
@@ -31,44 +32,42 @@ public final class DashboardOptions {
 
     @Option(
             names = "--dashboard-for-containers",
-            description = "Let containers reach this host's dashboard: for a proxy that is a service of the cluster.")
+            description = "Let containers reach this host's dashboard, for a proxy that runs as a service.")
     public boolean forContainers;
 
     @Option(
             names = "--dashboard-proxy",
             paramLabel = "CIDR",
-            description =
-                    "Trust the headers Remote-User and Remote-Groups from these addresses, and allow no other logins"
-                            + " by name; may be repeated. Needs --dashboard-group.")
+            description = "Trust the Remote-User and Remote-Groups headers from these addresses, and disable other user"
+                    + " logins; may be repeated. Needs --dashboard-group.")
     public List<String> proxies = List.of();
 
     @Option(
             names = "--dashboard-proxy-secret",
             paramLabel = "FILE",
             description =
-                    "The secret that the proxy has to send as Muster-Proxy-Secret. Needed where nodes or containers have such"
-                            + " addresses too.")
+                    "The secret that the proxy must send as Muster-Proxy-Secret. Required if the proxy's addresses"
+                            + " include nodes or containers.")
     @Nullable
     public Path proxySecret;
 
     @Option(
             names = "--dashboard-oidc",
             paramLabel = "URL",
-            description =
-                    "Let people sign in with this OpenID Connect provider (its issuer). Needs --dashboard-group and"
-                            + " --dashboard-oidc-client. The address to return to is https://HOST:PORT/signed-in.")
+            description = "Sign in with this OpenID Connect provider (its issuer URL). Needs --dashboard-group and"
+                    + " --dashboard-oidc-client. The redirect URI is https://HOST:PORT/signed-in.")
     public String provider = "";
 
     @Option(
             names = "--dashboard-oidc-client",
             paramLabel = "ID",
-            description = "The dashboard's client id at the provider.")
+            description = "The dashboard's client ID at the provider.")
     public String client = "";
 
     @Option(
             names = "--dashboard-oidc-secret",
             paramLabel = "FILE",
-            description = "The client's secret, if the provider has given one.")
+            description = "The client secret, if the provider issued one.")
     @Nullable
     public Path clientSecret;
 
@@ -84,15 +83,16 @@ public final class DashboardOptions {
             paramLabel = "SCOPE,...",
             split = "[ ,]+",
             splitSynopsisLabel = ",",
-            description = "The scopes to ask for, besides openid (default: profile, email, and groups if the provider"
-                    + " lists it).")
+            description =
+                    "The scopes to request in addition to openid (default: profile, email, and groups if the provider"
+                            + " lists it).")
     public List<String> scopes = List.of();
 
     @Option(
             names = "--dashboard-group",
             paramLabel = "GROUP=ROLE",
             description =
-                    "Give a group of the proxy or the provider a role: viewer, responder, deployer, operator or admin; * is"
-                            + " everybody; may be repeated.")
+                    "Assign a role to a proxy or provider group: viewer, responder, deployer, operator or admin; *"
+                            + " matches everybody; may be repeated.")
     public List<String> groups = List.of();
 }

@@ -36,7 +36,8 @@ public final class DiskWarnings {
         return freeBytes >= MIN_BYTES
                 ? Optional.empty()
                 : Optional.of("the disk is full: " + directory + " has " + SizeText.of(freeBytes)
-                        + " left. Containers keep running, but new images, logs and changes of the cluster need"
-                        + " room. Delete files that are not needed there: the rest then continues by itself.");
+                        + " left. Containers keep running, but new images, logs and changes to the cluster"
+                        + " need space. Delete files that you do not need there, and the node continues"
+                        + " automatically.");
     }
 }

@@ -33,12 +33,13 @@ public final class DockerLinks {
             for (var each : DockerDirectory.LINKS.entrySet()) {
                 Path link = docker.resolve(each.getKey());
                 if (!link(link, OWN.resolve(each.getValue()))) {
-                    problems.add(link + " has Docker's data, so tools do not find Muster's there: move it away and"
-                            + " restart musterd");
+                    problems.add(
+                            link + " contains Docker's data, so tools cannot find Muster's data there: move it away"
+                                    + " and restart musterd");
                 }
             }
         } catch (IOException e) {
-            problems.add("cannot make the links in " + docker + ", so tools do not find Muster's data there: " + e);
+            problems.add("cannot create the links in " + docker + ", so tools cannot find Muster's data there: " + e);
         }
         return problems;
     }

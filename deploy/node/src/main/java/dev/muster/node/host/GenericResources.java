@@ -40,7 +40,7 @@ final class GenericResources {
                 addNames(option, value, names.computeIfAbsent(kind, _ -> new LinkedHashSet<>()));
             }
             if (numbers.containsKey(kind) && names.containsKey(kind)) {
-                throw refusal(option, "a kind has either a number or names");
+                throw refusal(option, "a kind can have either a number or names, not both");
             }
         }
         var all = new ArrayList<GenericResource>();
@@ -54,7 +54,7 @@ final class GenericResources {
     private static void addNames(String option, String value, Set<String> names) {
         for (var name : Arrays.asList(value.split(",", -1))) {
             if (name.isBlank() || !names.add(name.strip())) {
-                throw refusal(option, "each name must be there once, and not be empty");
+                throw refusal(option, "names must be unique and not empty");
             }
         }
     }

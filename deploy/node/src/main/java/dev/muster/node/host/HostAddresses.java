@@ -101,7 +101,7 @@ public record HostAddresses(SortedMap<String, List<String>> byInterface) {
 
     /** The part of an error message that says that this host does not have an address. */
     public String lacks() {
-        return "this host has no such address" + (byInterface.isEmpty() ? "" : " (it has " + describe() + ")");
+        return "this host does not have that address" + (byInterface.isEmpty() ? "" : " (it has " + describe() + ")");
     }
 
     /** One of this host's addresses, for examples in messages. */

@@ -31,7 +31,7 @@ public record HostFacts(
                     memory(),
                     Files.exists(Path.of("/sys/fs/cgroup/cgroup.controllers")) ? "2" : "1");
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read facts of this host: " + e.getMessage(), e);
+            throw new UncheckedIOException("cannot read information about this host: " + e.getMessage(), e);
         }
     }
 

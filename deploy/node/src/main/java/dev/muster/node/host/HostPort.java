@@ -37,7 +37,7 @@ public record HostPort(String host, int port) {
     public InetSocketAddress resolve(String option) {
         var address = new InetSocketAddress(host.isEmpty() ? "0.0.0.0" : host, port);
         if (address.isUnresolved()) {
-            throw new IllegalArgumentException(option + ": there is no host " + host);
+            throw new IllegalArgumentException(option + ": cannot resolve the host " + host);
         }
         return address;
     }

@@ -102,7 +102,7 @@ public final class RegistryDigests implements ImageResolver, RegistryAccess, Aut
             throw new ImageFailure(
                     ImageFailure.Kind.NOT_FOUND,
                     "image " + image
-                            + " is an id, or has its name from tag, load or import: no registry is asked for it");
+                            + " is an ID, or was named by tag, load or import: it is not looked up in a registry");
         }
         return ImageService.reference(image);
     }
@@ -173,16 +173,16 @@ public final class RegistryDigests implements ImageResolver, RegistryAccess, Aut
         } catch (TimeoutException e) {
             asked.cancel(true);
             throw new ImageFailure(
-                    ImageFailure.Kind.UNREACHABLE, who + " did not answer within " + DurationText.exact(TIMEOUT));
+                    ImageFailure.Kind.UNREACHABLE, who + " did not respond within " + DurationText.exact(TIMEOUT));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof ImageFailure failure) {
                 throw failure;
             }
-            throw new IllegalStateException("cannot ask " + who, e.getCause());
+            throw new IllegalStateException("cannot query " + who, e.getCause());
         } catch (InterruptedException e) {
             asked.cancel(true);
             Thread.currentThread().interrupt();
-            throw new ImageFailure(ImageFailure.Kind.UNREACHABLE, "interrupted while asking " + who);
+            throw new ImageFailure(ImageFailure.Kind.UNREACHABLE, "interrupted while querying " + who);
         }
     }
 

@@ -23,7 +23,7 @@ public final class RegistryOptions {
     @Option(
             names = "--registry-mirror",
             paramLabel = "URL",
-            description = "Ask this mirror before Docker Hub; may be repeated.")
+            description = "Try this mirror before Docker Hub; may be repeated.")
     List<String> mirrors = List.of();
 
     @Option(
@@ -53,8 +53,7 @@ public final class RegistryOptions {
     @Option(
             names = "--https-proxy",
             paramLabel = "URL",
-            description =
-                    "The proxy for registries, authorities and identity providers with TLS (default: HTTPS_PROXY).")
+            description = "The proxy for registries, CAs and identity providers with TLS (default: HTTPS_PROXY).")
     String httpsProxy = "";
 
     @Option(

@@ -107,8 +107,8 @@ public final class ClusterPart implements AutoCloseable {
             status.set(LocalNodeState.LOCAL_LOCKED);
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "this manager is locked: it serves nothing until 'muster swarm unlock' gets the unlock key."
-                            + " Containers keep running.");
+                    "this manager is locked: it accepts no requests until you run 'muster swarm unlock' with the"
+                            + " unlock key. Containers keep running.");
         } catch (RuntimeException e) {
             failed(e);
         } finally {
@@ -128,7 +128,7 @@ public final class ClusterPart implements AutoCloseable {
 
     private void failed(RuntimeException e) {
         status.fail(String.valueOf(e.getMessage()));
-        LOG.log(System.Logger.Level.ERROR, "cannot resume this node's part in its cluster", e);
+        LOG.log(System.Logger.Level.ERROR, "this node cannot resume its cluster membership", e);
     }
 
     /**

@@ -201,7 +201,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
             if (!resumed.awaitCluster(timeout)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "this manager does not know its cluster yet, and keeps trying: {0}",
+                        "this manager has not loaded the cluster's state yet, retrying: {0}",
                         resumed.outage().isEmpty()
                                 ? "there has been no leader for " + DurationText.exact(timeout)
                                 : resumed.outage());
@@ -222,7 +222,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
             if (!e.temporary()) {
                 throw e;
             }
-            LOG.log(System.Logger.Level.WARNING, "the manager does not start: {0}", e.getMessage());
+            LOG.log(System.Logger.Level.WARNING, "the manager cannot start: {0}", e.getMessage());
         }
     }
 
@@ -349,7 +349,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     private static void endDaemon(Throwable cause) {
         LOG.log(
                 System.Logger.Level.ERROR,
-                "the manager cannot go on: the daemon exits, containers keep running",
+                "the manager cannot continue: the daemon exits, containers keep running",
                 cause);
         Thread.ofPlatform().name("halt").start(() -> Runtime.getRuntime().halt(3));
     }

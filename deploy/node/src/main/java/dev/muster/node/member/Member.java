@@ -191,7 +191,7 @@ public final class Member implements AutoCloseable {
         @Override
         public void refused(String reason) {
             if (refusal.isEmpty()) {
-                LOG.log(System.Logger.Level.WARNING, "the managers refuse this node: {0}", reason);
+                LOG.log(System.Logger.Level.WARNING, "the managers reject this node: {0}", reason);
             }
             refusal = reason;
         }

@@ -39,8 +39,8 @@ public final class Memberships {
                 listening.toString(), new HostPort(ip, advertised.port()).toString(), data, 0, List.of());
         if (!fits(membership, addresses)) {
             throw new IllegalArgumentException("--advertise-addr " + ip + ": " + addresses.lacks()
-                    + ". If other hosts can reach this host by it, as behind NAT, also give the host's own address:"
-                    + " --listen-addr "
+                    + ". If other hosts can reach this host at this address, for example through NAT, also specify the"
+                    + " host's own address: --listen-addr "
                     + new HostPort(addresses.example(), listening.port()));
         }
         return membership;
@@ -76,8 +76,8 @@ public final class Memberships {
                 before.dataPathPort(),
                 List.of());
         if (!fits(membership, addresses)) {
-            throw new IllegalArgumentException("other nodes know this one by " + advertisedHost(before) + ", but "
-                    + addresses.lacks() + ": give the present address with --advertise-addr "
+            throw new IllegalArgumentException("other nodes know this node as " + advertisedHost(before) + ", but "
+                    + addresses.lacks() + ": specify the current address with --advertise-addr "
                     + addresses.example());
         }
         return membership;
@@ -118,13 +118,14 @@ public final class Memberships {
         if (fits(membership, addresses)) {
             return "";
         }
-        String known = "other nodes know this one by " + advertisedHost(membership) + ", but " + addresses.lacks();
+        String known = "other nodes know this node as " + advertisedHost(membership) + ", but " + addresses.lacks();
         return known
                 + (manager
                         ? ". Give the host this address again. Or, if there are other managers, demote and remove this"
-                                + " node there, then let it leave and join again. If it is the only manager: muster"
-                                + " swarm init --force-new-cluster --advertise-addr " + addresses.example()
-                        : ". Give the host this address again, or let this node leave the swarm and join again");
+                                + " node there, then make it leave and join again. If it is the only manager: muster"
+                                + " swarm init --force-new-cluster --advertise-addr "
+                                + addresses.example()
+                        : ". Give the host this address again, or make this node leave the swarm and join again");
     }
 
     /** HOST:PORT at which this host reaches its own manager half: the address that other nodes use, or a local one. */

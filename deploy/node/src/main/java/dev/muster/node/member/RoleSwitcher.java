@@ -214,7 +214,7 @@ final class RoleSwitcher implements AutoCloseable {
         thread.interrupt();
         try {
             if (!thread.join(CLOSE)) {
-                LOG.log(System.Logger.Level.WARNING, "a change of role is still under way");
+                LOG.log(System.Logger.Level.WARNING, "a role change is still in progress");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -38,7 +38,7 @@ final class SelfDemotion {
         if (!role.await(NodeRole.ROLE_WORKER, TIMEOUT)) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "leaving, although this manager still counts for the majority of the others");
+                    "leaving, although this manager still counts toward the other managers' majority");
         }
     }
 }

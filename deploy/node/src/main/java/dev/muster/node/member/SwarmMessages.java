@@ -15,8 +15,8 @@ public final class SwarmMessages {
             "This node is already part of a swarm. Use \"docker swarm leave\" to leave this"
                     + " swarm and join another one.";
     static final String NOTHING_TO_FORCE =
-            "This node has no manager's state to begin a cluster from: run 'swarm init --force-new-cluster' on a"
-                    + " manager, or 'swarm restore' with a backup on a node that is in no swarm.";
+            "This node has no manager state to create a cluster from: run 'swarm init --force-new-cluster' on a"
+                    + " manager, or 'swarm restore' with a backup on a node that is not in a swarm.";
     public static final String NO_MEMBER = "This node is not part of a swarm";
     static final String LOCKED =
             "Swarm is encrypted and needs to be unlocked before it can be used. Please use \"docker swarm unlock\" to"

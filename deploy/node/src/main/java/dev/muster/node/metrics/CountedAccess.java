@@ -38,7 +38,7 @@ public record CountedAccess(Access access, MeterRegistry meters) implements Acce
             sample.stop(Histograms.COARSE.of(
                     meters,
                     "muster.http.request.duration",
-                    "Requests to the API, from their head to the end of the answer",
+                    "Duration of API requests, from the request headers to the end of the response",
                     "route",
                     route.name(),
                     "code",

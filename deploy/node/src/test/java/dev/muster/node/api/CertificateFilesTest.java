@@ -64,7 +64,7 @@ class CertificateFilesTest {
         files.follow();
         assertThat(inUse()).contains(first.certificate());
         assertThat(files.problem())
-                .contains("the key does not belong to the certificate", "keeps the certificate that it has");
+                .contains("the key does not belong to the certificate", "keeps its current certificate");
 
         Files.delete(key);
         files.follow();
@@ -75,7 +75,8 @@ class CertificateFilesTest {
     @Test
     void unusableFilesFailAtTheStart() {
         assertThat(inUse()).isEmpty();
-        assertThat(files.problem()).contains("there is no file " + certificate, "has one that the cluster has signed");
+        assertThat(files.problem())
+                .contains("there is no file " + certificate, "uses a certificate signed by the cluster's CA");
     }
 
     @Test

@@ -39,7 +39,7 @@ class DashboardSettingsTest {
     @Test
     void optionsThatNeedEachOtherAreGivenTogether() {
         String[][] incomplete = {
-            {"--dashboard-cert", "a", "need each other"},
+            {"--dashboard-cert", "a", "must be used together"},
             {"--dashboard-proxy", "192.0.2.1", "--dashboard-group GROUP=ROLE"},
             {"--dashboard-oidc", "https://sso.example.com", "--dashboard-group GROUP=ROLE"},
             {"--dashboard-group", "ops=king", "a role is viewer, responder, deployer, operator or admin"}
@@ -48,7 +48,7 @@ class DashboardSettingsTest {
             assertThatThrownBy(() -> settings(one[0], one[1])).hasMessageContaining(one[2]);
         }
         assertThatThrownBy(() -> settings("--dashboard-proxy", "proxy.example.com", "--dashboard-group", "*=viewer"))
-                .hasMessageContaining("it is an address, or a range");
+                .hasMessageContaining("expected an address, or a range");
         assertThatThrownBy(
                         () -> settings("--dashboard-oidc", "https://sso.example.com", "--dashboard-group", "*=viewer"))
                 .hasMessageContaining("--dashboard-oidc-client");

@@ -148,7 +148,7 @@ class ImageBackupsTest {
         assertThat(List.of(top, base))
                 .allSatisfy(
                         blob -> assertThat(store("new").find(blob.getDigest())).isPresent());
-        assertThat(on("new").fetchImages(source, first, START)).get().asString().contains("lacks layers", "app:1");
+        assertThat(on("new").fetchImages(source, first, START)).get().asString().contains("is missing layers", "app:1");
         assertThat(root.resolve("old/shared-images/backup")).doesNotExist();
         assertThat(root.resolve("new/shared-images/backup")).doesNotExist();
     }
@@ -163,7 +163,7 @@ class ImageBackupsTest {
         store("old").remove(missing.getDigest());
         Files.write(store("old").find(damaged.getDigest()).orElseThrow(), new byte[LAYER_BYTES]);
 
-        assertThat(send(state, 1)).get().asString().startsWith("m1 lacks layers of these shared images: app:1.");
+        assertThat(send(state, 1)).get().asString().startsWith("m1 is missing layers of these shared images: app:1.");
 
         assertThat(on("new").fetchImages(source, state, START.plusSeconds(1))).isEmpty();
         var restored = store("new").find(damaged.getDigest()).orElseThrow();

@@ -40,9 +40,9 @@ class CredentialProgramsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         echo s3cret; echo s3cret >&2; exit 3 | ended with status 3
-        echo s3cret                          | printed no JSON
-        echo '{"Secret": "s3cret"}'          | printed no usable Username and Secret
-        true                                 | printed no usable Username and Secret
+        echo s3cret                          | did not print JSON
+        echo '{"Secret": "s3cret"}'          | did not print a valid Username and Secret
+        true                                 | did not print a valid Username and Secret
         yes s3cret                           | printed more than 64 kB
         """)
     void saysWhatWentWrongWithoutTheOutput(String script, String error) throws IOException {

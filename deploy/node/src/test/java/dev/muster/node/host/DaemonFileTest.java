@@ -89,10 +89,10 @@ class DaemonFileTest {
         {"labels": ["zone"]} | "labels" has the value "zone": expected NAME=VALUE
         {"log-level": "loud"} | "log-level" has the value "loud": expected debug, info
         {"max-concurrent-downloads": "many"} | "max-concurrent-downloads" has the value "many": expected a whole number
-        {"hosts": ["tcp://:1", "tcp://:2"], "tlsverify": true} | "hosts" may have only one HOST:PORT
-        {"dns": ["dns.google"]} | "dns" is wrong: DNS server "dns.google" is not an IP address
-        {"dns-search": ["a,b"]} | "dns-search" is wrong: invalid DNS search domain "a,b"
-        {/* mine */} | JSON has no comments
+        {"hosts": ["tcp://:1", "tcp://:2"], "tlsverify": true} | "hosts" can have only one HOST:PORT
+        {"dns": ["dns.google"]} | "dns" is invalid: DNS server "dns.google" is not an IP address
+        {"dns-search": ["a,b"]} | "dns-search" is invalid: invalid DNS search domain "a,b"
+        {/* mine */} | JSON does not allow comments
         {"mtu": NaN} | NaN is not a value
         {"debug": True} | True is not a value
         {“debug”: true} | use straight double quotes
@@ -101,7 +101,7 @@ class DaemonFileTest {
         {"debug": true "icc": false} | a comma is missing
         {"labels": ["a=b"} | ] is missing before }
         {"debug": true | the file ends too early
-        {} {} | there is more after the last }
+        {} {} | there is text after the last }
         {"live-restore": false} | can only be true
         {"data-root": "/d"} | --data-dir
         {"hosts": ["tcp://:2375"]} | needs "tlsverify": true
@@ -112,7 +112,7 @@ class DaemonFileTest {
         {"max-concurrent-uploads": -1} | must be from 0
         {"metrics-addr": "off"} | "metrics-addr" is also on the command line, as --metrics-addr
         {"debug": true,} | invalid JSON in line 1, column 16: remove the comma
-        {"debug": true, "debug": false} | "debug" is there twice
+        {"debug": true, "debug": false} | "debug" appears twice
         [] | must be an object
         """)
     void aRefusalNamesItsCause(String content, String cause) {

@@ -36,7 +36,7 @@ class DockerLinksTest {
 
         assertThat(DockerLinks.make(root.resolve("docker"), directory("muster")))
                 .hasSize(2)
-                .allMatch(problem -> problem.contains("has Docker's data"));
+                .allMatch(problem -> problem.contains("contains Docker's data"));
 
         assertThat(container).isDirectory();
         assertThat(Files.readSymbolicLink(volumes)).hasToString("../not-mounted");

@@ -36,8 +36,8 @@ class GenericResourcesTest {
         gpu=           | expected KIND=NUMBER
         gpu=0          | above zero
         gpu=1 gpu=2    | one number
-        gpu=a,,b       | not be empty
-        gpu=a gpu=a    | once
+        gpu=a,,b       | not empty
+        gpu=a gpu=a    | unique
         gpu=a gpu=2    | either a number or names
         """)
     void refusesWhatIsNoResource(String options, String why) {

@@ -37,7 +37,7 @@ class MembershipsTest {
         assertThatThrownBy(() -> of("0.0.0.0:2377", "10.0.0.7", ""))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(
-                        "--advertise-addr 10.0.0.7: this host has no such address (it has 10.0.0.1 on eth0)")
+                        "--advertise-addr 10.0.0.7: this host does not have that address (it has 10.0.0.1 on eth0)")
                 .hasMessageContaining("--listen-addr 10.0.0.1:2377");
         assertThatThrownBy(() -> of("10.0.0.7:2377", "", "")).hasMessageContaining("--listen-addr 10.0.0.7: this host");
         assertThatThrownBy(() -> of("", "", "10.0.0.7")).hasMessageContaining("--data-path-addr 10.0.0.7: this host");
