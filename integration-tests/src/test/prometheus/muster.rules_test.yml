@@ -187,7 +187,7 @@ tests:
             exp_annotations:
               summary: 'Tasks of service web keep failing: oom'
               description: >-
-                "muster service logs web" and "muster service ps --no-trunc web" say why.
+                "muster service logs web" and "muster service ps --no-trunc web" show the reason.
               dashboard: https://manager:9377/services/web
       - eval_time: 100m
         alertname: MusterTasksWithoutNode
