@@ -2,6 +2,8 @@ package dev.muster.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.label.LabelPlace;
+import dev.muster.api.label.ValueType;
 import dev.muster.cli.Muster;
 import dev.muster.cli.command.Command;
 import dev.muster.node.host.DaemonOptions;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -63,6 +66,46 @@ class ReferencePagesTest {
                 .forEach(route ->
                         page.append(row(route.name(), route.rule().role().word())));
         check("api.md", page);
+    }
+
+    @Test
+    void labels() throws IOException {
+        var page = new StringBuilder();
+        var head = " | Value | Default | Description |\n|---|---|---|---|\n";
+        for (var place : List.of(LabelPlace.SERVICE, LabelPlace.MOUNT, LabelPlace.NODE)) {
+            page.append("\n## Labels of " + place.words() + "\n\nSetting them requires the role `"
+                    + place.labels().getFirst().role().word() + "`.\n\n");
+            page.append("| Label" + head);
+            for (var label : place.labels()) {
+                var value = label.type().options().isEmpty() ? values(label.type()) : code(label.example());
+                page.append(cells(
+                        code(label.key()) + (label.flag().isEmpty() ? "" : " (`--" + label.flag() + "`)"),
+                        value,
+                        code(label.defaultValue()),
+                        label.help()));
+            }
+            for (var label : place.labels()) {
+                var options = label.type().options().stream()
+                        .filter(option -> !option.help().isEmpty())
+                        .toList();
+                page.append(options.isEmpty() ? "" : "\n### " + label.key() + "\n\n| Option" + head);
+                options.forEach(option -> page.append(
+                        cells(code(option.name()), values(option.type()), code(option.defaultValue()), option.help())));
+            }
+        }
+        check("labels.md", page);
+    }
+
+    private static String values(ValueType<?> type) {
+        return type.expected().replaceFirst("^a (number|duration) from ", "");
+    }
+
+    private static String code(String text) {
+        return text.isEmpty() ? "" : "`" + text + "`";
+    }
+
+    private static String cells(String... cells) {
+        return "| " + String.join(" | ", cells) + " |\n";
     }
 
     @Test

@@ -4,6 +4,7 @@ import static dev.muster.fuzz.Subject.refusing;
 import static dev.muster.fuzz.Subject.writing;
 
 import com.google.protobuf.ByteString;
+import dev.muster.api.Annotations;
 import dev.muster.api.Driver;
 import dev.muster.api.GlobalJobMode;
 import dev.muster.api.ImageReference;
@@ -119,7 +120,12 @@ final class GrammarSubjects {
         var spec = service.build();
         return Subject.of(
                 label.key(),
-                refusing(SyntaxFailure.class, text -> label.parser().apply(text, spec)),
+                text -> label.problem(spec.toBuilder()
+                                .mergeAnnotations(Annotations.newBuilder()
+                                        .putLabels(label.key(), text)
+                                        .build())
+                                .build())
+                        .isEmpty(),
                 samples);
     }
 

@@ -2,8 +2,7 @@ package dev.muster.fuzz;
 
 import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.label.CsiLabel;
-import dev.muster.api.label.ReleaseLabels;
+import dev.muster.api.label.Labels;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.storage.VolumePolicies;
@@ -44,12 +43,9 @@ final class LabelSubject {
                 .putAllLabels(labels);
         var spec = builder.build();
         return Stream.of(
-                        ReleaseLabels.ALL.stream()
-                                .flatMap(label -> label.problem(spec).stream())
-                                .toList(),
+                        Labels.problems(spec).toList(),
                         RouteLabels.of(labels).problems().values(),
                         VolumePolicies.problems(spec),
-                        CsiLabel.problem(spec).stream().toList(),
                         scheduleProblem(labels.getOrDefault("muster.schedule", "@daily")))
                 .allMatch(Collection::isEmpty);
     }

@@ -82,7 +82,7 @@ final class Fleet implements AutoCloseable {
                 .putEngineLabels("rack", "rack-" + number % 30)
                 .putEngineLabels("disk", number % 4 == 0 ? "hdd" : "ssd")
                 .putEngineLabels("serial", "serial-" + number)
-                .putEngineLabels(IngressLabel.KEY, Boolean.toString(ingress))
+                .putEngineLabels(IngressLabel.LABEL.key(), Boolean.toString(ingress))
                 .clearDashboard()
                 .clearClosedToContainers()
                 .clearNetwork()

@@ -77,7 +77,7 @@ final class FleetBench {
         for (var node : real) {
             var update = UpdateNodeRequest.newBuilder().setId(node.getId());
             update.setSpec(node.getSpec().toBuilder().setAvailability(Availability.AVAILABILITY_DRAIN));
-            update.getSpecBuilder().getAnnotationsBuilder().putLabels(IngressLabel.KEY, "false");
+            update.getSpecBuilder().getAnnotationsBuilder().putLabels(IngressLabel.LABEL.key(), "false");
             leader.api()
                     .call(
                             ControlCalls.updateNode(),

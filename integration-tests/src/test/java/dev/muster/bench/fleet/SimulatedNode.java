@@ -50,7 +50,7 @@ final class SimulatedNode {
     }
 
     boolean servesPublishedPorts() {
-        return Boolean.parseBoolean(description.getEngineLabelsOrThrow(IngressLabel.KEY));
+        return Boolean.parseBoolean(description.getEngineLabelsOrThrow(IngressLabel.LABEL.key()));
     }
 
     void connect() {

@@ -55,9 +55,10 @@ public final class ClusterVolumes {
         if (!NAME.matcher(name).matches()
                 || !(spec.getGroup().isEmpty() || NAME.matcher(spec.getGroup()).matches())) {
             problem = "its name and its group must match " + NAME;
-        } else if (driver.equals("local") || !CsiLabel.NAME.matcher(driver).matches()) {
-            problem = "its driver must be the name in the label " + CsiLabel.KEY + " of a service, not \"" + driver
-                    + "\"";
+        } else if (driver.equals("local")
+                || CsiLabel.DRIVER_NAME.reader().apply(driver).isEmpty()) {
+            problem = "its driver must be the name in the label " + CsiLabel.LABEL.key() + " of a service, not \""
+                    + driver + "\"";
         } else if (spec.getRequiredBytes() < 0
                 || (spec.getLimitBytes() != 0 && spec.getLimitBytes() < spec.getRequiredBytes())) {
             problem = "its required size must be between 0 and its limit";

@@ -68,8 +68,8 @@ final class LocalPrograms {
         return Stream.of(Tool.values())
                 .filter(tool -> switch (tool) {
                     case HAPROXY -> servesRoutes;
-                    case RESTIC -> hasTarget || volumeLabels.contains(VolumeLabels.BACKUP);
-                    case RSYNC -> volumeLabels.contains(VolumeLabels.STANDBY);
+                    case RESTIC -> hasTarget || volumeLabels.contains(VolumeLabels.BACKUP.key());
+                    case RSYNC -> volumeLabels.contains(VolumeLabels.STANDBY.key());
                     case GIT -> !addresses.isEmpty();
                     case SSH -> addresses.stream().anyMatch(Remote::isSsh);
                     case LEGO ->

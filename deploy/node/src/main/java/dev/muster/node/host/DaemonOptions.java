@@ -3,7 +3,7 @@ package dev.muster.node.host;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.check.ContainerSpecCheck;
 import dev.muster.api.container.NameRules;
-import dev.muster.api.label.IngressLabel;
+import dev.muster.api.label.LabelPlace;
 import dev.muster.net.OverlayConfig;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -282,7 +282,7 @@ public final class DaemonOptions {
         containers.defaults();
         metricsPort();
         GenericResources.parse(genericResources);
-        IngressLabel.problem(labels).ifPresent(problem -> {
+        LabelPlace.NODE.problem(labels).ifPresent(problem -> {
             throw new IllegalArgumentException(problem);
         });
         Optional.ofNullable(dockerAddress).ifPresent(address -> HostPort.parse(address, 0));

@@ -158,7 +158,7 @@ class DaemonFileTest {
         assertThat(read("", "--docker-name=*.example.com", "--docker-name=fd00::1").dockerNames)
                 .hasSize(2);
         assertThatThrownBy(() -> read("", "--docker-name=bad host!")).hasMessageStartingWith("invalid --docker-name");
-        assertThatThrownBy(() -> read("", "--label=muster.ingress=0")).hasMessageContaining("must be true or false");
+        assertThatThrownBy(() -> read("", "--label=muster.ingress=0")).hasMessageContaining("use true or false");
     }
 
     @Test

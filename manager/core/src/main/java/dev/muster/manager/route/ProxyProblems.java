@@ -32,8 +32,8 @@ final class ProxyProblems {
     ProxyProblems(ClusterState state) {
         var chosen = RouteNodes.chosen(state);
         ofCluster = chosen.isEmpty()
-                ? Optional.of(
-                        "no node serves routes: check --route-constraint and the nodes' label " + IngressLabel.KEY)
+                ? Optional.of("no node serves routes: check --route-constraint and the nodes' label "
+                        + IngressLabel.LABEL.key())
                 : takenPort(state);
         for (var node : chosen) {
             var proxy = node.getDescription().getProxy();

@@ -104,7 +104,8 @@ public final class RouteIndex {
             return Annotations.newBuilder()
                     .setName("dashboard")
                     .putAllLabels(Map.of(
-                            RouteLabels.KEY, cluster.getSpec().getRoutes().getDashboard()))
+                            RouteLabels.LABEL.key(),
+                            cluster.getSpec().getRoutes().getDashboard()))
                     .build();
         }
         return object instanceof Service service && !service.getPendingDelete()

@@ -87,7 +87,7 @@ public final class Operations {
                                 .orElseThrow()
                                 .getSpec()
                                 .getAnnotations()
-                                .getLabelsOrDefault(VolumeLabels.BEFORE, ""))
+                                .getLabelsOrDefault(VolumeLabels.BEFORE.key(), ""))
                         .build())
                 .filter(command -> !command.getCommand().isBlank())
                 .toList();

@@ -1,6 +1,5 @@
 package dev.muster.manager.storage;
 
-import dev.muster.api.AuditText;
 import dev.muster.api.Cluster;
 import dev.muster.api.Durations;
 import dev.muster.api.FeatureLevel;
@@ -9,13 +8,15 @@ import dev.muster.api.NestedMounts;
 import dev.muster.api.Replicas;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.SyntaxFailure;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumePolicy;
+import dev.muster.api.label.LabelPlace;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.placement.HomeVolumes;
-import dev.muster.manager.service.schedule.Schedule;
+import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,16 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the labels that ask for backups and standby copies. Pure. */
 public final class VolumePolicies {
-    private static final String DEFAULT_KEEP = "hourly=24,daily=7,weekly=4,monthly=6";
-    private static final Pattern KEPT =
-            Pattern.compile("(last|hourly|daily|weekly|monthly|yearly) *= *([1-9][0-9]{0,4})");
-    private static final Duration MIN_STANDBY = Duration.ofSeconds(10);
-    private static final Duration MAX_STANDBY = Duration.ofDays(30);
 
     /** A backup that is merely slow, or fails a few times, needs nobody. */
     private static final Duration OVERDUE_AFTER = Duration.ofHours(1);
@@ -120,7 +115,7 @@ public final class VolumePolicies {
         return policies;
     }
 
-    /** Why labels of the service's volumes cannot be followed. */
+    /** What is wrong with the labels of the service's volumes. */
     public static List<String> problems(ServiceSpec spec) {
         var revision = ServiceRevision.newBuilder().setTask(spec.getTask()).build();
         var single = HomeVolumes.exclusive(spec, revision, 1);
@@ -133,16 +128,14 @@ public final class VolumePolicies {
                                         "backups and standby copies need a name that depends on neither the node nor"
                                                 + " the task's id");
                             }
-                            return mount.getVolume().containsLabels(VolumeLabels.STANDBY)
+                            return mount.getVolume().containsLabels(VolumeLabels.STANDBY.key())
                                             && !single.contains(name.get())
-                                    ? Optional.of(VolumeLabels.STANDBY
-                                            + " needs a volume with one home: run one replica or put"
+                                    ? Optional.of(VolumeLabels.STANDBY.key()
+                                            + " needs a volume that exists on one node only: run one replica or put"
                                             + " {{.Task.Slot}} into its name, and do not let it start empty")
                                     : Optional.empty();
                         })
-                        .map(problem -> "volume "
-                                + (mount.getSource().isEmpty() ? "at " + mount.getTarget() : mount.getSource()) + ": "
-                                + problem)
+                        .map(problem -> LabelPlace.name(mount) + ": " + problem)
                         .stream())
                 .toList();
     }
@@ -151,10 +144,11 @@ public final class VolumePolicies {
     public static List<String> warnings(ClusterState state, ServiceSpec spec) {
         var warnings = new ArrayList<String>();
         for (var mount : spec.getTask().getContainer().getMountsList()) {
-            if (mount.getVolume().containsLabels(VolumeLabels.BACKUP)
+            if (mount.getVolume().containsLabels(VolumeLabels.BACKUP.key())
                     && state.cluster().filter(Cluster::hasBackupTarget).isEmpty()) {
-                warnings.add("volume " + mount.getSource()
-                        + " is not backed up until the cluster has a target: muster backup target ADDRESS");
+                warnings.add(
+                        "volume " + mount.getSource()
+                                + " is not backed up until the cluster has a backup target. To set one, run: muster backup target ADDRESS");
             }
         }
         var revision = ServiceRevision.newBuilder()
@@ -183,64 +177,24 @@ public final class VolumePolicies {
 
     private static Optional<String> problem(Mount mount) {
         if (!HomeVolumes.isLocal(mount)) {
-            return Optional.of("only named volumes on the disk of a node have backups and standby copies");
+            return Optional.of("only named volumes on the disk of a node can have backups and standby copies");
         }
+        var labels = mount.getVolume().getLabelsMap();
         try {
-            read(mount);
-            return Optional.empty();
-        } catch (IllegalArgumentException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            VolumeLabels.BACKUP.of(labels).ifPresent(ScheduledJobs::parse);
+            return LabelPlace.MOUNT.problem(labels);
+        } catch (SyntaxFailure e) {
+            return Optional.of("label " + VolumeLabels.BACKUP.key() + ": " + e.getMessage());
         }
     }
 
     private static VolumePolicy.Builder read(Mount mount) {
-        var policy = VolumePolicy.newBuilder();
-        var labels = new TreeMap<>(mount.getVolume().getLabelsMap());
-        labels.putIfAbsent(VolumeLabels.KEEP, DEFAULT_KEEP);
-        labels.forEach((label, value) -> {
-            try {
-                switch (label) {
-                    case VolumeLabels.BACKUP -> {
-                        Schedule.parse(value);
-                        policy.setSchedule(value);
-                    }
-                    case VolumeLabels.KEEP -> policy.putAllKeep(keep(value));
-                    case VolumeLabels.MODE -> policy.setLive(live(value));
-                    case VolumeLabels.STANDBY -> policy.setStandby(Durations.of(standby(value)));
-                    default -> {}
-                }
-            } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(
-                        "invalid label " + label + "=" + AuditText.shortened(value) + ": " + e.getMessage(), e);
-            }
-        });
+        var labels = mount.getVolume().getLabelsMap();
+        var policy = VolumePolicy.newBuilder()
+                .setSchedule(labels.getOrDefault(VolumeLabels.BACKUP.key(), ""))
+                .putAllKeep(VolumeLabels.KEEP.of(labels).orElseThrow())
+                .setLive(VolumeLabels.MODE.of(labels).orElseThrow().equals("live"));
+        VolumeLabels.STANDBY.of(labels).map(Durations::of).ifPresent(policy::setStandby);
         return policy;
-    }
-
-    private static Map<String, Integer> keep(String text) {
-        var counts = new TreeMap<String, Integer>();
-        for (var part : text.split(",", -1)) {
-            var kept = KEPT.matcher(part.strip());
-            if (!kept.matches() || counts.put(kept.group(1), Integer.valueOf(kept.group(2))) != null) {
-                throw new IllegalArgumentException(
-                        "write how many to keep of last, hourly, daily, weekly, monthly or yearly, such as "
-                                + DEFAULT_KEEP);
-            }
-        }
-        return counts;
-    }
-
-    private static boolean live(String text) {
-        if (!text.equals("live") && !text.equals("clone")) {
-            throw new IllegalArgumentException("write clone or live");
-        }
-        return text.equals("live");
-    }
-
-    private static Duration standby(String text) {
-        return Durations.parse(text.strip())
-                .filter(pause -> pause.compareTo(MIN_STANDBY) >= 0 && pause.compareTo(MAX_STANDBY) <= 0)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "write the time between two copies, from 10s to 720h, such as 1m"));
     }
 }

@@ -59,7 +59,8 @@ final class DataSimulation {
     private int name;
     private int release;
     private String image = IMAGES.getFirst();
-    private Map<String, String> policy = Map.of(VolumeLabels.BACKUP, "* * * * *", VolumeLabels.STANDBY, "10s");
+    private Map<String, String> policy =
+            Map.of(VolumeLabels.BACKUP.key(), "* * * * *", VolumeLabels.STANDBY.key(), "10s");
 
     DataSimulation(long seed, UnaryOperator<ControlLoop> plant) {
         this.random = new SplittableRandom(seed);
@@ -235,10 +236,10 @@ final class DataSimulation {
                 .getOrDefault(VOLUME, Volume.getDefaultInstance())
                 .hasBackupFailure();
         policy = pick(List.of(
-                Map.of(VolumeLabels.BACKUP, "@yearly", VolumeLabels.STANDBY, "10s"),
-                Map.of(VolumeLabels.BACKUP, "* * * * *", VolumeLabels.STANDBY, "5m"),
-                Map.of(VolumeLabels.BACKUP, "* * * * *", VolumeLabels.STANDBY, "10s"),
-                Map.of(VolumeLabels.BACKUP, "* * * * *")));
+                Map.of(VolumeLabels.BACKUP.key(), "@yearly", VolumeLabels.STANDBY.key(), "10s"),
+                Map.of(VolumeLabels.BACKUP.key(), "* * * * *", VolumeLabels.STANDBY.key(), "5m"),
+                Map.of(VolumeLabels.BACKUP.key(), "* * * * *", VolumeLabels.STANDBY.key(), "10s"),
+                Map.of(VolumeLabels.BACKUP.key(), "* * * * *")));
         deploy(true);
         cluster.run(Duration.ofSeconds(10));
         task.ifPresent(id -> assertThat(database().map(Task::getId))

@@ -1,10 +1,11 @@
 package dev.muster.api.label;
 
+import static dev.muster.api.label.LabelPlace.SERVICE;
+
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Replicas;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.SyntaxFailure;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -12,14 +13,32 @@ import java.util.stream.Stream;
  * The label {@code muster.autoscale}: the managers choose the number of replicas.
  *
  * @param cpu the cores that each task should use
- * @param requests the requests a second that each task should get through routes
+ * @param requests the requests per second that each task should get through routes
  */
 public record AutoscaleSpec(int min, int max, Optional<Double> cpu, Optional<Double> requests) {
-    public static final Label<AutoscaleSpec> LABEL = new Label<>("muster.autoscale", AutoscaleSpec::parse);
+    private static final ValueType<Integer> COUNT = ValueType.number(1, 100_000);
+    private static final ValueType<Double> TARGET = ValueType.text(
+                    "a number such as 0.5, at least 0.01", "[0-9]{1,7}|[0-9]{0,7}[.][0-9]{1,3}")
+            .map(Double::valueOf)
+            .where(target -> target >= 0.01);
 
-    private static final int MAX_REPLICAS = 100_000;
+    private static final Option<Integer> MIN = new Option<>("min", COUNT, "1", "The minimum number of replicas");
+    private static final Option<Integer> MAX = new Option<>("max", COUNT, "", "The maximum (required)");
+    private static final Option<Double> CPU = new Option<>("cpu", TARGET, "", "The target in CPU cores per task");
+    private static final Option<Double> REQUESTS =
+            new Option<>("requests", TARGET, "", "The target in requests per second per task");
 
-    /** A task must be able to exceed its aim by more than the tolerance, or the service would never grow. */
+    public static final Label<AutoscaleSpec> LABEL = new Label<>(
+                    "muster.autoscale",
+                    SERVICE,
+                    FeatureLevel.V0_1_0,
+                    ValueType.options(AutoscaleSpec::read, MIN, MAX, CPU, REQUESTS),
+                    "Adjust the number of replicas to the load",
+                    "min=2,max=10,cpu=0.5")
+            .withFlag()
+            .unless(AutoscaleSpec::obstacle);
+
+    /** A task must be able to exceed its target by more than the tolerance, or the service would never grow. */
     private static final int MAX_PERCENT_OF_LIMIT = 85;
 
     /** The new spec. If it is autoscaled, it has the current number of replicas, as far as its range allows. */
@@ -45,39 +64,23 @@ public record AutoscaleSpec(int min, int max, Optional<Double> cpu, Optional<Dou
                 .build();
     }
 
-    private static AutoscaleSpec parse(String text, ServiceSpec service) {
-        var options = new Options(text, List.of("min", "max", "cpu", "requests"));
-        int min = options.number("min", 1, MAX_REPLICAS).orElse(1);
-        var spec = new AutoscaleSpec(
-                min,
-                options.number("max", min, MAX_REPLICAS)
-                        .orElseThrow(() -> new SyntaxFailure("max is missing: write min=2,max=10,cpu=0.5")),
-                aim(options, "cpu", "the cores for each task, such as 0.5"),
-                aim(options, "requests", "the requests a second for each task, such as 200"));
-        spec.obstacle(service).ifPresent(obstacle -> {
-            throw new SyntaxFailure(obstacle);
-        });
-        return spec;
-    }
-
-    private static Optional<Double> aim(Options options, String name, String meaning) {
-        return options.text(name).map(value -> {
-            if (!value.matches("[0-9]{1,7}|[0-9]{0,7}[.][0-9]{1,3}") || Double.parseDouble(value) < 0.01) {
-                throw Options.invalid(name, value, "write " + meaning + ", and at least 0.01");
-            }
-            return Double.valueOf(value);
-        });
+    private static AutoscaleSpec read(Options options) {
+        return new AutoscaleSpec(options.get(MIN), options.get(MAX), options.find(CPU), options.find(REQUESTS));
     }
 
     private Optional<String> obstacle(ServiceSpec service) {
+        if (max < min) {
+            return Optional.of("max must be at least min");
+        }
         if (!Replicas.isReplicated(service)) {
             return Optional.of("only a replicated service can be autoscaled: remove the label");
         }
         if (cpu.isEmpty() && requests.isEmpty()) {
-            return Optional.of("the aim is missing: add cpu=0.5 or requests=200");
+            return Optional.of("the target is missing: add cpu=0.5 or requests=200");
         }
         if (requests.isPresent() && RouteLabels.ports(service).isEmpty()) {
-            return Optional.of("requests are counted on routes: add the label " + RouteLabels.KEY + ", or use cpu");
+            return Optional.of(
+                    "requests are counted on routes: add the label " + RouteLabels.LABEL.key() + ", or use cpu");
         }
         if (Math.round(100 * cpu.orElse(0.0) / cpuLimit(service)) > MAX_PERCENT_OF_LIMIT) {
             return Optional.of("cpu must be at most " + MAX_PERCENT_OF_LIMIT
@@ -88,7 +91,7 @@ public record AutoscaleSpec(int min, int max, Optional<Double> cpu, Optional<Dou
                 .of(service)
                 .flatMap(_ -> Stream.of(min, max)
                         .flatMap(count -> CanarySpec.LABEL.problem(withReplicas(service, count)).stream()
-                                .map(problem -> "a count of " + count + " does not suit the " + problem))
+                                .map(problem -> "a count of " + count + " conflicts with the " + problem))
                         .findFirst());
     }
 }

@@ -1,6 +1,9 @@
 package dev.muster.api.label;
 
+import static dev.muster.api.label.LabelPlace.SERVICE;
+
 import dev.muster.api.EndpointSpec;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Replicas;
@@ -8,8 +11,8 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
 import dev.muster.api.SyntaxFailure;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The label {@code muster.canary}: an update begins with additional tasks, and waits for their promotion.
@@ -28,39 +31,64 @@ public record CanarySpec(
         Optional<Duration> keep,
         double errorsPercent,
         Optional<String> preview) {
-    public static final Label<CanarySpec> LABEL = new Label<>("muster.canary", CanarySpec::parse);
-
     /** All canaries are promoted in one change set. */
     public static final int MAX_TASKS = 1000;
 
-    private static final List<String> OPTIONS = List.of("tasks", "traffic", "promote", "keep", "errors", "preview");
+    private static final Option<OptionalInt> TASKS = new Option<>(
+            "tasks",
+            ValueType.of("a number from 1 to " + MAX_TASKS + ", or all", CanarySpec::count),
+            "1",
+            "The number of canaries, at most one per replica");
+    private static final Option<Double> TRAFFIC = new Option<>(
+            "traffic", percent("a whole percentage from 0% to 100%", ""), "", "The share of all canaries together");
+    private static final Option<Duration> PROMOTE = new Option<>(
+            "promote", ValueType.duration("0s", "720h"), "", "Promote automatically after this time without a failure");
+    private static final Option<Duration> KEEP = new Option<>(
+            "keep",
+            ValueType.duration("1s", "720h"),
+            "",
+            "How long the old tasks stay after the promotion (requires tasks=all)");
+    private static final Option<Double> ERRORS = new Option<>(
+            "errors",
+            percent("a percentage from 0% to 100%", "([.][0-9]{1,3})?"),
+            "2%",
+            "By how many points the error rate may exceed that of the old tasks");
+    private static final Option<String> PREVIEW = new Option<>(
+            "preview",
+            ValueType.text("a host name, without scheme or path", "[^*/]+")
+                    .map(name -> RouteSpec.parse(name).getHost()),
+            "",
+            "Reaches only the canaries");
+
+    public static final Label<CanarySpec> LABEL = new Label<>(
+                    "muster.canary",
+                    SERVICE,
+                    FeatureLevel.V0_1_0,
+                    ValueType.options(CanarySpec::read, TASKS, TRAFFIC, PROMOTE, KEEP, ERRORS, PREVIEW),
+                    "Try each update on additional tasks first",
+                    "tasks=1,traffic=5%,promote=10m")
+            .withFlag()
+            .unless(CanarySpec::obstacle);
 
     /** The settings of an open trial. They were checked when it began. */
     public static CanarySpec ofTrial(ServiceSpec service) {
-        return parse(service.getAnnotations().getLabelsOrThrow(LABEL.key()));
+        return LABEL.of(service.getAnnotations().getLabelsMap()).orElseThrow();
     }
 
-    private static CanarySpec parse(String text) {
-        var options = new Options(text, OPTIONS);
-        var tasks = options.text("tasks").orElse("1");
+    private static CanarySpec read(Options options) {
         return new CanarySpec(
-                tasks.equalsIgnoreCase("all")
-                        ? Optional.empty()
-                        : Optional.of(Options.number("tasks", tasks, 1, MAX_TASKS)),
-                options.text("traffic")
-                        .map(value -> (int) percent("traffic", value, "", "a whole percentage such as 5%")),
-                options.duration("promote", "0s", "720h"),
-                options.duration("keep", "1s", "720h"),
-                percent("errors", options.text("errors").orElse("2%"), "([.][0-9]{1,3})?", "a percentage such as 0.5%"),
-                options.text("preview").map(CanarySpec::host));
+                options.get(TASKS).stream().boxed().findAny(),
+                options.find(TRAFFIC).map(Double::intValue),
+                options.find(PROMOTE),
+                options.find(KEEP),
+                options.get(ERRORS),
+                options.find(PREVIEW));
     }
 
-    private static CanarySpec parse(String text, ServiceSpec service) {
-        var spec = parse(text);
-        spec.obstacle(service).ifPresent(obstacle -> {
-            throw new SyntaxFailure(obstacle);
-        });
-        return spec;
+    private static Optional<OptionalInt> count(String text) {
+        return text.equalsIgnoreCase("all")
+                ? Optional.of(OptionalInt.empty())
+                : ValueType.number(1, MAX_TASKS).reader().apply(text).map(OptionalInt::of);
     }
 
     private Optional<String> obstacle(ServiceSpec service) {
@@ -71,11 +99,11 @@ public record CanarySpec(
             return Optional.of("keep needs tasks=all");
         }
         if (tasks.isEmpty() && Replicas.of(service) > MAX_TASKS) {
-            return Optional.of("tasks=all allows at most " + MAX_TASKS + " replicas: write a number of tasks");
+            return Optional.of("tasks=all allows at most " + MAX_TASKS + " replicas: use a number of tasks");
         }
         if (preview.isPresent()
                 && service.getAnnotations().getLabelsMap().keySet().stream().noneMatch(RouteLabels::isKey)) {
-            return Optional.of("preview needs a route: add the label " + RouteLabels.KEY);
+            return Optional.of("preview needs a route: add the label " + RouteLabels.LABEL.key());
         }
         if (trafficPercent.orElse(0) % 100 != 0
                 && service.getEndpoint().getMode() == EndpointSpec.Mode.DNSRR
@@ -93,29 +121,20 @@ public record CanarySpec(
                 .filter(mount -> Replicas.of(service) == 1 || mount.getSource().contains(".Task.Slot"))
                 .findFirst()
                 .map(mount -> "a canary would write to the volume " + ShownText.line(mount.getSource())
-                        + " beside the one task that owns it: remove the label");
+                        + " at the same time as the task that owns it: remove the label");
     }
 
-    private static double percent(String name, String value, String fraction, String example) {
-        if (!value.matches("(100|[0-9]{1,2}" + fraction + ") ?%|0")) {
-            throw Options.invalid(name, value, "write " + example + ", from 0% to 100%");
-        }
-        return Double.parseDouble(value.replace("%", ""));
+    private static ValueType<Double> percent(String expected, String fraction) {
+        return ValueType.text(expected, "(100|[0-9]{1,2}" + fraction + ") ?%|0")
+                .map(text -> Double.valueOf(text.replace("%", "")));
     }
 
     /** The preview in a value of the label; empty also if that cannot be read. */
     static Optional<String> previewIn(String text) {
         try {
-            return new Options(text, OPTIONS).text("preview").map(CanarySpec::host);
+            return new Options(text, LABEL.type().options()).find(PREVIEW);
         } catch (SyntaxFailure e) {
             return Optional.empty();
         }
-    }
-
-    private static String host(String value) {
-        if (!value.matches("[^*/]+")) {
-            throw Options.invalid("preview", value, "write a name such as next.example.com, without scheme or path");
-        }
-        return RouteSpec.parse(value).getHost();
     }
 }

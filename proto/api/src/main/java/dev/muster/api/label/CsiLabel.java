@@ -1,13 +1,12 @@
 package dev.muster.api.label;
 
-import dev.muster.api.ServiceSpec;
+import static dev.muster.api.label.LabelPlace.SERVICE;
+
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.TaskSpec;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * The label that makes a service a CSI driver. Pure.
@@ -16,44 +15,48 @@ import java.util.regex.Pattern;
  * @param controller whether it creates, attaches and deletes volumes
  */
 public record CsiLabel(String name, Path socket, boolean controller) {
-    public static final String KEY = "muster.csi";
+    public static final ValueType<String> DRIVER_NAME =
+            ValueType.text("up to 63 letters, digits and _ . -", "[a-zA-Z0-9][a-zA-Z0-9_.-]{0,62}");
 
-    public static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,62}");
-    private static final Pattern SOCKET = Pattern.compile("(/\\w[\\w.-]{0,39}){2,8}");
+    // Stored labels may repeat an option.
+    private static final Option<String> NAME =
+            new Option<>("name", DRIVER_NAME, "", "The driver's name (required)").repeatable();
+    private static final Option<String> SOCKET = new Option<>(
+                    "socket",
+                    ValueType.text("/DIRECTORY/FILE", "(/\\w[\\w.-]{0,39}){2,8}"),
+                    "/csi/csi.sock",
+                    "Where the driver listens")
+            .repeatable();
+    private static final Option<Boolean> CONTROLLER = new Option<>(
+                    "controller", ValueType.BOOLEAN, "false", "It creates, attaches and deletes volumes")
+            .repeatable();
+
+    /** A driver gets secrets and mounts, so it must be privileged anyway. */
+    public static final Label<CsiLabel> LABEL = new Label<>(
+                    "muster.csi",
+                    SERVICE,
+                    FeatureLevel.DEV_BUILD_1,
+                    ValueType.options(
+                            options -> new CsiLabel(
+                                    options.get(NAME), Path.of(options.get(SOCKET)), options.get(CONTROLLER)),
+                            NAME,
+                            SOCKET,
+                            CONTROLLER),
+                    "Make a privileged service a CSI driver",
+                    "name=san,controller=true")
+            .unless((_, service) -> service.getTask().getContainer().getPrivileged()
+                    ? Optional.empty()
+                    : Optional.of("a driver must be a privileged service"));
 
     /** Empty if the text is invalid. */
     public static Optional<CsiLabel> parse(String text) {
-        var fields = new HashMap<String, String>();
-        for (var part : text.split(",", -1)) {
-            var pair = part.strip().split("=", 2);
-            if (pair.length < 2 || !Set.of("name", "socket", "controller").contains(pair[0])) {
-                return Optional.empty();
-            }
-            fields.put(pair[0], pair[1]);
-        }
-        var name = fields.getOrDefault("name", "");
-        var socket = fields.getOrDefault("socket", "/csi/csi.sock");
-        var controller = fields.getOrDefault("controller", "false");
-        return NAME.matcher(name).matches() && SOCKET.matcher(socket).matches() && controller.matches("true|false")
-                ? Optional.of(new CsiLabel(name, Path.of(socket), Boolean.parseBoolean(controller)))
-                : Optional.empty();
+        return LABEL.of(Map.of(LABEL.key(), text));
     }
 
-    /** The label's text, if it makes a driver. A driver gets secrets and mounts, so it must be privileged anyway. */
+    /** The label's text, if it makes a driver. */
     public static Optional<String> of(Map<String, String> serviceLabels, TaskSpec task) {
-        return Optional.ofNullable(serviceLabels.get(KEY))
+        return Optional.ofNullable(serviceLabels.get(LABEL.key()))
                 .filter(text ->
                         task.getContainer().getPrivileged() && parse(text).isPresent());
-    }
-
-    public static boolean isDriver(ServiceSpec spec) {
-        return of(spec.getAnnotations().getLabelsMap(), spec.getTask()).isPresent();
-    }
-
-    public static Optional<String> problem(ServiceSpec spec) {
-        return spec.getAnnotations().containsLabels(KEY) && !isDriver(spec)
-                ? Optional.of("the label " + KEY + " needs a privileged service, and the form"
-                        + " name=NAME[,socket=/DIRECTORY/FILE][,controller=true]")
-                : Optional.empty();
     }
 }

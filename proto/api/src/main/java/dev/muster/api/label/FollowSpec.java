@@ -1,8 +1,10 @@
 package dev.muster.api.label;
 
+import static dev.muster.api.label.LabelPlace.SERVICE;
+
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.ImageReference;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.SyntaxFailure;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -12,16 +14,26 @@ import java.util.Optional;
  * @param tag the service's image without a digest
  */
 public record FollowSpec(ImageReference tag, Duration interval) {
-    public static final Label<FollowSpec> LABEL = new Label<>("muster.follow", FollowSpec::parse);
+    public static final Label<Duration> LABEL = new Label<>(
+                    "muster.follow",
+                    SERVICE,
+                    FeatureLevel.V0_1_0,
+                    ValueType.duration("10s", "168h"),
+                    "Check the image's tag at this interval, and deploy each new image",
+                    "5m")
+            .withFlag()
+            .unless((_, service) -> tagOf(service).isPresent()
+                    ? Optional.empty()
+                    : Optional.of("the image has no tag to follow: use NAME:TAG, or remove the label"));
 
-    private static FollowSpec parse(String value, ServiceSpec spec) {
-        var interval = Options.duration("interval", value, "10s", "168h");
-        var image = image(spec)
-                .filter(found -> found.tag().isPresent() && !found.isId())
-                .orElseThrow(() ->
-                        new SyntaxFailure("the image has no tag to follow: write it as NAME:TAG, or remove the label"));
-        return new FollowSpec(
-                new ImageReference(image.registry(), image.repository(), image.tag(), Optional.empty()), interval);
+    public static Optional<FollowSpec> of(ServiceSpec service) {
+        return LABEL.of(service).flatMap(interval -> tagOf(service).map(tag -> new FollowSpec(tag, interval)));
+    }
+
+    private static Optional<ImageReference> tagOf(ServiceSpec service) {
+        return image(service)
+                .filter(image -> image.tag().isPresent() && !image.isId())
+                .map(image -> new ImageReference(image.registry(), image.repository(), image.tag(), Optional.empty()));
     }
 
     /** The digest to which the service's image is pinned. */

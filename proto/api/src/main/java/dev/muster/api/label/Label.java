@@ -1,48 +1,104 @@
 package dev.muster.api.label;
 
+import dev.muster.api.ControlCalls;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.SyntaxFailure;
+import dev.muster.rpc.UserRole;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
- * A label of a service that is a setting. Pure.
+ * The declaration of a label that is a setting. Pure.
  *
- * @param parser reads the value; throws {@link SyntaxFailure} if it is wrong, or does not suit the service
+ * @param level the {@link FeatureLevel} that the cluster needs for it
+ * @param help one sentence without a period, for the flag and the manual
+ * @param example a valid value
+ * @param defaultValue what applies without the label; empty if nothing does
+ * @param flag the name of its flag in {@code service create} and {@code service update}; empty if it has none
+ * @param obstacle why a valid value does not suit a service
  */
-public record Label<T>(String key, BiFunction<String, ServiceSpec, T> parser) {
-    private static final int MAX_LENGTH = 1024;
+public record Label<T>(
+        String key,
+        LabelPlace place,
+        int level,
+        ValueType<T> type,
+        String help,
+        String example,
+        String defaultValue,
+        String flag,
+        BiFunction<T, ServiceSpec, Optional<String>> obstacle) {
 
-    public boolean isIn(ServiceSpec spec) {
-        return spec.getAnnotations().containsLabels(key);
+    public Label(String key, LabelPlace place, int level, ValueType<T> type, String help, String example) {
+        this(key, place, level, type, help, example, "", "", (_, _) -> Optional.empty());
     }
 
-    /** Empty also if the value is wrong: earlier versions stored any label. */
-    public Optional<T> of(ServiceSpec spec) {
+    public Label<T> withDefault(String value) {
+        return new Label<>(key, place, level, type, help, example, value, flag, obstacle);
+    }
+
+    /** {@code muster.schedule.options} gets {@code --schedule-options}. */
+    public Label<T> withFlag() {
+        var name = key.substring(Labels.PREFIX.length()).replace('.', '-');
+        return new Label<>(key, place, level, type, help, example, defaultValue, name, obstacle);
+    }
+
+    public Label<T> unless(BiFunction<T, ServiceSpec, Optional<String>> unsuitable) {
+        return new Label<>(key, place, level, type, help, example, defaultValue, flag, unsuitable);
+    }
+
+    /** The same label, read as another type. It suits every service. */
+    public <R> Label<R> as(ValueType<R> other) {
+        return new Label<>(key, place, level, other, help, example);
+    }
+
+    /** The least role that may set it: that of the call which writes its object. */
+    public UserRole role() {
+        return (place == LabelPlace.NODE ? ControlCalls.updateNode() : ControlCalls.createService())
+                .rule()
+                .role();
+    }
+
+    public boolean isIn(ServiceSpec service) {
+        return service.getAnnotations().containsLabels(key);
+    }
+
+    /** The value, or the default. Empty if the value is invalid: earlier versions stored any label. */
+    public Optional<T> of(Map<String, String> labels) {
         try {
-            return parse(spec);
+            return parse(labels);
         } catch (SyntaxFailure e) {
             return Optional.empty();
         }
     }
 
-    public Optional<String> problem(ServiceSpec spec) {
+    /** Also empty if the value does not suit the service. */
+    public Optional<T> of(ServiceSpec service) {
+        return of(service.getAnnotations().getLabelsMap())
+                .filter(value -> obstacle.apply(value, service).isEmpty());
+    }
+
+    public Optional<String> problem(Map<String, String> labels) {
+        return problem(labels, _ -> Optional.empty());
+    }
+
+    public Optional<String> problem(ServiceSpec service) {
+        return problem(service.getAnnotations().getLabelsMap(), value -> obstacle.apply(value, service));
+    }
+
+    private Optional<String> problem(Map<String, String> labels, Function<T, Optional<String>> check) {
         try {
-            var _ = parse(spec);
-            return Optional.empty();
+            return parse(labels).flatMap(check).map(problem -> "label " + key + ": " + problem);
         } catch (SyntaxFailure e) {
             return Optional.of("label " + key + ": " + e.getMessage());
         }
     }
 
-    private Optional<T> parse(ServiceSpec spec) {
-        if (!isIn(spec)) {
-            return Optional.empty();
-        }
-        var value = spec.getAnnotations().getLabelsOrThrow(key);
-        if (value.length() > MAX_LENGTH) {
-            throw new SyntaxFailure("the value has at most " + MAX_LENGTH + " characters");
-        }
-        return Optional.of(parser.apply(value.strip(), spec));
+    private Optional<T> parse(Map<String, String> labels) {
+        return labels.containsKey(key) || !defaultValue.isEmpty()
+                ? Optional.of(type.parse(
+                        "value", labels.getOrDefault(key, defaultValue).strip()))
+                : Optional.empty();
     }
 }

@@ -10,6 +10,8 @@ import dev.muster.api.Spelling;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -17,9 +19,9 @@ import java.util.stream.Stream;
  * reported, but not refused: any label is valid. Pure.
  */
 public enum LabelPlace {
-    SERVICE("a service", "put it under deploy.labels, or give it with --label of a service"),
-    MOUNT("a volume", "give it to a volume of a stack file, or with volume-label in --mount of a service"),
-    NODE("a node", "give it to a node"),
+    SERVICE("a service", "put it under deploy.labels, or set it with --label of a service"),
+    MOUNT("a volume", "set it on a volume of a stack file, or with volume-label in --mount of a service"),
+    NODE("a node", "set it on a node"),
     CONTAINER("a container", ""),
     /** Of {@code volume create}, of a stand-alone container, or one that no service mounts. */
     VOLUME("a volume outside the mount of a service", ""),
@@ -37,30 +39,32 @@ public enum LabelPlace {
         this.advice = advice;
     }
 
-    private List<String> keys() {
-        return switch (this) {
-            case SERVICE ->
-                Stream.concat(
-                                Stream.of(RouteLabels.KEY, CsiLabel.KEY, VolumeLabels.BEFORE),
-                                ReleaseLabels.ALL.stream().map(Label::key))
-                        .toList();
-            case MOUNT ->
-                Stream.concat(VolumeLabels.POLICY.stream(), Stream.of(VolumeLabels.MAY_START_EMPTY))
-                        .toList();
-            case NODE -> List.of(IngressLabel.KEY);
-            case CONTAINER, VOLUME, EXTERNAL_VOLUME, CLUSTER_VOLUME, NETWORK, SECRET, CONFIG -> List.of();
-        };
+    /** As in "a service". */
+    public String words() {
+        return words;
+    }
+
+    /** The labels that have an effect here. */
+    public List<Label<?>> labels() {
+        return Labels.ALL.stream().filter(label -> label.place() == this).toList();
+    }
+
+    /** The first invalid value among the labels that have an effect here. */
+    public Optional<String> problem(Map<String, String> given) {
+        return labels().stream().flatMap(label -> label.problem(given).stream()).findFirst();
     }
 
     private boolean has(String key) {
-        return keys().contains(key) || (this == SERVICE && RouteLabels.isKey(key));
+        return labels().stream().anyMatch(label -> label.key().equals(key))
+                || (this == SERVICE && RouteLabels.isKey(key));
     }
 
     /** The owner is named as in "service web". */
     public List<String> warnings(String owner, Collection<String> labels) {
         return labels.stream()
-                .filter(key ->
-                        LetterCase.lower(key).startsWith("muster.") && !has(key) && !key.equals(ImageBuilds.ID_LABEL))
+                .filter(key -> LetterCase.lower(key).startsWith(Labels.PREFIX)
+                        && !has(key)
+                        && !key.equals(ImageBuilds.ID_LABEL))
                 .sorted()
                 .map(key -> ShownText.line(owner + ": the label " + key + " has no effect on " + words + hint(key)))
                 .toList();
@@ -68,7 +72,8 @@ public enum LabelPlace {
 
     private String hint(String key) {
         var all = Stream.concat(Stream.of(this), Stream.of(values()))
-                .flatMap(place -> place.keys().stream())
+                .flatMap(place -> place.labels().stream())
+                .map(Label::key)
                 .toList();
         return Stream.of(values())
                 .filter(place -> place.has(key))
@@ -90,9 +95,12 @@ public enum LabelPlace {
     }
 
     public List<String> warnings(Mount mount) {
-        return warnings(
-                "volume " + (mount.getSource().isEmpty() ? "at " + mount.getTarget() : mount.getSource()),
-                mount.getVolume().getLabelsMap().keySet());
+        return warnings(name(mount), mount.getVolume().getLabelsMap().keySet());
+    }
+
+    /** As in "volume data". */
+    public static String name(Mount mount) {
+        return "volume " + (mount.getSource().isEmpty() ? "at " + mount.getTarget() : mount.getSource());
     }
 
     /** For a network, a secret or the like. */

@@ -1,78 +1,66 @@
 package dev.muster.api.label;
 
-import dev.muster.api.Durations;
 import dev.muster.api.LetterCase;
-import dev.muster.api.ShownText;
 import dev.muster.api.Spelling;
 import dev.muster.api.SyntaxFailure;
-import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The value of a label in the form {@code NAME=VALUE,NAME=VALUE}. Methods throw {@link SyntaxFailure}. Immutable. */
+/** The options in a label's value. Methods throw {@link SyntaxFailure}. Immutable. */
 public final class Options {
-    private final Map<String, String> values = new HashMap<>();
+    private final Map<String, List<String>> values = new LinkedHashMap<>();
 
-    public Options(String text, List<String> known) {
-        for (var part : text.split(",", -1)) {
+    Options(String text, List<Option<?>> declared) {
+        this(List.of(text.split(",", -1)), declared);
+    }
+
+    Options(List<String> parts, List<Option<?>> declared) {
+        var names = declared.stream().map(Option::name).toList();
+        for (var part : parts) {
             var pair = part.split("=", 2);
             var name = LetterCase.lower(pair[0].strip());
-            if (pair.length < 2) {
-                throw invalid("option", part, "write NAME=VALUE; known are " + String.join(", ", known));
+            if (pair.length < 2 || !names.contains(name)) {
+                var near = pair.length < 2 ? "" : Spelling.near(name, names);
+                throw ValueType.invalid(
+                        "option",
+                        pair[0].strip(),
+                        near.isEmpty() ? "use NAME=VALUE with one of " + String.join(", ", names) : near);
             }
-            if (!known.contains(name)) {
-                var near = Spelling.near(name, known);
-                throw invalid("option", name, near.isEmpty() ? "known are " + String.join(", ", known) : near);
-            }
-            if (values.put(name, pair[1].strip()) != null) {
+            if (values.containsKey(name) && !declared.get(names.indexOf(name)).repeats()) {
                 throw new SyntaxFailure("the option " + name + " is given twice");
             }
+            values.computeIfAbsent(name, _ -> new ArrayList<>()).add(pair[1].strip());
         }
     }
 
-    public Optional<String> text(String name) {
-        return Optional.ofNullable(values.get(name));
+    /** The names of the options that are given. */
+    public List<String> names() {
+        return List.copyOf(values.keySet());
     }
 
-    public Optional<Integer> number(String name, int min, int max) {
-        return text(name).map(value -> number(name, value, min, max));
+    /** The given values, without the default. */
+    public <T> List<T> all(Option<T> option) {
+        return values.getOrDefault(option.name(), List.of()).stream()
+                .map(text -> option.type().parse(option.name(), text))
+                .toList();
     }
 
-    public static int number(String name, String value, int min, int max) {
-        long number = value.matches("-?[0-9]{1,10}") ? Long.parseLong(value) : Long.MIN_VALUE;
-        if (number < min || number > max) {
-            throw invalid(name, value, "write a number from " + min + " to " + max);
-        }
-        return (int) number;
+    /** The last value, or the default. */
+    public <T> Optional<T> find(Option<T> option) {
+        var text = values.getOrDefault(option.name(), List.of(option.defaultValue()))
+                .getLast();
+        return Optional.of(text)
+                .filter(_ -> !text.isEmpty() || values.containsKey(option.name()))
+                .map(_ -> option.type().parse(option.name(), text));
     }
 
-    /** The limits are written as users write them: {@code 24h}. */
-    public Optional<Duration> duration(String name, String min, String max) {
-        return text(name).map(value -> duration(name, value, min, max));
-    }
-
-    public static Duration duration(String name, String value, String min, String max) {
-        return Durations.parse(value)
-                .filter(time -> time.compareTo(Durations.parse(min).orElseThrow()) >= 0)
-                .filter(time -> time.compareTo(Durations.parse(max).orElseThrow()) <= 0)
-                .orElseThrow(() -> invalid(
-                        name,
-                        value,
-                        "write a time with its unit, from " + min + " to " + max
-                                + (value.endsWith("d") ? "; a day is 24h" : "")));
-    }
-
-    /** Whether the value is the first of the two words that are allowed. */
-    public static boolean isFirst(String name, String value, String first, String second) {
-        if (!value.equalsIgnoreCase(first) && !value.equalsIgnoreCase(second)) {
-            throw invalid(name, value, "write " + first + " or " + second);
-        }
-        return value.equalsIgnoreCase(first);
-    }
-
-    public static SyntaxFailure invalid(String what, String value, String remedy) {
-        return new SyntaxFailure("invalid " + what + " \"" + ShownText.line(value) + "\": " + remedy);
+    /** For an option that is required, or has a default. */
+    public <T> T get(Option<T> option) {
+        return find(option)
+                .orElseThrow(() -> new SyntaxFailure(
+                        option.name() + " is missing: use  " + option.type().expected()));
     }
 }

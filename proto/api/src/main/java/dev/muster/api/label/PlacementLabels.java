@@ -1,36 +1,45 @@
 package dev.muster.api.label;
 
+import static dev.muster.api.label.LabelPlace.SERVICE;
+
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
 import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.container.MountRules;
 import java.util.Optional;
 
 /** The labels that the scheduler reads. */
 public final class PlacementLabels {
-    /** Whether running tasks move to nodes that have fewer. */
-    public static final Label<Boolean> REBALANCE = new Label<>("muster.rebalance", PlacementLabels::rebalances);
+    public static final Label<Boolean> REBALANCE = new Label<>(
+                    "muster.rebalance",
+                    SERVICE,
+                    FeatureLevel.V0_1_0,
+                    ValueType.BOOLEAN,
+                    "Move tasks to new nodes",
+                    "true")
+            .withDefault("false")
+            .withFlag()
+            .unless((on, service) ->
+                    on ? whyTasksStay(service).map(reason -> reason + ": remove the label") : Optional.empty());
 
-    /** Among pending tasks, those with the highest number are placed first. The default is 0. */
-    public static final Label<Integer> PRIORITY =
-            new Label<>("muster.priority", (text, _) -> Options.number("priority", text, -1_000_000, 1_000_000));
+    public static final Label<Integer> PRIORITY = new Label<>(
+                    "muster.priority",
+                    SERVICE,
+                    FeatureLevel.V0_1_0,
+                    ValueType.number(-1_000_000, 1_000_000),
+                    "Pending tasks with a higher priority are placed first",
+                    "10")
+            .withDefault("0")
+            .withFlag();
 
     private PlacementLabels() {}
-
-    private static boolean rebalances(String text, ServiceSpec service) {
-        boolean on = Options.isFirst("value", text, "true", "false");
-        whyTasksStay(service).filter(_ -> on).ifPresent(reason -> {
-            throw new SyntaxFailure(reason + ": remove the label");
-        });
-        return on;
-    }
 
     /** Why the service cannot be rebalanced; empty if it can. */
     public static Optional<String> whyTasksStay(ServiceSpec service) {
         if (!Replicas.isReplicated(service)) {
-            return Optional.of("only tasks of a replicated service move");
+            return Optional.of("only tasks of a replicated service can move");
         }
         return service.getTask().getContainer().getMountsList().stream()
                 .filter(mount -> mount.getType() == Mount.Type.VOLUME

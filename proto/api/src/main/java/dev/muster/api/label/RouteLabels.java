@@ -1,5 +1,8 @@
 package dev.muster.api.label;
 
+import static dev.muster.api.label.LabelPlace.SERVICE;
+
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Route;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
@@ -17,10 +20,16 @@ import java.util.TreeMap;
  * @param problems what is wrong with each other label, by its key. Earlier versions stored any label.
  */
 public record RouteLabels(List<Route> routes, SortedMap<String, String> problems) {
-    public static final String KEY = "muster.route";
+    public static final Label<Route> LABEL = new Label<>(
+            "muster.route",
+            SERVICE,
+            FeatureLevel.V0_1_0,
+            RouteSpec.TYPE,
+            "Serve a host name over HTTPS; more routes use muster.route.NAME",
+            "shop.example.com/api,port=8080");
 
     public static boolean isKey(String key) {
-        return key.equals(KEY) || key.startsWith(KEY + ".");
+        return key.equals(LABEL.key()) || key.startsWith(LABEL.key() + ".");
     }
 
     public static RouteLabels of(Map<String, String> labels) {
@@ -48,7 +57,7 @@ public record RouteLabels(List<Route> routes, SortedMap<String, String> problems
     /** Copies the routes of the first host that leads to tasks. A mix of several hosts could open a guarded path. */
     private static List<Route> preview(String host, List<Route> routes) {
         if (routes.stream().anyMatch(route -> route.getHost().equals(host))) {
-            throw new SyntaxFailure(host + " is a route of this service: give the preview another name");
+            throw new SyntaxFailure(host + " is a route of this service: use another name for the preview");
         }
         var first = routes.stream()
                 .filter(route -> route.getRedirect().isEmpty())

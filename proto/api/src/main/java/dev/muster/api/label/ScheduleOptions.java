@@ -1,11 +1,12 @@
 package dev.muster.api.label;
 
+import static dev.muster.api.label.LabelPlace.SERVICE;
+
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.SyntaxFailure;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,41 +18,60 @@ import java.util.Optional;
  */
 public record ScheduleOptions(ZoneId zone, boolean replaces, Duration late, Optional<Duration> timeout) {
     /** The schedule itself. Only managers read its fields. */
-    public static final Label<String> TIMES = new Label<>("muster.schedule", ScheduleOptions::times);
+    public static final Label<String> TIMES = new Label<>(
+                    "muster.schedule",
+                    SERVICE,
+                    FeatureLevel.V0_1_0,
+                    ValueType.CRON,
+                    "Run a job on a schedule",
+                    "30 2 * * *")
+            .withFlag()
+            .unless((_, service) -> needsJob(service));
 
-    public static final Label<ScheduleOptions> LABEL = new Label<>("muster.schedule.options", ScheduleOptions::parse);
+    private static final Option<ZoneId> ZONE = new Option<>(
+            "zone", ValueType.of("a name such as Europe/Berlin", ScheduleOptions::zoneNamed), "UTC", "The time zone");
+    private static final Option<String> OVERLAP = new Option<>(
+            "overlap",
+            ValueType.choice("skip", "replace"),
+            "skip",
+            "Skip the new run, or replace the old one, if that is still active");
+    private static final Option<Duration> LATE =
+            new Option<>("late", ValueType.duration("10s", "8760h"), "1h", "How late a run may start");
+    private static final Option<Duration> TIMEOUT =
+            new Option<>("timeout", ValueType.duration("1s", "8760h"), "", "A longer run is stopped and fails");
 
-    private static final ScheduleOptions DEFAULT =
-            new ScheduleOptions(ZoneOffset.UTC, false, Duration.ofHours(1), Optional.empty());
+    public static final Label<ScheduleOptions> LABEL = new Label<>(
+                    "muster.schedule.options",
+                    SERVICE,
+                    FeatureLevel.V0_1_0,
+                    ValueType.options(ScheduleOptions::read, ZONE, OVERLAP, LATE, TIMEOUT),
+                    "Options of the schedule",
+                    "zone=Europe/Berlin,overlap=skip,late=1h,timeout=2h")
+            .withFlag()
+            .unless((_, service) -> TIMES.isIn(service)
+                    ? Optional.empty()
+                    : Optional.of("there is no schedule: add the label " + TIMES.key() + ", or remove the options"));
 
     public static ScheduleOptions of(ServiceSpec service) {
-        return LABEL.of(service).orElse(DEFAULT);
+        return LABEL.of(service).orElseGet(() -> read(new Options(List.of(), List.of())));
     }
 
-    private static String times(String text, ServiceSpec service) {
-        if (!service.hasReplicatedJob() && !service.hasGlobalJob()) {
-            throw new SyntaxFailure("only a job can have a schedule: use the mode replicated-job or global-job");
-        }
-        return text;
+    public static Optional<String> needsJob(ServiceSpec service) {
+        return service.hasReplicatedJob() || service.hasGlobalJob()
+                ? Optional.empty()
+                : Optional.of("only a job can have a schedule: use the mode replicated-job or global-job");
     }
 
-    private static ScheduleOptions parse(String text, ServiceSpec service) {
-        if (!TIMES.isIn(service)) {
-            throw new SyntaxFailure("there is no schedule: add the label " + TIMES.key() + ", or remove the options");
-        }
-        var options = new Options(text, List.of("zone", "overlap", "late", "timeout"));
+    private static ScheduleOptions read(Options options) {
         return new ScheduleOptions(
-                options.text("zone").map(ScheduleOptions::zoneNamed).orElse(DEFAULT.zone),
-                !Options.isFirst("overlap", options.text("overlap").orElse("skip"), "skip", "replace"),
-                options.duration("late", "10s", "8760h").orElse(DEFAULT.late),
-                options.duration("timeout", "1s", "8760h"));
+                options.get(ZONE), options.get(OVERLAP).equals("replace"), options.get(LATE), options.find(TIMEOUT));
     }
 
-    private static ZoneId zoneNamed(String name) {
+    private static Optional<ZoneId> zoneNamed(String name) {
         try {
-            return ZoneId.of(name);
+            return Optional.of(ZoneId.of(name));
         } catch (DateTimeException _) {
-            throw Options.invalid("zone", name, "write a name such as Europe/Berlin or UTC");
+            return Optional.empty();
         }
     }
 }

@@ -1,22 +1,81 @@
 package dev.muster.api.label;
 
+import static dev.muster.api.FeatureLevel.DEV_BUILD_1;
+import static dev.muster.api.FeatureLevel.V0_1_0;
+import static dev.muster.api.label.LabelPlace.MOUNT;
+
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The labels that have an effect on the volume of a service's mount. */
 public final class VolumeLabels {
-    public static final String BACKUP = "muster.backup";
-    public static final String KEEP = "muster.backup.keep";
-    public static final String MODE = "muster.backup.mode";
-    public static final String STANDBY = "muster.standby";
+    public static final Label<String> BACKUP =
+            new Label<>("muster.backup", MOUNT, V0_1_0, ValueType.CRON, "Back up on a schedule, in UTC", "@hourly");
 
-    /** With the value {@code true}, the volume may be empty wherever its service starts. */
-    public static final String MAY_START_EMPTY = "muster.start-empty";
+    /** The counts by the names of their periods. */
+    public static final Label<Map<String, Integer>> KEEP = new Label<>(
+                    "muster.backup.keep",
+                    MOUNT,
+                    V0_1_0,
+                    counts("last", "hourly", "daily", "weekly", "monthly", "yearly"),
+                    "How many backups to keep: last, hourly, daily, weekly, monthly, yearly",
+                    "last=3,daily=7")
+            .withDefault("hourly=24,daily=7,weekly=4,monthly=6");
 
-    /** Those that ask for copies. Only managers read them, so they mean nothing to a task. */
-    public static final List<String> POLICY = List.of(BACKUP, KEEP, MODE, STANDBY);
+    public static final Label<String> MODE = new Label<>(
+                    "muster.backup.mode",
+                    MOUNT,
+                    V0_1_0,
+                    ValueType.choice("clone", "live"),
+                    "Back up from a clone, or in place without a freeze",
+                    "live")
+            .withDefault("clone");
 
-    /** The label of a service with the command that runs before each backup of its volumes. */
-    public static final String BEFORE = "muster.backup.before";
+    public static final Label<Duration> STANDBY = new Label<>(
+            "muster.standby",
+            MOUNT,
+            V0_1_0,
+            ValueType.duration("10s", "720h"),
+            "Update a copy on another node at this interval",
+            "1m");
+
+    /** Stored labels may have any value, and all but "true" mean false. */
+    public static final Label<Boolean> MAY_START_EMPTY = new Label<>(
+                    "muster.start-empty",
+                    MOUNT,
+                    DEV_BUILD_1,
+                    ValueType.of("true or false", text -> Optional.of(Boolean.parseBoolean(text))),
+                    "The volume may start empty on any node",
+                    "true")
+            .withDefault("false");
+
+    public static final Label<String> BEFORE = new Label<>(
+            "muster.backup.before",
+            LabelPlace.SERVICE,
+            DEV_BUILD_1,
+            ValueType.of("a shell command", Optional::of),
+            "Run this before each backup of the service's volumes",
+            "sync");
+
+    /** The keys of the labels that ask for copies. Only managers read them, so they mean nothing to a task. */
+    public static final List<String> POLICY = List.of(BACKUP.key(), KEEP.key(), MODE.key(), STANDBY.key());
 
     private VolumeLabels() {}
+
+    private static ValueType<Map<String, Integer>> counts(String... periods) {
+        var all = Stream.of(periods)
+                .map(period -> new Option<>(period, ValueType.number(1, 99_999), "", ""))
+                .toList();
+        return ValueType.options(
+                options -> {
+                    var counts = new TreeMap<String, Integer>();
+                    all.forEach(option -> options.find(option).ifPresent(count -> counts.put(option.name(), count)));
+                    return counts;
+                },
+                all.toArray(Option<?>[]::new));
+    }
 }

@@ -1,7 +1,9 @@
 /**
- * The settings that a service has as labels with the prefix {@code muster.}, which pass through every Docker client.
- * Pure functions from labels to values; a wrong value throws {@link dev.muster.api.SyntaxFailure}. Start at
- * {@link dev.muster.api.label.RouteLabels}. Depends on {@code grammar} and {@code schema}.
+ * The settings that are labels with the prefix {@code muster.}, which pass through every Docker client. Each is
+ * declared once, as a {@link dev.muster.api.label.Label} with its type, options, defaults and help. Parsing, checks,
+ * suggestions, flags and the manual's table derive from that. Pure.
+ *
+ * <p>Start reading at {@link dev.muster.api.label.Labels}, then at {@link dev.muster.api.label.PlacementLabels}.
  */
 @NullMarked
 package dev.muster.api.label;

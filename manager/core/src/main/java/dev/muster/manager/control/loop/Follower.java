@@ -137,7 +137,7 @@ public final class Follower {
 
     private void add(Service service) {
         boolean failed = !service.getFollow().getError().isEmpty();
-        var follow = FollowSpec.LABEL.of(service.getSpec());
+        var follow = FollowSpec.of(service.getSpec());
         if (follow.isPresent()) {
             var tag = new TagUpdates.Tag(follow.get().tag().familiar(), Services.auth(service.getSpec()));
             var interval = follow.get().interval();

@@ -18,7 +18,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.api.UpdateNodeResponse;
-import dev.muster.api.label.IngressLabel;
+import dev.muster.api.label.LabelPlace;
 import dev.muster.manager.control.image.Copies;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Filters;
@@ -116,7 +116,7 @@ public final class Nodes {
                 throw ControlFailure.invalid("a node label needs a name");
             }
         }
-        IngressLabel.problem(spec.getAnnotations().getLabelsMap()).ifPresent(problem -> {
+        LabelPlace.NODE.problem(spec.getAnnotations().getLabelsMap()).ifPresent(problem -> {
             throw ControlFailure.invalid(problem);
         });
         switch (spec.getAvailability()) {

@@ -51,7 +51,7 @@ public final class SpecHashes {
         var own = spec.toBuilder();
         var task = own.getTaskBuilder().clearForceUpdate();
         task.getContainerBuilder().clearPull();
-        FollowSpec.LABEL.of(spec).ifPresent(follow -> {
+        FollowSpec.of(spec).ifPresent(follow -> {
             task.getContainerBuilder().setImage(follow.tag().toString());
             task.getPlacementBuilder().clearPlatforms();
         });

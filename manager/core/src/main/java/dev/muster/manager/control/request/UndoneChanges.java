@@ -73,7 +73,7 @@ public final class UndoneChanges {
         var digest = FollowSpec.digest(requested);
         return state.serviceNamed(name)
                 .filter(stored -> digest.isPresent() && !digest.equals(FollowSpec.digest(stored.getSpec())))
-                .flatMap(_ -> FollowSpec.LABEL.of(requested))
+                .flatMap(_ -> FollowSpec.of(requested))
                 .map(follow -> "service " + name + " follows " + follow.tag()
                         + ": if that tag has another digest, the next check replaces this image. To keep it: muster service update --follow '' "
                         + name);

@@ -6,9 +6,7 @@ import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.check.ServiceSpecCheck;
-import dev.muster.api.label.CsiLabel;
-import dev.muster.api.label.Label;
-import dev.muster.api.label.ReleaseLabels;
+import dev.muster.api.label.Labels;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.api.label.ScheduleOptions;
 import dev.muster.api.label.VolumeLabels;
@@ -20,6 +18,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Selections;
 import dev.muster.manager.storage.VolumePolicies;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -65,26 +64,21 @@ public record ServiceAdmission(
         if (!runsTheSame(spec, before)) {
             NodeRules.check(spec, references);
         }
-        var tolerated = Set.copyOf(ServiceSpecCheck.problemsOfNames(before));
-        for (var problem : ServiceSpecCheck.problemsOfNames(spec)) {
+        var tolerated = problems(before);
+        for (var problem : problems(spec)) {
             if (!tolerated.contains(problem)) {
                 throw ControlFailure.invalid(problem);
             }
         }
-        var known = VolumePolicies.problems(before);
-        VolumePolicies.problems(spec).stream()
-                .filter(problem -> !known.contains(problem))
+        Labels.ofServices()
+                .filter(label -> label.isIn(spec) && !label.isIn(before) && state.featureLevel() < label.level())
                 .findFirst()
-                .ifPresent(problem -> {
-                    throw ControlFailure.invalid(problem);
+                .ifPresent(label -> {
+                    throw ControlFailure.precondition("label " + label.key() + " requires feature level "
+                            + label.level() + ": upgrade all managers first");
                 });
-        CsiLabel.problem(spec).filter(_ -> CsiLabel.problem(before).isEmpty()).ifPresent(problem -> {
-            throw ControlFailure.invalid(problem);
-        });
-        ReleaseLabels.ALL.forEach(label -> require(label, spec, before));
-        require(ScheduledJobs.LABEL, spec, before);
         if (state.featureLevel() < FeatureLevel.V0_2_0 && hasNewSchedule(spec) && !hasNewSchedule(before)) {
-            throw ControlFailure.precondition("this way to write a schedule needs feature level " + FeatureLevel.V0_2_0
+            throw ControlFailure.precondition("this schedule syntax requires feature level " + FeatureLevel.V0_2_0
                     + ": upgrade all managers first, or write it with plain numbers and spaces");
         }
         ControlFailure.check(() -> ServiceSpecCheck.predefinedNetworks(spec));
@@ -102,20 +96,17 @@ public record ServiceAdmission(
         TaskLimit.require(state, services, slots, spec, stored);
     }
 
-    private void require(Label<?> label, ServiceSpec spec, ServiceSpec before) {
-        var problem = label.problem(spec);
-        if (problem.isPresent() && !problem.equals(label.problem(before))) {
-            throw ControlFailure.invalid(problem.get());
-        }
-        if (label.isIn(spec) && !label.isIn(before) && state.featureLevel() < FeatureLevel.V0_1_0) {
-            throw ControlFailure.precondition("label " + label.key() + " needs feature level " + FeatureLevel.V0_1_0
-                    + ": upgrade all managers first");
-        }
+    private static Set<String> problems(ServiceSpec spec) {
+        var problems = new LinkedHashSet<>(ServiceSpecCheck.problemsOfNames(spec));
+        problems.addAll(VolumePolicies.problems(spec));
+        Labels.problems(spec).forEach(problems::add);
+        ScheduledJobs.LABEL.problem(spec).ifPresent(problems::add);
+        return problems;
     }
 
     private static boolean hasNewSchedule(ServiceSpec spec) {
         var backups = spec.getTask().getContainer().getMountsList().stream()
-                .map(mount -> mount.getVolume().getLabelsOrDefault(VolumeLabels.BACKUP, ""));
+                .map(mount -> mount.getVolume().getLabelsOrDefault(VolumeLabels.BACKUP.key(), ""));
         return Stream.concat(ScheduleOptions.TIMES.of(spec).stream(), backups).anyMatch(Schedule::isNewForm);
     }
 

@@ -38,7 +38,7 @@ public final class ServiceAdvice {
         if (!ScheduleOptions.TIMES.isIn(spec)) {
             cronjob(labels).filter(_ -> !runs("swarm-cronjob", state, beside)).ifPresent(advice::add);
         }
-        if (CsiLabel.isDriver(spec)
+        if (CsiLabel.LABEL.of(spec).isPresent()
                 && spec.hasGlobal()
                 && !PredefinedNetwork.of(spec).contains(PredefinedNetwork.HOST)) {
             advice.add("mounts of NFS, SMB and iSCSI hang when this CSI driver restarts, because they are tied to its"
@@ -95,7 +95,8 @@ public final class ServiceAdvice {
     }
 
     private static String route(String host, String port) {
-        return "For a route of its own, add the service label " + RouteLabels.KEY + ": " + host + ",port=" + port;
+        return "For a route of its own, add the service label " + RouteLabels.LABEL.key() + ": " + host + ",port="
+                + port;
     }
 
     /** Its schedules may begin with a field for the seconds. */

@@ -163,7 +163,7 @@ record RollbackWarnings(StackRollback rollback) {
 
     private static Stream<Map.Entry<String, String>> protections(Stream<ServiceSpec> services) {
         return services.flatMap(RollbackWarnings::mounts)
-                .flatMap(mount -> Stream.of(VolumeLabels.BACKUP, VolumeLabels.STANDBY)
+                .flatMap(mount -> Stream.of(VolumeLabels.BACKUP.key(), VolumeLabels.STANDBY.key())
                         .filter(mount.getVolume()::containsLabels)
                         .map(label -> Map.entry(mount.getSource(), label)));
     }

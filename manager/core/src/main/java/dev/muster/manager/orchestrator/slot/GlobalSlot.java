@@ -56,7 +56,7 @@ public record GlobalSlot(Service service, Slot slot, Optional<Node> node, boolea
         for (var nodeId : nodeIds) {
             var node = state.node(nodeId);
             // A drained node still needs its CSI drivers, to unmount the volumes of the tasks that leave it.
-            boolean evicts = CsiLabel.isDriver(service.getSpec())
+            boolean evicts = CsiLabel.LABEL.of(service.getSpec()).isPresent()
                     ? NodeEligibility.unreachable(node)
                     : NodeEligibility.evicts(node);
             boolean fits = !service.hasStopped() && !evicts && wanted.contains(node.orElseThrow());

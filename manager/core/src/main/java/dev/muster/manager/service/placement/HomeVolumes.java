@@ -26,7 +26,7 @@ public final class HomeVolumes {
 
     /** How a service starts without these volumes. Nobody wants that for data that is worth a backup or a standby copy. */
     public static Optional<String> startEmptyAdvice(ClusterState state, List<String> volumes) {
-        return Optional.of("the volume label " + VolumeLabels.MAY_START_EMPTY
+        return Optional.of("the volume label " + VolumeLabels.MAY_START_EMPTY.key()
                         + "=true lets the service start elsewhere without the data")
                 .filter(_ -> volumes.stream()
                         .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
@@ -102,7 +102,9 @@ public final class HomeVolumes {
     /** Whether the mount is a local volume that may not start empty. */
     public static boolean staysWhereItIs(Mount mount) {
         return isLocal(mount)
-                && !Boolean.parseBoolean(mount.getVolume().getLabelsOrDefault(VolumeLabels.MAY_START_EMPTY, ""));
+                && !VolumeLabels.MAY_START_EMPTY
+                        .of(mount.getVolume().getLabelsMap())
+                        .orElse(false);
     }
 
     /** Whether the mount is a named volume whose content is on the disk of its node. */

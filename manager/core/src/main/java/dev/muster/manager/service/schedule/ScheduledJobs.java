@@ -7,26 +7,30 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Timestamps;
 import dev.muster.api.label.Label;
-import dev.muster.api.label.Options;
 import dev.muster.api.label.ScheduleOptions;
+import dev.muster.api.label.ValueType;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 
 /** The changes of a scheduled job's status, for calls and loops alike. Each method changes only its argument. */
 public final class ScheduledJobs {
+
     /** {@link ScheduleOptions#TIMES} with its fields read. */
-    public static final Label<Schedule> LABEL = new Label<>(ScheduleOptions.TIMES.key(), ScheduledJobs::parse);
+    public static final Label<Schedule> LABEL = ScheduleOptions.TIMES
+            .as(ValueType.CRON.map(ScheduledJobs::parse))
+            .unless((_, service) -> ScheduleOptions.needsJob(service));
 
     private static final int MAX_RESULTS = 20;
 
     private ScheduledJobs() {}
 
-    private static Schedule parse(String text, ServiceSpec spec) {
+    /** Throws {@link SyntaxFailure}. */
+    public static Schedule parse(String text) {
         try {
-            return Schedule.parse(ScheduleOptions.TIMES.parser().apply(text, spec));
+            return Schedule.parse(text);
         } catch (IllegalArgumentException e) {
-            throw Options.invalid("schedule", text, String.valueOf(e.getMessage()));
+            throw ValueType.invalid("schedule", text, String.valueOf(e.getMessage()));
         }
     }
 

@@ -43,7 +43,7 @@ class NodesTest {
         request.getSpecBuilder().getAnnotationsBuilder().putLabels("muster.ingress", "no");
 
         assertThatThrownBy(() -> control.nodes().update(request.build()))
-                .hasMessage("the label muster.ingress must be true or false, not \"no\"");
+                .hasMessage("label muster.ingress: invalid value \"no\": use true or false");
     }
 
     @Test

@@ -135,13 +135,13 @@ class AutoscaledCountTest {
             cpu=0.5                | max is missing
             max=3                  | add cpu=0.5 or requests=200
             min=0,max=3,cpu=0.5    | invalid min
-            min=4,max=3,cpu=0.5    | a number from 4
+            min=4,max=3,cpu=0.5    | max must be at least min
             max=3,cpu=50%          | such as 0.5
             max=3,cpu=0            | at least 0.01
             max=3,cpu=0.9          | raise the limit
             max=3,requests=5       | add the label muster.route
             max=3,memory=1g        | invalid option
-            max=2000,cpu=0.5       | a count of 2000 does not suit the label muster.canary
+            max=2000,cpu=0.5       | a count of 2000 conflicts with the label muster.canary
             """)
     void refusesAWrongLabel(String label, String message) {
         var spec = spec("web:1", label);

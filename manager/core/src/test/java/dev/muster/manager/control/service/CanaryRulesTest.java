@@ -66,13 +66,13 @@ class CanaryRulesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            true | write NAME=VALUE; known are tasks
+            true | use NAME=VALUE with one of tasks
             task=1 | tasks
-            tasks=0 | write a number from 1 to 1000
+            tasks=0 | use a number from 1 to 1000
             tasks=1,tasks=2 | given twice
-            traffic=5 | write a whole percentage such as 5%
+            traffic=5 | use a whole percentage
             traffic=101% | from 0% to 100%
-            promote=10 | write a time with its unit
+            promote=10 | use a duration from 0s to 720h
             keep=5m | keep needs tasks=all
             preview=https://next.test | without scheme or path
             preview=next.test | preview needs a route

@@ -66,7 +66,7 @@ class JobsTest {
                         .rebalance(RebalanceServiceRequest.newBuilder()
                                 .setId("job")
                                 .build()))
-                .hasMessage("service job cannot be rebalanced: only tasks of a replicated service move");
+                .hasMessage("service job cannot be rebalanced: only tasks of a replicated service can move");
     }
 
     @ParameterizedTest

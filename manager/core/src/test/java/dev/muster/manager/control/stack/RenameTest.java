@@ -96,9 +96,9 @@ class RenameTest {
 
         assertThat(deploy(false, spec))
                 .containsExactly(
-                        "service shop_db: the label muster.backup has no effect on a service: give it to a volume of a stack file, or with volume-label in --mount of a service",
-                        "service shop_db: the label muster.backup.before has no effect on a container: put it under deploy.labels, or give it with --label of a service",
+                        "service shop_db: the label muster.backup has no effect on a service: set it on a volume of a stack file, or with volume-label in --mount of a service",
+                        "service shop_db: the label muster.backup.before has no effect on a container: put it under deploy.labels, or set it with --label of a service",
                         "service shop_db: the label muster.rout has no effect on a container: did you mean muster.route?",
-                        "volume shop_db: the label muster.ingress has no effect on a volume: give it to a node");
+                        "volume shop_db: the label muster.ingress has no effect on a volume: set it on a node");
     }
 }

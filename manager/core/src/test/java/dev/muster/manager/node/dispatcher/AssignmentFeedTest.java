@@ -115,7 +115,7 @@ class AssignmentFeedTest {
 
     @Test
     void aNodeThatServesNoPortsHearsNothingOfPublishedTasks() {
-        cluster.node("node3", node -> node.getDescriptionBuilder().putEngineLabels(IngressLabel.KEY, "false"));
+        cluster.node("node3", node -> node.getDescriptionBuilder().putEngineLabels(IngressLabel.LABEL.key(), "false"));
         mark();
         assertThat(AssignmentSets.of(cluster.state(), "node3").values())
                 .extracting(Assignment::getItemCase)
@@ -126,7 +126,8 @@ class AssignmentFeedTest {
                 .containsOnly("node1", "node2");
 
         cluster.node(
-                "node3", node -> node.getSpecBuilder().getAnnotationsBuilder().putLabels(IngressLabel.KEY, "true"));
+                "node3",
+                node -> node.getSpecBuilder().getAnnotationsBuilder().putLabels(IngressLabel.LABEL.key(), "true"));
         assertThat(AssignmentSets.of(cluster.state(), "node3")).containsKey(ItemKey.service(INGRESS, "0web"));
     }
 

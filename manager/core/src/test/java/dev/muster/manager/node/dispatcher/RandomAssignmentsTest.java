@@ -121,7 +121,7 @@ class RandomAssignmentsTest {
                         nodeId,
                         node -> node.getSpecBuilder()
                                 .getAnnotationsBuilder()
-                                .putLabels(IngressLabel.KEY, String.valueOf(random.nextBoolean())));
+                                .putLabels(IngressLabel.LABEL.key(), String.valueOf(random.nextBoolean())));
             default ->
                 cluster.service(
                         "0web",

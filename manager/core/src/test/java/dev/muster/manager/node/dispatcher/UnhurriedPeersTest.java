@@ -33,7 +33,8 @@ class UnhurriedPeersTest {
 
     private void servesPorts(String nodeId, boolean serves) {
         cluster.node(
-                nodeId, node -> node.getSpecBuilder().getAnnotationsBuilder().putLabels(IngressLabel.KEY, "" + serves));
+                nodeId,
+                node -> node.getSpecBuilder().getAnnotationsBuilder().putLabels(IngressLabel.LABEL.key(), "" + serves));
     }
 
     private void joinWithoutPorts(String nodeId) {

@@ -50,8 +50,7 @@ public record Automation(
                 .add("Load now", range.map(aims -> load(model, service, aims)).orElse(""))
                 .add(
                         "Follows",
-                        FollowSpec.LABEL
-                                .of(spec)
+                        FollowSpec.of(spec)
                                 .map(follow -> Images.name(
                                                 spec.getTask().getContainer().getImage()) + ", checked every "
                                         + DurationText.exact(follow.interval()))
