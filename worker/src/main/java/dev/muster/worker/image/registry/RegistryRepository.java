@@ -307,7 +307,7 @@ public final class RegistryRepository {
                 message(
                         session,
                         pause.reason(),
-                        "retrying in " + DurationText.exact(pause.length())
+                        "retry after " + DurationText.exact(pause.length())
                                 + "; many registries allow more with credentials: " + loginAdvice()),
                 session.left(pause));
     }

@@ -118,7 +118,7 @@ class RegistryClientTest {
                             ImageFailure.class,
                             each -> assertThat(each.notBefore()).hasSeconds(20))
                     .hasMessageContaining("too many requests")
-                    .hasMessageContaining("retrying in 20 s");
+                    .hasMessageContaining("retry after 20 s");
         }
         assertThat(own.requests()).hasSize(1);
         own.on("/v2/team/app/manifests/1", bytes(200, MANIFEST));

@@ -130,7 +130,7 @@ final class PreStartRun {
                 task,
                 Explained.of(
                         Code.PRE_START_FAILED,
-                        "it did not " + (started ? "end" : "start") + " within " + DurationText.compact(limit)
+                        "it did not " + (started ? "finish" : "start") + " within " + DurationText.compact(limit)
                                 + (error.isEmpty() ? "" : ": " + error)));
     }
 
