@@ -4,7 +4,6 @@ import dev.muster.api.LocalAttachments;
 import dev.muster.api.NetworkDriver;
 import dev.muster.api.NodeProblem;
 import dev.muster.net.lb.BridgeTable;
-import dev.muster.net.lb.ForwardTable;
 import dev.muster.net.lb.HostTable;
 import dev.muster.net.lb.WrittenTable;
 import dev.muster.net.link.BridgeLinks;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class BridgeNetworks implements AutoCloseable {
     private final OverlayConfig config;
     private final BridgeLinks links;
-    private final Forwarding forwarding;
+    private final Runnable forwardIpv6;
     private final BooleanSupplier derivedIpv6;
 
     /** The containers' links, each with whether it has published ports. */
@@ -43,11 +42,11 @@ final class BridgeNetworks implements AutoCloseable {
     private Set<HostTable.Target> closed = Set.of();
     private @Nullable WrittenTable<BridgeTable.State> table;
 
-    /** @param derivedIpv6 tells whether the host serves containers over IPv6 */
-    BridgeNetworks(OverlayConfig config, BridgeLinks links, Forwarding forwarding, BooleanSupplier derivedIpv6) {
+    /** Has no networks at first. {@code derivedIpv6} tells whether the host serves containers over IPv6. */
+    BridgeNetworks(OverlayConfig config, BridgeLinks links, Runnable forwardIpv6, BooleanSupplier derivedIpv6) {
         this.config = config;
         this.links = links;
-        this.forwarding = forwarding;
+        this.forwardIpv6 = forwardIpv6;
         this.derivedIpv6 = derivedIpv6;
     }
 
@@ -84,7 +83,7 @@ final class BridgeNetworks implements AutoCloseable {
             return false;
         }
         if (network.subnet6().isPresent() && !network.internal()) {
-            forwarding.enable(ForwardTable.Version.V6);
+            forwardIpv6.run();
         }
         return links.ensure(network, derivedIpv6.getAsBoolean() && !network.internal(), listing);
     }
@@ -106,7 +105,7 @@ final class BridgeNetworks implements AutoCloseable {
 
     private WrittenTable<BridgeTable.State> table() {
         if (table == null) {
-            table = BridgeTable.open(links.host(), HostSide.tableName(config.prefix()) + "-bridges");
+            table = BridgeTable.open(links.host(), config.tableName() + "-bridges");
         }
         return table;
     }

@@ -48,7 +48,7 @@ final class EgressBridge {
         return Collections.unmodifiableMap(members);
     }
 
-    /** @throws OverlayException if all addresses are taken */
+    /** A free address. Throws {@link OverlayException} if all are taken. */
     Ipv4 choose() {
         var chosen = EgressPool.next(gateway.subnet(), members.keySet(), last)
                 .orElseThrow(

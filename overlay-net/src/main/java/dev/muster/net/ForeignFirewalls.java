@@ -110,8 +110,7 @@ final class ForeignFirewalls implements AutoCloseable {
         }
         var proxy = checkedProxyPorts
                 .map(ports -> ports.stream().map(port -> "tcp dport " + port))
-                .orElseGet(() ->
-                        chain.marked(HostSide.tableName(config.prefix())).filter(match -> match.startsWith("tcp ")));
+                .orElseGet(() -> chain.marked(config.tableName()).filter(match -> match.startsWith("tcp ")));
         return chain.name().startsWith("ip6 ") || config.underlayAddress().equals(OverlayConfig.ALONE)
                 ? proxy.toList()
                 : Stream.concat(
@@ -139,7 +138,7 @@ final class ForeignFirewalls implements AutoCloseable {
 
     private static boolean accept(
             OverlayConfig config, NetworkNamespace host, ForeignChain chain, List<String> matches) {
-        var commands = chain.accepting(matches, HostSide.tableName(config.prefix()));
+        var commands = chain.accepting(matches, config.tableName());
         try {
             if (!commands.isEmpty()) {
                 Nftables.runIn(host, commands);

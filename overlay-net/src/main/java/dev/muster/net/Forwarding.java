@@ -117,7 +117,7 @@ final class Forwarding implements AutoCloseable {
 
     private WrittenTable<Set<Version>> table() {
         if (table == null) {
-            table = ForwardTable.open(host, HostSide.tableName(config.prefix()) + "-forward", links.ingressLink());
+            table = ForwardTable.open(host, config.tableName() + "-forward", links.ingressLink());
         }
         return table;
     }

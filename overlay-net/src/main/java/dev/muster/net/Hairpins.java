@@ -23,7 +23,7 @@ final class Hairpins implements AutoCloseable {
 
     Hairpins(OverlayConfig config, NetworkNamespace host, HostLinks links) {
         this.links = links;
-        this.table = EgressTable.open(host, HostSide.tableName(config.prefix()), links.egressPortNames());
+        this.table = EgressTable.open(host, config.tableName(), links.egressPortNames());
     }
 
     /**

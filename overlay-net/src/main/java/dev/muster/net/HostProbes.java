@@ -49,7 +49,7 @@ final class HostProbes implements AutoCloseable {
     private volatile Set<String> silent = Set.of();
     private volatile boolean closed;
 
-    /** @param changed runs on the probes' thread when {@link #silent} has changed */
+    /** Runs {@code changed} on the probes' thread when {@link #silent} has changed. */
     HostProbes(NetworkNamespace host, String link, Runnable changed) {
         this.host = host;
         this.link = link;

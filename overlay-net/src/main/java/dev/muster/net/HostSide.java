@@ -4,6 +4,7 @@ import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
+import dev.muster.net.lb.ForwardTable;
 import dev.muster.net.lb.HostTable;
 import dev.muster.net.lb.WrittenTable;
 import dev.muster.net.link.BridgeLinks;
@@ -86,7 +87,7 @@ final class HostSide implements AutoCloseable {
         this.links = links;
         this.egress = new EgressBridge(
                 links, InterfaceAddress.parse(config.egressSubnet()).subnet(), mtu);
-        this.table = HostTable.open(host, tableName(config.prefix()));
+        this.table = HostTable.open(host, config.tableName());
         this.underlay = Ipv4.parse(config.underlayAddress());
         this.tunnelPort = config.vxlanPort();
         this.tracking = new TunnelTracking(host);
@@ -95,16 +96,15 @@ final class HostSide implements AutoCloseable {
         this.forwarding = new Forwarding(config, host, links).start();
         this.ipv6 = new Ipv6Ports(config, host, links, forwarding, egress::members);
         this.bridges = new BridgeNetworks(
-                config, new BridgeLinks(host, links.socket(), config.prefix(), mtu), forwarding, ipv6::active);
+                config,
+                new BridgeLinks(host, links.socket(), config.prefix(), mtu),
+                () -> forwarding.enable(ForwardTable.Version.V6),
+                ipv6::active);
         this.flows = new PortFlows(host, links, false);
         this.hairpins = new Hairpins(config, host, links);
     }
 
-    static String tableName(String prefix) {
-        return "muster-" + prefix;
-    }
-
-    /** @throws OverlayException if the underlay's address or the egress subnet cannot be used here */
+    /** Throws {@link OverlayException} if the underlay's address or the egress subnet cannot be used here. */
     static HostSide open(OverlayConfig config, NetworkNamespace host) {
         var links = HostLinks.open(host, config.prefix());
         int mtu = links.mtuOf(Ipv4.parse(config.underlayAddress()))
@@ -120,10 +120,10 @@ final class HostSide implements AutoCloseable {
     static void remove(OverlayConfig config, NetworkNamespace host) {
         try (var links = HostLinks.open(host, config.prefix());
                 var forwarding = new Forwarding(config, host, links);
-                var table = HostTable.open(host, tableName(config.prefix()));
+                var table = HostTable.open(host, config.tableName());
                 var hairpins = new Hairpins(config, host, links);
                 var bridges = new BridgeNetworks(
-                        config, new BridgeLinks(host, links.socket(), config.prefix(), 0), forwarding, () -> false)) {
+                        config, new BridgeLinks(host, links.socket(), config.prefix(), 0), () -> {}, () -> false)) {
             bridges.remove();
             table.remove();
             hairpins.remove();

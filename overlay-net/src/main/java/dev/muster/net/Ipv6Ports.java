@@ -137,7 +137,7 @@ final class Ipv6Ports implements AutoCloseable {
     }
 
     private WrittenTable<HostTable.State> openTable() {
-        return HostTable.openIpv6(hostIpv6.host(), HostSide.tableName(config.prefix()));
+        return HostTable.openIpv6(hostIpv6.host(), config.tableName());
     }
 
     @Override

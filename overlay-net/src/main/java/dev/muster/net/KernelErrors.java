@@ -30,7 +30,7 @@ final class KernelErrors {
         problems.forEach(problem -> LOG.log(System.Logger.Level.WARNING, problem.getMessage()));
     }
 
-    /** @throws OverlayException in place of the body's exception */
+    /** Throws {@link OverlayException} in place of the body's exception. */
     static <T> T translated(Supplier<T> body) {
         try {
             return body.get();

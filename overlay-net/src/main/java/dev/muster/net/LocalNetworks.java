@@ -6,7 +6,6 @@ import dev.muster.api.NodeProblem;
 import dev.muster.net.dns.NetworkNames;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetlinkSocket;
-import dev.muster.net.link.OverlayBridge;
 import dev.muster.net.link.Shortcuts;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
@@ -32,8 +31,7 @@ final class LocalNetworks implements AutoCloseable {
     static final int VXLAN_OVERHEAD = 50;
 
     private final NamespacePins pins;
-    private final OverlayBridge.Underlay underlay;
-    private final HostSide host;
+    private final Tunnels.HostEnd host;
     private final Tunnels tunnels;
     private final Shortcuts shortcuts;
     private final Map<String, LocalNetwork> networks = new TreeMap<>();
@@ -47,10 +45,10 @@ final class LocalNetworks implements AutoCloseable {
     /** The networks in the latest tables. Others stay only until their last container has left. */
     private Set<String> assigned = Set.of();
 
-    LocalNetworks(OverlayConfig config, NamespacePins pins, HostSide host, Tunnels tunnels) {
+    LocalNetworks(OverlayConfig config, NamespacePins pins, Tunnels.HostEnd host, Tunnels tunnels) {
         this.tunnels = tunnels;
         this.pins = pins;
-        this.underlay = config.underlay();
+
         this.host = host;
         this.shortcuts = new Shortcuts(config.permissions().contains(OverlayConfig.Permission.SHORTCUTS));
     }
@@ -75,16 +73,15 @@ final class LocalNetworks implements AutoCloseable {
     SortedSet<Ipv4> entries() {
         return ingress()
                 .map(LocalNetwork::tables)
-                .map(OverlayEndpoints::entries)
+                .map(NetworkTables::hostAddresses)
                 .orElseGet(TreeSet::new);
     }
 
-    /** Whether clients come in over IPv6 through any host. */
-    boolean meshHasIpv6() {
-        return host.ipv6().active()
-                || ingress().stream()
-                        .flatMap(network -> network.tables().peers().values().stream())
-                        .anyMatch(NetworkPeer::getIpv6Ports);
+    /** Whether clients come in over IPv6 through another host. */
+    boolean anyPeerHasIpv6Ports() {
+        return ingress().stream()
+                .flatMap(network -> network.tables().peers().values().stream())
+                .anyMatch(NetworkPeer::getIpv6Ports);
     }
 
     /** The underlay addresses of all nodes that take part in one of the networks. */
@@ -105,9 +102,9 @@ final class LocalNetworks implements AutoCloseable {
     /**
      * Applies one network's tables, and returns the network.
      *
-     * @param sandboxes the present sandboxes; some may have joined the network under an earlier daemon
+     * @param attached the attachments of the present sandboxes; some may have joined the network under an earlier daemon
      */
-    LocalNetwork program(NetworkTables tables, Collection<SandboxRecord> sandboxes) {
+    LocalNetwork program(NetworkTables tables, List<NetworkAttachment> attached) {
         var present = networks.get(tables.id());
         if (present != null && !present.fits(tables)) {
             networks.remove(tables.id());
@@ -117,13 +114,11 @@ final class LocalNetworks implements AutoCloseable {
         if (present == null) {
             present = open(tables);
             networks.put(tables.id(), present);
-            for (var record : sandboxes) {
-                for (var attachment : record.spec().attachments()) {
-                    if (attachment.getNetworkId().equals(tables.id())) {
-                        present.adopt(
-                                InterfaceAddress.parse(attachment.getAddress()).address());
-                        adopted = true;
-                    }
+            for (var attachment : attached) {
+                if (attachment.getNetworkId().equals(tables.id())) {
+                    present.adopt(
+                            InterfaceAddress.parse(attachment.getAddress()).address());
+                    adopted = true;
                 }
             }
         }
@@ -141,7 +136,7 @@ final class LocalNetworks implements AutoCloseable {
     private LocalNetwork open(NetworkTables tables) {
         int mtu = tables.mtu(host.mtu(), VXLAN_OVERHEAD + (tables.encrypted() ? Tunnels.OVERHEAD : 0));
         try {
-            return LocalNetwork.open(tables, mtu, underlay, pins, carrier(tables), shortcuts);
+            return LocalNetwork.open(tables, mtu, host.underlay(), pins, carrier(tables), shortcuts);
         } catch (RuntimeException e) {
             failures.put(tables.id(), String.valueOf(e.getMessage()));
             throw e;
@@ -150,7 +145,7 @@ final class LocalNetworks implements AutoCloseable {
 
     /** A socket in the namespace from which the network's VXLAN packets leave. */
     private NetlinkSocket carrier(NetworkTables tables) {
-        return tables.encrypted() ? tunnels.socket() : host.links().socket();
+        return tables.encrypted() ? tunnels.socket() : host.socket();
     }
 
     String whyMissing(String id) {
@@ -193,14 +188,10 @@ final class LocalNetworks implements AutoCloseable {
      *
      * @param problems collects the failures
      */
-    void drop(
-            SortedMap<String, NetworkTables> desired, Collection<SandboxRecord> sandboxes, List<NodeProblem> problems) {
+    void drop(SortedMap<String, NetworkTables> desired, List<NetworkAttachment> attached, List<NodeProblem> problems) {
         failures.clear();
         assigned = Set.copyOf(desired.keySet());
-        var inUse = sandboxes.stream()
-                .flatMap(record -> record.spec().attachments().stream())
-                .map(NetworkAttachment::getNetworkId)
-                .collect(Collectors.toSet());
+        var inUse = attached.stream().map(NetworkAttachment::getNetworkId).collect(Collectors.toSet());
         for (var id : LocalNetwork.pinned(pins)) {
             if (!desired.containsKey(id) && !inUse.contains(id)) {
                 KernelErrors.attempt(problems, Part.of("removing network " + id), () -> destroy(id));

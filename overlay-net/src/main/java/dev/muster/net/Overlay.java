@@ -50,6 +50,7 @@ public final class Overlay implements AutoCloseable {
     private final Sandboxes sandboxes;
     private final SandboxListeners listeners;
     private final DnsServer dns;
+    private final PeriodicChecks checks;
     private final RepairLoop repairLoop;
     private final HostProbes probes;
     private OverlayTables desiredTables = OverlayTables.EMPTY;
@@ -69,13 +70,14 @@ public final class Overlay implements AutoCloseable {
         var hostEnd = new Tunnels.HostEnd(
                 config.runDir(), config.prefix(), hostNamespace, host.links().socket(), config.underlay(), host.mtu());
         this.tunnels = new Tunnels(hostEnd, pins, clock, random);
-        this.networks = new LocalNetworks(config, pins, host, tunnels);
+        this.networks = new LocalNetworks(config, pins, hostEnd, tunnels);
         this.listeners = new SandboxListeners(pins);
         var resolvers = new HostResolvers(config.resolvConf());
         this.repairLoop = new RepairLoop(lock, nanoClock, this::round, problems);
         this.probes = new HostProbes(hostNamespace, host.links().ingressLink(), this::hostsChanged);
         this.dns = DnsServer.start(hostNamespace, nanoClock, random, resolvers::servers);
         this.sandboxes = new Sandboxes(config, host, networks, resolvers, dns, losses);
+        this.checks = new PeriodicChecks(host, tunnels, networks, sandboxes);
     }
 
     /**
@@ -134,13 +136,14 @@ public final class Overlay implements AutoCloseable {
         indexed.problems()
                 .forEach(why -> found.add(Part.of("the managers' tables").failed(why)));
         var desired = indexed.byId();
-        networks.drop(desired, sandboxes.all(), found);
+        var attached = sandboxes.attachments();
+        networks.drop(desired, attached, found);
         attempt(found, LocalNetworks.encryption(desired.values()), () -> networks.encrypt(desired));
         for (var network : desired.values()) {
             attempt(
                     found,
                     Part.ofNetwork(network),
-                    () -> networks.program(network, sandboxes.all()).abandon(silent));
+                    () -> networks.program(network, attached).abandon(silent));
         }
         attempt(
                 found,
@@ -199,48 +202,16 @@ public final class Overlay implements AutoCloseable {
 
     /** The checks of the next round. They include another attempt at the tables, if the last one was incomplete. */
     private List<RepairLoop.Check> round() {
-        var checks = checks();
+        var round = checks.all();
         if (programmed
                 && !(sandboxes.entriesUpdated()
                         && problems.of(Problems.Source.TABLES).isEmpty())) {
-            checks.add(new RepairLoop.Check(Part.ofHost("networks"), () -> {
+            round.add(new RepairLoop.Check(Part.ofHost("networks"), () -> {
                 enforce();
                 return false;
             }));
         }
-        return checks;
-    }
-
-    /** The periodic checks. Each one repairs its part. */
-    private List<RepairLoop.Check> checks() {
-        var checks = new ArrayList<>(networks.checks());
-        checks.add(new RepairLoop.Check(Part.ofHost("the host's interfaces and rules"), host::repair));
-        checks.add(new RepairLoop.Check(Part.of("bridge networks"), host.bridges()::repair));
-        checks.add(new RepairLoop.Check(Part.of("host-mode ports for this node's containers"), () -> {
-            host.repairHairpins();
-            return false;
-        }));
-        checks.add(new RepairLoop.Check(LocalNetworks.encryption(networks.tables()), tunnels::repair));
-        checks.addAll(sandboxes.checks());
-        checks.add(new RepairLoop.Check(Part.of("ports over IPv6"), this::repairIpv6));
-        checks.add(new RepairLoop.Check(Part.of("leftovers"), () -> {
-            networks.sweep();
-            host.egress().sweep();
-            return false;
-        }));
-        return checks;
-    }
-
-    private boolean repairIpv6() {
-        boolean before = host.ipv6().active();
-        try {
-            return host.ipv6().repair();
-        } finally {
-            if (host.ipv6().active() != before) {
-                tolerate("bridge networks", host.bridges()::repair);
-                sandboxes.updateEntries(new ArrayList<>());
-            }
-        }
+        return round;
     }
 
     /** Runs all checks now. Failed repairs are retried later. */
@@ -249,8 +220,9 @@ public final class Overlay implements AutoCloseable {
     }
 
     private void check(List<NodeProblem> found) {
-        checks().forEach(check ->
-                attempt(found, check.part(), () -> check.repair().run()));
+        checks.all()
+                .forEach(check ->
+                        attempt(found, check.part(), () -> check.repair().run()));
     }
 
     /**
@@ -388,6 +360,11 @@ public final class Overlay implements AutoCloseable {
      */
     public static List<PreflightFinding> preflight(OverlayConfig config) {
         return Preflight.of(config);
+    }
+
+    /** Throws {@link OverlayException} if another program, such as Docker's swarm, uses the data path port. */
+    public static void requireFreePort(OverlayConfig config) {
+        Preflight.requireFreePort(config);
     }
 
     /** Removes everything that any overlay with this configuration has made. None may be open. */

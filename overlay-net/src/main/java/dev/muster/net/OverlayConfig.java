@@ -82,9 +82,9 @@ public record OverlayConfig(
                 runDir, prefix, underlayAddress, vxlanPort, subnet, resolvConf, hostNetns, permissions);
     }
 
-    /** Throws {@link OverlayException} if another program, such as Docker's swarm, uses the cluster's data path port. */
-    public void requireFreePort() {
-        Preflight.ofPort(this).forEach(PreflightFinding::throwIfFatal);
+    /** The name of the host's main table, and the start of the names of its other tables. */
+    String tableName() {
+        return "muster-" + prefix;
     }
 
     NetworkNamespace openHost() {

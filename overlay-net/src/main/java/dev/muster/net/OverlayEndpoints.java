@@ -4,14 +4,11 @@ import dev.muster.api.NetworkAttachment;
 import dev.muster.net.lb.SandboxTable;
 import dev.muster.net.link.SandboxLinks;
 import dev.muster.net.plan.InterfaceAddress;
-import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.NetworkTables;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** Finds the overlay networks of a sandbox, and its links in them. */
 record OverlayEndpoints(LocalNetworks networks) {
@@ -75,17 +72,7 @@ record OverlayEndpoints(LocalNetworks networks) {
                         SandboxLinks.name(endpoint.position),
                         SandboxLinks.name(record.egressPosition()),
                         record.egress().orElseThrow(),
-                        entries(endpoint.network.tables()),
+                        endpoint.network.tables().hostAddresses(),
                         zones));
-    }
-
-    /** Every host's address on the ingress network, including this host's. */
-    static SortedSet<Ipv4> entries(NetworkTables ingress) {
-        var entries = new TreeSet<Ipv4>();
-        entries.add(ingress.nodeAddress().address());
-        for (var peer : ingress.peers().values()) {
-            entries.add(InterfaceAddress.parse(peer.getAddress()).address());
-        }
-        return entries;
     }
 }

@@ -182,13 +182,13 @@ final class Preflight {
         }
     }
 
-    /** Only the check of the data path port. */
-    static List<PreflightFinding> ofPort(OverlayConfig config) {
+    /** Only the check of the data path port. Throws if it fails. */
+    static void requireFreePort(OverlayConfig config) {
         var preflight = new Preflight(config);
         try (var host = config.openHost()) {
             preflight.port(host);
         }
-        return List.copyOf(preflight.findings);
+        preflight.findings.forEach(PreflightFinding::throwIfFatal);
     }
 
     /** If this host already has overlay networks, their own devices use the port. */

@@ -59,7 +59,7 @@ final class RepairLoop implements AutoCloseable {
         boolean run();
     }
 
-    /** @param checks called under the lock, before each round */
+    /** Calls {@code checks} under the lock, before each round. */
     RepairLoop(ReentrantLock lock, LongSupplier nanoClock, Supplier<List<Check>> checks, Problems problems) {
         this.problems = problems;
         this.lock = lock;

@@ -157,7 +157,7 @@ final class SandboxBuilder {
             if (wanted.test(endpoint.network().id())) {
                 var link = record.link(endpoint);
                 host.bridges().plug(endpoint, !record.spec().hostPorts().isEmpty(), end(inside, link, endpoint.mac()));
-                links.addresses(link, endpoint);
+                SandboxRoutes.bridge(links, link, endpoint);
             }
         }
         record.egress().filter(_ -> wanted.test(SandboxRecord.EGRESS)).ifPresent(address -> {
@@ -289,10 +289,15 @@ final class SandboxBuilder {
                 }));
     }
 
+    /** Whether clients come in over IPv6 through any host. */
+    boolean meshHasIpv6() {
+        return host.ipv6().active() || networks.anyPeerHasIpv6Ports();
+    }
+
     /** Gives a sandbox IPv6 on the links through which IPv6 clients may come, and on its way out. Idempotent. */
     void addIpv6(SandboxRecord record) {
         var mesh = endpoints.of(record).stream()
-                .filter(endpoint -> endpoint.network().tables().ingress() && networks.meshHasIpv6())
+                .filter(endpoint -> endpoint.network().tables().ingress() && meshHasIpv6())
                 .findFirst();
         boolean direct = record.routedAddress().isPresent() && host.ipv6().active();
         if (mesh.isEmpty() && !direct) {

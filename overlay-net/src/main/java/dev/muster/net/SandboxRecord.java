@@ -85,7 +85,8 @@ record SandboxRecord(
 
     /** Its link in a bridge or macvlan network. */
     SandboxLinks.Link link(BridgeEndpoint endpoint) {
-        return SandboxLinks.Link.of(links.indexOf(endpoint.network().id()), endpoint);
+        return SandboxLinks.Link.of(
+                links.indexOf(endpoint.network().id()), endpoint.address().address());
     }
 
     Optional<Mac> egressMac() {

@@ -51,8 +51,7 @@ record SandboxRoutes(HostSide host) {
 
     /** For a container with mapped users: a route for the replies through each host. See {@link SandboxTable}. */
     static void waysBack(SandboxLinks links, int position, NetworkTables ingress, boolean ipv6) {
-        OverlayEndpoints.entries(ingress)
-                .forEach(host -> links.routeBack(position, SandboxTable.markOf(host), host, ipv6));
+        ingress.hostAddresses().forEach(host -> links.routeBack(position, SandboxTable.markOf(host), host, ipv6));
     }
 
     /** The default routes. A container with links reaches its neighbours on the egress bridge through the host. */
@@ -93,5 +92,18 @@ record SandboxRoutes(HostSide host) {
         } else if (!record.hostPorts().isEmpty()) {
             links.answerIpv6(link, address, gateway, REPLY_TABLE + 1);
         }
+    }
+
+    /** Gives a link in a bridge or macvlan network its addresses. */
+    static void bridge(SandboxLinks links, SandboxLinks.Link link, BridgeEndpoint endpoint) {
+        var network = endpoint.network();
+        links.announcedAddress(link, endpoint.address(), network.subnets());
+        endpoint.address6()
+                .ifPresent(address -> links.announcedAddress(
+                        link,
+                        endpoint.mac(),
+                        address,
+                        network.subnet6().orElseThrow().prefixBits()));
+        links.linkLocal(link, endpoint.attachment().getConfig().getLinkLocalAddressesList());
     }
 }

@@ -14,7 +14,6 @@ import dev.muster.net.link.NamespacePins;
 import dev.muster.net.plan.Ipv4;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,8 +100,11 @@ final class Sandboxes {
         losses.add(id, LostSandboxes.GONE);
     }
 
-    Collection<SandboxRecord> all() {
-        return sandboxes.values();
+    /** The attachments of all sandboxes to overlay networks. */
+    List<NetworkAttachment> attachments() {
+        return sandboxes.values().stream()
+                .flatMap(record -> record.spec().attachments().stream())
+                .toList();
     }
 
     Set<String> ids() {
@@ -126,7 +128,7 @@ final class Sandboxes {
     /** Tells the sandboxes about added and removed hosts. The first call rewrites all of their tables. */
     void updateEntries(List<NodeProblem> problems) {
         var current = Optional.of(new Entries(
-                networks.entries(), networks.meshHasIpv6(), host.ipv6().active()));
+                networks.entries(), builder.meshHasIpv6(), host.ipv6().active()));
         boolean changed = !current.equals(entries);
         int before = problems.size();
         for (var record : reachable()) {
@@ -207,9 +209,9 @@ final class Sandboxes {
     /** Gives the resolver the names in all networks, and opens the connections that links allow. */
     void updateNames() {
         var names = new HashMap<>(networks.names());
-        names.putAll(LocalNames.of(all()));
+        names.putAll(LocalNames.of(sandboxes.values()));
         dns.names(names);
-        tolerate("links between containers", () -> host.link(LocalNames.links(all())));
+        tolerate("links between containers", () -> host.link(LocalNames.links(sandboxes.values())));
     }
 
     Sandbox build(SandboxSpec spec) {

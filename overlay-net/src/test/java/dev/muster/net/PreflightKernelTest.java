@@ -108,8 +108,8 @@ final class PreflightKernelTest {
             traffic.serveUdp(host, 4789, "Docker's swarm");
             assertThat(checks(config(OverlayConfig.ALONE, "172.18.0.0/16"))).containsExactly("WARNING vxlan-port");
             var config = config("10.88.0.1", "172.18.0.0/16");
-            assertThatThrownBy(() -> config.requireFreePort()).hasMessageContaining("--data-path-port");
-            config("10.88.0.1", "172.18.0.0/16", 4790).requireFreePort();
+            assertThatThrownBy(() -> Overlay.requireFreePort(config)).hasMessageContaining("--data-path-port");
+            Overlay.requireFreePort(config("10.88.0.1", "172.18.0.0/16", 4790));
         }
     }
 

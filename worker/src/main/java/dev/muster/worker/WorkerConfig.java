@@ -2,6 +2,7 @@ package dev.muster.worker;
 
 import dev.muster.api.GenericResource;
 import dev.muster.net.EgressSubnet;
+import dev.muster.net.Overlay;
 import dev.muster.net.OverlayConfig;
 import dev.muster.worker.image.registry.RegistrySettings;
 import dev.muster.worker.runtime.containerd.ContainerdConfig;
@@ -89,7 +90,7 @@ public record WorkerConfig(
 
     /** Throws {@code OverlayException} if this host cannot have networks with that data path port. */
     public void requireDataPathPort(String address, int port) {
-        overlayConfig(address, port).requireFreePort();
+        Overlay.requireFreePort(overlayConfig(address, port));
     }
 
     OverlayConfig overlayConfig(String underlayAddress, int vxlanPort) {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 final class SetText {
     private SetText() {}
 
-    /** @param set with family and table */
+    /** Writes the changes of a set, whose name includes family and table. */
     static <T> void follow(StringBuilder text, String set, Set<T> before, Set<T> after, Function<T, String> format) {
         var had = formatted(before, format);
         var has = formatted(after, format);

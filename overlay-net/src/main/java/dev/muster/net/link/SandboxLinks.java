@@ -2,7 +2,6 @@ package dev.muster.net.link;
 
 import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.Subnet;
-import dev.muster.net.plan.BridgeEndpoint;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Ipv6Addresses;
@@ -63,9 +62,9 @@ public final class SandboxLinks {
         }
 
         /** A macvlan link needs an index that no link of the host has, so the index follows from the address. */
-        public static Link of(int position, BridgeEndpoint endpoint) {
+        public static Link of(int position, Ipv4 address) {
             int half = HostLinks.FIRST_OWN_INDEX / 2;
-            return new Link(position, half | (endpoint.address().address().bits() & (half - 1)));
+            return new Link(position, half | (address.bits() & (half - 1)));
         }
     }
 
@@ -100,29 +99,22 @@ public final class SandboxLinks {
         requests.add(Ipv6Requests.route(index(position), ipv6.prefix(), ipv6.prefixBits(), router));
     }
 
-    /** Gives a link in a bridge or macvlan network its addresses. */
-    public void addresses(Link link, BridgeEndpoint endpoint) {
-        var own = endpoint.address();
-        var name = name(link.position);
+    /** Gives a link in a bridge or macvlan network its IPv4 address. */
+    public void announcedAddress(Link link, InterfaceAddress own, Subnets subnets) {
         // Neighbours may remember another hardware address for the same address.
-        Sysctl.write("ipv4/conf/" + name + "/arp_notify", 1);
+        Sysctl.write("ipv4/conf/" + name(link.position) + "/arp_notify", 1);
         requests.add(Addresses.add(link.index, own));
         requests.add(Links.up(link.index));
-        endpoint.network()
-                .subnets()
-                .others(own.address())
-                .forEach(subnet -> requests.add(Routes.direct(link.index, subnet, own.address())));
-        endpoint.address6().ifPresent(address -> {
-            Ipv6Requests.require(name);
-            withIpv6.add(link.index);
-            Sysctl.write("ipv6/conf/" + name + "/ndisc_notify", 1);
-            requests.add(Ipv6Requests.linkLocal(link.index, endpoint.mac()));
-            requests.add(Ipv6Requests.address(
-                    link.index,
-                    Ipv6Subnet.octets(address),
-                    endpoint.network().subnet6().orElseThrow().prefixBits()));
-        });
-        linkLocal(link, endpoint.attachment().getConfig().getLinkLocalAddressesList());
+        subnets.others(own.address()).forEach(subnet -> requests.add(Routes.direct(link.index, subnet, own.address())));
+    }
+
+    /** The same for IPv6. */
+    public void announcedAddress(Link link, Mac mac, BigInteger address, int prefixBits) {
+        Ipv6Requests.require(name(link.position));
+        withIpv6.add(link.index);
+        Sysctl.write("ipv6/conf/" + name(link.position) + "/ndisc_notify", 1);
+        requests.add(Ipv6Requests.linkLocal(link.index, mac));
+        requests.add(Ipv6Requests.address(link.index, Ipv6Subnet.octets(address), prefixBits));
     }
 
     /** Adds the link-local addresses that the user has named. */

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The managers' tables of one network, with all addresses validated.
@@ -177,5 +179,15 @@ public record NetworkTables(
     private static String named(Network network, String id) {
         var name = network.getSpec().getAnnotations().getName();
         return name.isEmpty() ? id : name;
+    }
+
+    /** Every host's address on the network, including this host's. */
+    public SortedSet<Ipv4> hostAddresses() {
+        var addresses = new TreeSet<Ipv4>();
+        addresses.add(nodeAddress().address());
+        for (var peer : peers().values()) {
+            addresses.add(InterfaceAddress.parse(peer.getAddress()).address());
+        }
+        return addresses;
     }
 }
