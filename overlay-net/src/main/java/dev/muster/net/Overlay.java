@@ -1,23 +1,39 @@
 package dev.muster.net;
 
-import static dev.muster.net.KernelErrors.attempt;
-import static dev.muster.net.KernelErrors.tolerate;
-import static dev.muster.net.KernelErrors.translated;
+import static dev.muster.net.repair.KernelErrors.attempt;
+import static dev.muster.net.repair.KernelErrors.tolerate;
+import static dev.muster.net.repair.KernelErrors.translated;
 
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
+import dev.muster.net.bridge.BridgeNetwork;
+import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.dns.DnsServer;
 import dev.muster.net.dns.HostResolvers;
+import dev.muster.net.host.HostSide;
 import dev.muster.net.link.KernelException;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetworkNamespace;
-import dev.muster.net.plan.BridgeNetwork;
+import dev.muster.net.overlay.HostProbes;
+import dev.muster.net.overlay.LocalNetwork;
+import dev.muster.net.overlay.LocalNetworks;
 import dev.muster.net.plan.HostRoutes;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.NetworkTables;
+import dev.muster.net.preflight.Preflight;
+import dev.muster.net.repair.OverlayException;
+import dev.muster.net.repair.Part;
+import dev.muster.net.repair.PreflightFinding;
+import dev.muster.net.repair.Problems;
+import dev.muster.net.repair.RepairLoop;
+import dev.muster.net.sandbox.LostSandboxes;
+import dev.muster.net.sandbox.Sandbox;
+import dev.muster.net.sandbox.SandboxListeners;
+import dev.muster.net.sandbox.SandboxSpec;
+import dev.muster.net.sandbox.Sandboxes;
 import dev.muster.net.tunnel.Tunnels;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
@@ -272,7 +288,7 @@ public final class Overlay implements AutoCloseable {
         return underLock(() -> translated(() -> sandboxes.relink(spec)));
     }
 
-    /** Sets the bridge and macvlan networks of this host. See {@link BridgeNetworks#define}. */
+    /** Sets the bridge and macvlan networks of this host. See {@code BridgeNetworks.define}. */
     public void define(List<Network> local) {
         change(() -> host.define(local.stream().map(BridgeNetwork::new).toList()));
     }

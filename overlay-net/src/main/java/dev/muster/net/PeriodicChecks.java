@@ -1,7 +1,12 @@
 package dev.muster.net;
 
-import static dev.muster.net.KernelErrors.tolerate;
+import static dev.muster.net.repair.KernelErrors.tolerate;
 
+import dev.muster.net.host.HostSide;
+import dev.muster.net.overlay.LocalNetworks;
+import dev.muster.net.repair.Part;
+import dev.muster.net.repair.RepairLoop;
+import dev.muster.net.sandbox.Sandboxes;
 import dev.muster.net.tunnel.Tunnels;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,19 @@
 package dev.muster.net;
 
-import static dev.muster.net.KernelErrors.translated;
+import static dev.muster.net.repair.KernelErrors.translated;
 
+import dev.muster.net.config.OverlayConfig;
+import dev.muster.net.host.HostSide;
 import dev.muster.net.link.NamespacePins;
+import dev.muster.net.overlay.LocalNetwork;
+import dev.muster.net.sandbox.SandboxRecords;
 import dev.muster.net.tunnel.Tunnels;
 
 /** Removes everything that overlays have created. No overlay may be open. */
 final class Removal {
     private Removal() {}
 
-    /** Removes everything of any overlay with this configuration. Throws {@link OverlayException}. */
+    /** Removes everything of any overlay with this configuration. Throws {@code OverlayException}. */
     static void all(OverlayConfig config) {
         translated(() -> {
             try (var host = config.openHost()) {

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** A minimal model of the managers' state, from which each node's tables are built. */
-final class ClusterTables {
+public final class ClusterTables {
     private final Map<String, Network> networks = new LinkedHashMap<>();
     private final Map<String, String> underlays = new LinkedHashMap<>();
     private final Map<String, NetworkPeer> peers = new LinkedHashMap<>();
@@ -111,7 +111,7 @@ final class ClusterTables {
         return this;
     }
 
-    static PortConfig port(PortProtocol protocol, int published, int target) {
+    public static PortConfig port(PortProtocol protocol, int published, int target) {
         return PortConfig.newBuilder()
                 .setProtocol(protocol)
                 .setPublishedPort(published)

@@ -8,6 +8,7 @@ import dev.muster.net.dns.OutsideDns;
 import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
+import dev.muster.net.sandbox.SandboxSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.muster.net;
 
-import static dev.muster.net.OverlayConfig.Permission.OPEN_FIREWALL;
+import static dev.muster.net.config.OverlayConfig.Permission.OPEN_FIREWALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.net.lb.Nftables;

@@ -12,6 +12,7 @@ import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.link.Sysctl;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
+import dev.muster.net.sandbox.SandboxSpec;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;

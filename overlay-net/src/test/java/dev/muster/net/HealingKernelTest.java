@@ -9,6 +9,7 @@ import dev.muster.net.link.Lab;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.link.Sysctl;
+import dev.muster.net.repair.OverlayException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.muster.net;
 
-import static dev.muster.net.OverlayConfig.Permission.IPV6_PORTS;
+import static dev.muster.net.config.OverlayConfig.Permission.IPV6_PORTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.LocalAttachments;
@@ -12,6 +12,7 @@ import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.plan.DerivedIpv6;
 import dev.muster.net.plan.Ipv4;
+import dev.muster.net.sandbox.SandboxSpec;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.muster.net;
 
+import dev.muster.net.sandbox.SandboxSpec;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,6 +3,9 @@ package dev.muster.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.net.config.OverlayConfig;
+import dev.muster.net.host.EgressSubnet;
+import dev.muster.net.host.OffloadWarning;
 import dev.muster.net.lb.Nftables;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;

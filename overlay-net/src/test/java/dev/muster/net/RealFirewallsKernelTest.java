@@ -1,8 +1,9 @@
 package dev.muster.net;
 
-import static dev.muster.net.OverlayConfig.Permission.OPEN_FIREWALL;
+import static dev.muster.net.config.OverlayConfig.Permission.OPEN_FIREWALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.net.host.ForeignFirewalls;
 import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;

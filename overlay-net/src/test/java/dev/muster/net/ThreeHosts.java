@@ -2,9 +2,12 @@ package dev.muster.net;
 
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortProtocol;
+import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.lb.Nftables;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
+import dev.muster.net.sandbox.Sandbox;
+import dev.muster.net.sandbox.SandboxSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,25 +27,25 @@ import java.util.TreeSet;
  * Three hosts, the third without tasks, and a client, with an overlay each: networks front (open), back (internal) and
  * ingress. One service "web" with a task on each of the first two hosts.
  */
-final class ThreeHosts implements AutoCloseable {
+public final class ThreeHosts implements AutoCloseable {
     /** The lock of tests with an encrypted network: the sockets of wireguard-go have the same paths in every lab. */
     static final String WIREGUARD = "/run/wireguard";
 
-    static final String CLIENT = "10.88.0.9";
+    public static final String CLIENT = "10.88.0.9";
     static final Map<String, String> HOSTS =
             new TreeMap<>(Map.of("a", "10.88.0.1", "b", "10.88.0.2", "c", "10.88.0.3"));
 
     final Lab lab = Lab.open();
     final ClusterTables tables = new ClusterTables();
-    final Map<String, NetworkNamespace> hosts = new TreeMap<>();
+    public final Map<String, NetworkNamespace> hosts = new TreeMap<>();
     final Map<String, Overlay> overlays = new TreeMap<>();
-    final NetworkNamespace client;
+    public final NetworkNamespace client;
     final Traffic traffic = new Traffic();
     final Set<OverlayConfig.Permission> permissions = EnumSet.of(OverlayConfig.Permission.SHORTCUTS);
     volatile Instant now = Instant.EPOCH;
     private final List<NetworkNamespace> opened = new ArrayList<>();
 
-    ThreeHosts() {
+    public ThreeHosts() {
         client = lab.host("client", CLIENT);
         HOSTS.forEach((name, address) -> {
             hosts.put(name, lab.host(name, address));
@@ -112,7 +115,7 @@ final class ThreeHosts implements AutoCloseable {
         program();
     }
 
-    void program() {
+    public void program() {
         overlays.forEach((host, overlay) -> tables.describe(host, overlay.describe()));
         overlays.forEach((host, overlay) -> overlay.program(tables.of(host)));
     }
@@ -130,7 +133,7 @@ final class ThreeHosts implements AutoCloseable {
     }
 
     /** A task of "web" on all three networks, which answers TCP 8080 and UDP 5353. */
-    NetworkNamespace web(String host, String id, int address) {
+    public NetworkNamespace web(String host, String id, int address) {
         for (var network : List.of("ingress", "front", "back")) {
             tables.task(network, id, "s1", host, address(network, address), true);
         }

@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 
 /** Small servers and clients inside namespaces. A server answers with its name and the address it was called from. */
-final class Traffic implements AutoCloseable {
+public final class Traffic implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 3000;
 
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -166,7 +166,7 @@ final class Traffic implements AutoCloseable {
     }
 
     /** The server's line, or what went wrong in Java's words. */
-    static String ask(NetworkNamespace from, String address, int port) {
+    public static String ask(NetworkNamespace from, String address, int port) {
         try (var call = call(from, address, port)) {
             return call.ask();
         } catch (UncheckedIOException e) {

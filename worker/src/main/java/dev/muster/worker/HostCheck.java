@@ -2,8 +2,8 @@ package dev.muster.worker;
 
 import dev.muster.host.SearchPath;
 import dev.muster.net.Overlay;
-import dev.muster.net.OverlayConfig;
-import dev.muster.net.PreflightFinding;
+import dev.muster.net.config.OverlayConfig;
+import dev.muster.net.repair.PreflightFinding;
 import dev.muster.worker.runtime.containerd.RuntimePreflight;
 import java.util.ArrayList;
 import java.util.List;

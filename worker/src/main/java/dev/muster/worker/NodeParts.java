@@ -4,7 +4,7 @@ import dev.muster.api.Architectures;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.net.Overlay;
-import dev.muster.net.OverlayConfig;
+import dev.muster.net.config.OverlayConfig;
 import dev.muster.worker.agent.Agent;
 import dev.muster.worker.container.StandaloneParts;
 import dev.muster.worker.csi.CsiNode;

@@ -1,9 +1,9 @@
 package dev.muster.worker;
 
 import dev.muster.api.GenericResource;
-import dev.muster.net.EgressSubnet;
 import dev.muster.net.Overlay;
-import dev.muster.net.OverlayConfig;
+import dev.muster.net.config.OverlayConfig;
+import dev.muster.net.host.EgressSubnet;
 import dev.muster.worker.image.registry.RegistrySettings;
 import dev.muster.worker.runtime.containerd.ContainerdConfig;
 import dev.muster.worker.task.ContainerDefaults;

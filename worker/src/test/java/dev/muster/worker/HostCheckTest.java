@@ -2,7 +2,7 @@ package dev.muster.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.net.PreflightFinding;
+import dev.muster.net.repair.PreflightFinding;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

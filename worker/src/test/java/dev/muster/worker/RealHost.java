@@ -7,7 +7,7 @@ import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
 import dev.muster.api.ImageReference;
 import dev.muster.api.TimeAndRandomness;
-import dev.muster.net.OverlayConfig;
+import dev.muster.net.config.OverlayConfig;
 import dev.muster.worker.image.TestImage;
 import dev.muster.worker.image.TestRegistry;
 import dev.muster.worker.image.registry.RegistrySettings;

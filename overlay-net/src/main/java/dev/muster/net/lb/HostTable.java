@@ -29,12 +29,12 @@ public final class HostTable {
 
     /** An address with a port: the target of a host-mode port or of a probe, or a closed endpoint. */
     public record Target(Ipv4 address, int port) {
-        String text() {
+        public String text() {
             return address + " . " + port;
         }
 
         /** Over IPv6 a closed endpoint is closed on all addresses, because those of its host are not known. */
-        String portText() {
+        public String portText() {
             return Integer.toString(port);
         }
     }

@@ -9,11 +9,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Writes the commands that change a set from one content to another. Pure. */
-final class SetText {
+public final class SetText {
     private SetText() {}
 
     /** Writes the changes of a set, whose name includes family and table. */
-    static <T> void follow(StringBuilder text, String set, Set<T> before, Set<T> after, Function<T, String> format) {
+    public static <T> void follow(
+            StringBuilder text, String set, Set<T> before, Set<T> after, Function<T, String> format) {
         var had = formatted(before, format);
         var has = formatted(after, format);
         command(text, "delete element " + set, had, has);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the value of that expression
  * @param match the condition of the rule; may be empty
  */
-record SlotsText(IpVersion version, String table, String chain, String selector, String key, String match) {
+public record SlotsText(IpVersion version, String table, String chain, String selector, String key, String match) {
     /** The declaration of the map: selector and slot → address. */
     static String map(IpVersion version, String selector) {
         return "map slots { typeof " + selector + " . numgen inc mod 2 : " + version.family + " daddr; }";
@@ -79,7 +79,7 @@ record SlotsText(IpVersion version, String table, String chain, String selector,
         line(text, "delete element " + table + " slots { " + key + " . " + slot + " }");
     }
 
-    static void line(StringBuilder text, String command) {
+    public static void line(StringBuilder text, String command) {
         text.append(command).append('\n');
     }
 }

@@ -26,7 +26,7 @@ public final class WrittenTable<S> implements AutoCloseable {
     private Optional<Fingerprint> expected = Optional.empty();
 
     /** Converts a state to nftables commands. */
-    interface Text<S> {
+    public interface Text<S> {
         /** The commands that replace the whole table, whatever it contains now. */
         String whole(S state);
 
@@ -59,7 +59,7 @@ public final class WrittenTable<S> implements AutoCloseable {
      *
      * @param name with its family
      */
-    WrittenTable(NetworkNamespace namespace, String name, Text<S> text) {
+    public WrittenTable(NetworkNamespace namespace, String name, Text<S> text) {
         this.nftables = namespace.call(Nftables::open);
         this.rules = namespace.call(RulesetGeneration::open);
         this.name = name;

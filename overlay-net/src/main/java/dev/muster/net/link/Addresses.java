@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Requests about the addresses of links: what {@code ip address} does. */
-final class Addresses {
+public final class Addresses {
     private static final int RTM_NEWADDR = 20;
     private static final int RTM_DELADDR = 21;
     private static final int RTM_GETADDR = 22;
@@ -21,7 +21,7 @@ final class Addresses {
 
     record LinkAddress(int index, InterfaceAddress address) {}
 
-    static NetlinkRequest add(int index, InterfaceAddress address) {
+    public static NetlinkRequest add(int index, InterfaceAddress address) {
         return request(
                         "assign link " + index + " the address " + address,
                         RTM_NEWADDR,

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Requests about the IPv6 addresses that are derived from our IPv4 addresses. Each is idempotent. */
-final class DerivedIpv6Requests {
+public final class DerivedIpv6Requests {
     private static final int RTM_NEWRULE = 32;
     private static final int FR_ACT_TO_TBL = 1;
     private static final int FRA_SRC = 2;
@@ -24,7 +24,7 @@ final class DerivedIpv6Requests {
 
     private DerivedIpv6Requests() {}
 
-    static NetlinkRequest address(int index, InterfaceAddress address) {
+    public static NetlinkRequest address(int index, InterfaceAddress address) {
         return Ipv6Requests.address(
                 index, derived(address.address()), DerivedIpv6.PREFIX_BITS + address.prefixLength());
     }

@@ -314,7 +314,7 @@ public final class HostLinks implements AutoCloseable {
      * is far above the kernel's own choices. The subnets of the bridges in one namespace do not overlap, so the indexes do not
      * collide.
      */
-    static int indexOf(Ipv4 address) {
+    public static int indexOf(Ipv4 address) {
         return FIRST_OWN_INDEX | (address.bits() & (FIRST_OWN_INDEX - 1));
     }
 
@@ -326,7 +326,7 @@ public final class HostLinks implements AutoCloseable {
     }
 
     /** Lets the host itself call published ports at 127.0.0.1, and keeps it unreachable by link-local IPv6. */
-    static void memberSettings(String link, boolean isNew) {
+    public static void memberSettings(String link, boolean isNew) {
         Sysctl.write("ipv4/conf/" + link + "/route_localnet", 1);
         Sysctl.write("ipv4/conf/" + link + "/send_redirects", 0);
         if (isNew) {

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Requests about IPv6 addresses, neighbours and routes. Each is idempotent. */
-final class Ipv6Requests {
+public final class Ipv6Requests {
     static final int ADDRESS_BITS = 128;
 
     private static final int RTM_NEWADDR = 20;
@@ -53,7 +53,7 @@ final class Ipv6Requests {
     private Ipv6Requests() {}
 
     /** Switches IPv6 on for a link of the calling thread's namespace, without any address of its own; false if it cannot have IPv6. */
-    static boolean enable(String link) {
+    public static boolean enable(String link) {
         var settings = "ipv6/conf/" + link;
         if (Sysctl.read(settings + "/disable_ipv6").isEmpty()) {
             return false;
@@ -65,14 +65,14 @@ final class Ipv6Requests {
     }
 
     /** Like {@link #enable}, but throws if the link cannot have IPv6. */
-    static void require(String link) {
+    public static void require(String link) {
         if (!enable(link)) {
             throw new KernelException("enable IPv6 for " + link, Errno.EOPNOTSUPP, "this node's kernel has no IPv6");
         }
     }
 
     /** An address, with a route to its subnet through the link. */
-    static NetlinkRequest address(int index, byte[] address, int prefixBits) {
+    public static NetlinkRequest address(int index, byte[] address, int prefixBits) {
         return address(index, address, prefixBits, IFA_F_NODAD);
     }
 
@@ -132,7 +132,7 @@ final class Ipv6Requests {
     }
 
     /** The link-local address that belongs to a hardware address (RFC 4291). Neighbour discovery needs one. */
-    static NetlinkRequest linkLocal(int index, Mac mac) {
+    public static NetlinkRequest linkLocal(int index, Mac mac) {
         var octets = mac.octets();
         var address = ByteBuffer.allocate(Ipv6Subnet.ADDRESS_BYTES)
                 .putLong(0xfe80L << 48)

@@ -4,7 +4,7 @@ package dev.muster.net.link;
 public final class KernelException extends RuntimeException {
     private final int errno;
 
-    KernelException(String what, int errno, String why) {
+    public KernelException(String what, int errno, String why) {
         super(what + ": " + why + " (errno " + errno + ")");
         this.errno = errno;
     }

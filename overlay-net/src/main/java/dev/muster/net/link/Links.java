@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Requests about links: what {@code ip link} does. */
-final class Links {
+public final class Links {
     private static final int RTM_NEWLINK = 16;
     private static final int RTM_DELLINK = 17;
     private static final int RTM_GETLINK = 18;
@@ -53,7 +53,7 @@ final class Links {
     private Links() {}
 
     /** The current state of one link. */
-    record Link(
+    public record Link(
             int index,
             String name,
             int mtu,
@@ -81,12 +81,12 @@ final class Links {
     }
 
     /** Creates a bridge in a group of links, by which its creator finds it again. */
-    static NetlinkRequest bridgeInGroup(String name, int index, Mac mac, int mtu, int group) {
+    public static NetlinkRequest bridgeInGroup(String name, int index, Mac mac, int mtu, int group) {
         return bridge(name, index, mac, mtu).attribute(IFLA_GROUP, group);
     }
 
     /** Creates a container's link directly on a link of the host. */
-    static NetlinkRequest macvlan(Link parent, String mode, int mtu, PeerEnd container) {
+    public static NetlinkRequest macvlan(Link parent, String mode, int mtu, PeerEnd container) {
         int number = switch (mode) {
             case "private" -> MACVLAN_MODE_PRIVATE;
             case "vepa" -> MACVLAN_MODE_VEPA;
@@ -168,17 +168,17 @@ final class Links {
                                                         peer.namespace().fd()))));
     }
 
-    static NetlinkRequest up(int index) {
+    public static NetlinkRequest up(int index) {
         return new NetlinkRequest("set link " + index + " up", RTM_NEWLINK, 0).link(UNSPEC, index, IFF_UP, IFF_UP);
     }
 
-    static NetlinkRequest master(int index, int master) {
+    public static NetlinkRequest master(int index, int master) {
         return new NetlinkRequest("put link " + index + " on bridge " + master, RTM_NEWLINK, 0)
                 .link(UNSPEC, index, 0, 0)
                 .attribute(IFLA_MASTER, master);
     }
 
-    static NetlinkRequest port(String name, PortOptions options) {
+    public static NetlinkRequest port(String name, PortOptions options) {
         return new NetlinkRequest("set up bridge port " + name, RTM_NEWLINK, 0)
                 .link(UNSPEC, 0, 0, 0)
                 .attribute(IFLA_IFNAME, name)
@@ -189,7 +189,8 @@ final class Links {
     }
 
     /** Creates a container's port on a bridge. */
-    static void createPort(NetlinkSocket socket, String name, int index, int bridge, int mtu, PeerEnd container) {
+    public static void createPort(
+            NetlinkSocket socket, String name, int index, int bridge, int mtu, PeerEnd container) {
         try {
             socket.execute(veth(name, index, bridge, mtu, container));
         } catch (KernelException e) {
@@ -202,14 +203,14 @@ final class Links {
         }
     }
 
-    static NetlinkRequest delete(String name) {
+    public static NetlinkRequest delete(String name) {
         return new NetlinkRequest("delete link " + name, RTM_DELLINK, 0)
                 .link(UNSPEC, 0, 0, 0)
                 .attribute(IFLA_IFNAME, name)
                 .tolerating(Errno.ENODEV);
     }
 
-    static List<Link> list(NetlinkSocket socket) {
+    public static List<Link> list(NetlinkSocket socket) {
         var links = new ArrayList<Link>();
         var request = new NetlinkRequest("list links", RTM_GETLINK, 0).link(UNSPEC, 0, 0, 0);
         for (var reply : socket.dump(request, IFINFOMSG)) {

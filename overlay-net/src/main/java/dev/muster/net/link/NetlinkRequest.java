@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /** One netlink message under construction: header, fixed part, attributes (RFC 3549). Not thread-safe. */
-final class NetlinkRequest {
+public final class NetlinkRequest {
     static final int NLM_F_REQUEST = 0x1;
     static final int NLM_F_ACK = 0x4;
     static final int NLM_F_DUMP = 0x300;

@@ -88,7 +88,7 @@ public final class NetlinkSocket implements AutoCloseable {
         return new NetlinkSocket(fd);
     }
 
-    synchronized void execute(NetlinkRequest request) {
+    public synchronized void execute(NetlinkRequest request) {
         execute(List.of(request));
     }
 
@@ -97,7 +97,7 @@ public final class NetlinkSocket implements AutoCloseable {
      *
      * @throws KernelException for the first request that failed
      */
-    synchronized void execute(List<NetlinkRequest> requests) {
+    public synchronized void execute(List<NetlinkRequest> requests) {
         @Nullable KernelException failure = null;
         for (int from = 0; from < requests.size(); ) {
             int to = from;

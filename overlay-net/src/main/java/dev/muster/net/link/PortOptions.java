@@ -10,7 +10,7 @@ package dev.muster.net.link;
  * @param isolated whether it reaches only ports that are not isolated
  * @param flooded whether it gets broadcast frames and frames for unknown addresses
  */
-record PortOptions(
+public record PortOptions(
         boolean answersFor, boolean suppressed, boolean hairpin, boolean isolated, boolean flooded, boolean learning) {
     /** A container's or the host's end of a veth pair on an overlay network. */
     static final PortOptions OVERLAY_MEMBER = new PortOptions(true, false, true, false, false, false);
@@ -32,7 +32,7 @@ record PortOptions(
      *
      * @param hairpin lets it reach its own published ports
      */
-    static PortOptions ofBridgeNetwork(boolean hairpin, boolean isolated) {
+    public static PortOptions ofBridgeNetwork(boolean hairpin, boolean isolated) {
         return new PortOptions(false, false, hairpin, isolated, true, true);
     }
 

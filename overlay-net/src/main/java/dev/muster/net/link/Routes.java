@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Requests about routes and the rules that choose between them: what {@code ip route} and {@code ip rule} do. */
-final class Routes {
+public final class Routes {
     private static final int RTM_NEWROUTE = 24;
     private static final int RTM_GETROUTE = 26;
     private static final int RTM_NEWRULE = 32;
@@ -74,7 +74,7 @@ final class Routes {
     }
 
     /** Restores the route that comes with a link's address, in case it was removed. */
-    static NetlinkRequest connected(int index, InterfaceAddress address) {
+    public static NetlinkRequest connected(int index, InterfaceAddress address) {
         return direct(index, address.subnet(), address.address());
     }
 

@@ -15,7 +15,7 @@ import dev.muster.api.TaskStatus;
 import dev.muster.api.TrustRule;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.http.Handler;
-import dev.muster.net.OverlayConfig;
+import dev.muster.net.config.OverlayConfig;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.storage.StorageExecutor;

@@ -3,7 +3,7 @@ package dev.muster.worker.agent;
 import dev.muster.api.Driver;
 import dev.muster.api.Generation;
 import dev.muster.api.NodeProblem;
-import dev.muster.net.OverlayException;
+import dev.muster.net.repair.OverlayException;
 import dev.muster.worker.journal.Journal;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.route.RouteProxy;

@@ -10,7 +10,7 @@ public interface NetworkFactory {
      * Opens the networks and adopts their existing state.
      *
      * @param underlayAddress this node's address, to which other nodes send
-     * @throws dev.muster.net.OverlayException if the host does not meet the requirements
+     * @throws dev.muster.net.repair.OverlayException if the host does not meet the requirements
      */
     SandboxNetwork open(String underlayAddress, int vxlanPort);
 }

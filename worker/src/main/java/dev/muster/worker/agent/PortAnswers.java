@@ -2,7 +2,7 @@ package dev.muster.worker.agent;
 
 import dev.muster.api.PortProbeSpec;
 import dev.muster.api.PortReport;
-import dev.muster.net.PortProbe;
+import dev.muster.net.preflight.PortProbe;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.muster.worker.build;
 
 import dev.muster.api.LetterCase;
 import dev.muster.host.SearchPath;
-import dev.muster.net.Sandbox;
-import dev.muster.net.SandboxSpec;
+import dev.muster.net.sandbox.Sandbox;
+import dev.muster.net.sandbox.SandboxSpec;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.runtime.containerd.CgroupFiles;
 import java.io.IOException;

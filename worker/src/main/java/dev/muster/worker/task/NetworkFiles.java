@@ -1,7 +1,7 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.DnsConfig;
-import dev.muster.net.Sandbox;
+import dev.muster.net.sandbox.Sandbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

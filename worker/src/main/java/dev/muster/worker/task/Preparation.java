@@ -11,7 +11,7 @@ import dev.muster.api.StandaloneSpec;
 import dev.muster.api.container.ProcessRules;
 import dev.muster.api.container.Signals;
 import dev.muster.host.DurationText;
-import dev.muster.net.Sandbox;
+import dev.muster.net.sandbox.Sandbox;
 import dev.muster.worker.health.HealthCheck;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageService;

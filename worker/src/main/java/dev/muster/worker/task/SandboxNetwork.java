@@ -6,11 +6,11 @@ import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.OverlayTables;
-import dev.muster.net.PreflightFinding;
-import dev.muster.net.Sandbox;
-import dev.muster.net.SandboxSpec;
 import dev.muster.net.plan.HostRoutes;
 import dev.muster.net.plan.InterfaceAddress;
+import dev.muster.net.repair.PreflightFinding;
+import dev.muster.net.sandbox.Sandbox;
+import dev.muster.net.sandbox.SandboxSpec;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.function.BiConsumer;
 
 /**
  * The networks of this node's containers. Boundary: the overlay is one implementation, the tests' fake the other. Any
- * thread. All methods throw {@link dev.muster.net.OverlayException}.
+ * thread. All methods throw {@link dev.muster.net.repair.OverlayException}.
  */
 public interface SandboxNetwork extends AutoCloseable {
 

@@ -8,7 +8,7 @@ import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.container.SharedNamespaces;
-import dev.muster.net.SandboxSpec;
+import dev.muster.net.sandbox.SandboxSpec;
 import java.util.ArrayList;
 import java.util.List;
 

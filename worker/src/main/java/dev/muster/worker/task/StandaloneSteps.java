@@ -6,7 +6,7 @@ import dev.muster.api.Driver;
 import dev.muster.api.KernelSettings;
 import dev.muster.api.PortConfig;
 import dev.muster.api.StandaloneSpec;
-import dev.muster.net.Sandbox;
+import dev.muster.net.sandbox.Sandbox;
 import dev.muster.worker.log.ship.LogOrigin;
 import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.runtime.RuntimeFailure;

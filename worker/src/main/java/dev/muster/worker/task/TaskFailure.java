@@ -4,7 +4,7 @@ import dev.muster.api.Explained;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.gotemplate.TemplateFailure;
-import dev.muster.net.OverlayException;
+import dev.muster.net.repair.OverlayException;
 import dev.muster.worker.csi.CsiFailure;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.journal.JournalFailure;

@@ -11,10 +11,10 @@ import dev.muster.api.PortProtocol;
 import dev.muster.api.Reason.Code;
 import dev.muster.host.DurationText;
 import dev.muster.net.OverlayTables;
-import dev.muster.net.PreflightFinding;
-import dev.muster.net.Sandbox;
-import dev.muster.net.SandboxSpec;
 import dev.muster.net.plan.HostRoutes;
+import dev.muster.net.repair.PreflightFinding;
+import dev.muster.net.sandbox.Sandbox;
+import dev.muster.net.sandbox.SandboxSpec;
 import dev.muster.worker.lock.StateLock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -154,7 +154,7 @@ public final class TaskNetworks {
     /**
      * Programs the tables, then wakes the tasks that wait for their networks. Call it from one thread only.
      *
-     * @throws dev.muster.net.OverlayException if part of it is refused; the rest is in force
+     * @throws dev.muster.net.repair.OverlayException if part of it is refused; the rest is in force
      */
     public void program(OverlayTables tables) {
         var target = current();

@@ -28,7 +28,7 @@ import dev.muster.api.NodeProblem;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateTaskStatusRequest;
-import dev.muster.net.OverlayException;
+import dev.muster.net.repair.OverlayException;
 import dev.muster.worker.task.TaskLab;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.muster.worker.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.net.Sandbox;
+import dev.muster.net.sandbox.Sandbox;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

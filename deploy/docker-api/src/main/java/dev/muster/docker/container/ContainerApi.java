@@ -8,7 +8,7 @@ import dev.muster.http.Handler;
 import dev.muster.http.Route;
 import dev.muster.http.Router;
 import dev.muster.manager.control.gate.Gate;
-import dev.muster.net.OverlayException;
+import dev.muster.net.repair.OverlayException;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;

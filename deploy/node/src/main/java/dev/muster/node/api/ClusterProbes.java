@@ -7,7 +7,7 @@ import dev.muster.api.PortReport;
 import dev.muster.api.ProbeClusterRequest;
 import dev.muster.api.ProbeClusterResponse;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.net.PortProbe;
+import dev.muster.net.preflight.PortProbe;
 import dev.muster.node.host.Host;
 import dev.muster.node.host.HostPort;
 import dev.muster.node.member.ClusterPart;

@@ -4,7 +4,7 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.check.ContainerSpecCheck;
 import dev.muster.api.container.NameRules;
 import dev.muster.api.label.LabelPlace;
-import dev.muster.net.OverlayConfig;
+import dev.muster.net.config.OverlayConfig;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.muster.node.host;
 
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.docker.container.ContainerApi;
-import dev.muster.net.PreflightFinding;
+import dev.muster.net.repair.PreflightFinding;
 import dev.muster.worker.HostCheck;
 import dev.muster.worker.WorkerConfig;
 import dev.muster.worker.WorkerNode;

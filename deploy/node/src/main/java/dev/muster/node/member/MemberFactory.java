@@ -10,7 +10,7 @@ import dev.muster.manager.assembly.recovery.ManagerBackup;
 import dev.muster.manager.assembly.recovery.ManagerRecovery;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.settings.ClusterSettings;
-import dev.muster.net.OverlayException;
+import dev.muster.net.repair.OverlayException;
 import dev.muster.node.host.Host;
 import dev.muster.pki.Enrollment;
 import dev.muster.pki.NodeIdentity;

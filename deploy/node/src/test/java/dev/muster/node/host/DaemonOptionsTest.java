@@ -1,7 +1,7 @@
 package dev.muster.node.host;
 
-import static dev.muster.net.OverlayConfig.Permission.IPV6_PORTS;
-import static dev.muster.net.OverlayConfig.Permission.SHORTCUTS;
+import static dev.muster.net.config.OverlayConfig.Permission.IPV6_PORTS;
+import static dev.muster.net.config.OverlayConfig.Permission.SHORTCUTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;

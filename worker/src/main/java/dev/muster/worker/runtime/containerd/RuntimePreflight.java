@@ -1,9 +1,9 @@
 package dev.muster.worker.runtime.containerd;
 
 import dev.muster.host.SearchPath;
-import dev.muster.net.KernelModule;
-import dev.muster.net.PreflightFinding;
-import dev.muster.net.PreflightFinding.Severity;
+import dev.muster.net.preflight.KernelModule;
+import dev.muster.net.repair.PreflightFinding;
+import dev.muster.net.repair.PreflightFinding.Severity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

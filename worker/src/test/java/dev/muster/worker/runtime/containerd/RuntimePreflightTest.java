@@ -3,8 +3,8 @@ package dev.muster.worker.runtime.containerd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.host.SearchPath;
-import dev.muster.net.PreflightFinding;
-import dev.muster.net.PreflightFinding.Severity;
+import dev.muster.net.repair.PreflightFinding;
+import dev.muster.net.repair.PreflightFinding.Severity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,160 @@
+package dev.muster.net.overlay;
+
+import dev.muster.api.NetworkEndpoint;
+import dev.muster.net.link.ArpProbes;
+import dev.muster.net.link.EchoSocket;
+import dev.muster.net.link.KernelException;
+import dev.muster.net.link.NetworkNamespace;
+import dev.muster.net.link.OverlayBridge;
+import dev.muster.net.plan.HostLiveness;
+import dev.muster.net.plan.InterfaceAddress;
+import dev.muster.net.plan.Ipv4;
+import dev.muster.net.plan.NetworkTables;
+import dev.muster.net.plan.ServicePlan;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects within a second which other hosts are unreachable. Probes go to the hosts' addresses in the ingress network,
+ * so they take the same path as connections. The kernels of the hosts answer even while their daemons are down. A host
+ * that does not answer a ping is also asked by ARP, because its settings or a firewall may drop pings.
+ * Thread-safe.
+ */
+public final class HostProbes implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(HostProbes.class.getName());
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final int MAX_NAMED_HOSTS = 100;
+
+    /** With many hosts the pause grows: at most 2,500 probes leave each second. */
+    private static final Duration PAUSE_PER_HOST = Duration.ofNanos(400_000);
+
+    private final NetworkNamespace host;
+    private final String link;
+    private final Runnable changed;
+    private @Nullable Thread thread;
+    private @Nullable ArpProbes arp;
+
+    /** Address in the ingress network → data path address. */
+    private volatile Map<Ipv4, String> targets = Map.of();
+
+    private volatile Set<String> silent = Set.of();
+    private volatile boolean closed;
+
+    /** Runs {@code changed} on the probes' thread when {@link #silent} has changed. */
+    public HostProbes(NetworkNamespace host, String link, Runnable changed) {
+        this.host = host;
+        this.link = link;
+        this.changed = changed;
+    }
+
+    /** From now on, probes the other hosts that have serving tasks in these networks. */
+    public synchronized void follow(Collection<NetworkTables> networks, Optional<OverlayBridge> ingressBridge) {
+        var serving = networks.stream()
+                .flatMap(network -> network.endpoints().values().stream())
+                .filter(ServicePlan::takesClients)
+                .map(NetworkEndpoint::getUnderlayAddress)
+                .collect(Collectors.toSet());
+        var next = new HashMap<Ipv4, String>();
+        networks.stream().filter(NetworkTables::ingress).forEach(ingress -> {
+            for (var peer : ingress.peers().values()) {
+                if (serving.contains(peer.getUnderlayAddress())) {
+                    next.put(InterfaceAddress.parse(peer.getAddress()).address(), peer.getUnderlayAddress());
+                }
+            }
+            next.remove(ingress.nodeAddress().address());
+        });
+        boolean begins = targets.isEmpty() && !next.isEmpty();
+        targets = next;
+        if (begins && thread == null) {
+            var socket = EchoSocket.open(host, link);
+            thread = Thread.ofPlatform().daemon().name("host-probes").start(() -> run(socket));
+        } else if (begins) {
+            LockSupport.unpark(thread);
+        }
+        if (arp != null && ingressBridge.filter(arp::uses).isEmpty()) {
+            closeArp();
+        }
+        if (arp == null && !next.isEmpty() && ingressBridge.isPresent()) {
+            arp = new ArpProbes(host, ingressBridge.get());
+        }
+    }
+
+    private synchronized void askByArp(Set<Ipv4> addresses) {
+        if (arp != null) {
+            arp.ask(addresses);
+        }
+    }
+
+    private synchronized Set<Ipv4> arpAnswers() {
+        return arp == null ? Set.of() : arp.answers();
+    }
+
+    private synchronized void closeArp() {
+        if (arp != null) {
+            arp.close();
+            arp = null;
+        }
+    }
+
+    /** The data path addresses of the hosts that do not answer. */
+    public Set<String> silent() {
+        return silent;
+    }
+
+    /** Those of them that the node's description names. */
+    public List<String> named() {
+        return silent.stream().sorted().limit(MAX_NAMED_HOSTS).toList();
+    }
+
+    private void run(EchoSocket socket) {
+        var liveness = new HostLiveness();
+        var unanswered = new HashSet<Ipv4>();
+        try (socket) {
+            while (!closed) {
+                var round = targets;
+                var asked = socket.ask(round.keySet());
+                askByArp(unanswered);
+                LockSupport.parkNanos(Math.max(PAUSE.toNanos(), PAUSE_PER_HOST.toNanos() * round.size()));
+                var answered = new HashSet<>(socket.answers());
+                unanswered.clear();
+                unanswered.addAll(round.keySet());
+                unanswered.removeAll(answered);
+                answered.addAll(arpAnswers());
+                report(liveness.round(asked, answered).stream().map(round::get).collect(Collectors.toSet()));
+                while (targets.isEmpty() && silent.isEmpty() && !closed) {
+                    LockSupport.park();
+                }
+            }
+        } catch (KernelException e) {
+            LOG.log(System.Logger.Level.WARNING, "other hosts cannot be probed: " + e.getMessage());
+            report(Set.of());
+        }
+    }
+
+    private void report(Set<String> now) {
+        if (!closed && !now.equals(silent)) {
+            silent = now;
+            changed.run();
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "hosts that do not respond, and get no new connections: {0}",
+                    now.isEmpty() ? "none" : now);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        closeArp();
+        LockSupport.unpark(thread);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.muster.net.sandbox;
+
+import dev.muster.host.AtomicFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Stores the records of the sandboxes, one file each, replaced atomically. A reboot deletes them, as it does the
+ * sandboxes.
+ */
+public final class SandboxRecords {
+    private static final System.Logger LOG = System.getLogger(SandboxRecords.class.getName());
+    /** Ends the names of unfinished records of earlier versions. */
+    private static final String TEMPORARY = "~";
+
+    private final Path directory;
+
+    public SandboxRecords(Path runDir) {
+        this.directory = runDir.resolve("sandboxes");
+    }
+
+    /** All readable records by sandbox id. An unreadable one is logged and deleted: its sandbox will be recreated. */
+    SortedMap<String, SandboxRecord> load() {
+        var records = new TreeMap<String, SandboxRecord>();
+        try {
+            Files.createDirectories(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            try (var files = Files.list(directory)) {
+                for (var file : files.toList()) {
+                    try {
+                        if (!file.toString().endsWith(AtomicFiles.UNFINISHED)
+                                && !file.toString().endsWith(TEMPORARY)) {
+                            var record = SandboxRecord.decode(Files.readString(file));
+                            records.put(record.spec().id(), record);
+                            continue;
+                        }
+                    } catch (IllegalArgumentException e) {
+                        LOG.log(System.Logger.Level.WARNING, "deleting unreadable " + file + ": " + e.getMessage());
+                    }
+                    Files.delete(file);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + directory, e);
+        }
+        return records;
+    }
+
+    void put(SandboxRecord record) {
+        var file = directory.resolve(record.spec().id());
+        try {
+            AtomicFiles.replaceWithoutSync(file, record.encode().getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file, e);
+        }
+    }
+
+    void remove(String id) {
+        try {
+            Files.deleteIfExists(directory.resolve(id));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot delete the record of sandbox " + id, e);
+        }
+    }
+
+    public void destroy() {
+        load().keySet().forEach(this::remove);
+        try {
+            Files.deleteIfExists(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot delete " + directory, e);
+        }
+    }
+}
