@@ -149,7 +149,7 @@ class StackDiffTest {
 
     @ParameterizedTest
     @CsvSource({
-        "FAILED, UNKNOWN, 'No new tasks will start. To retry, run: muster service update --force s_web'",
+        "FAILED, UNKNOWN, 'No new tasks will start. To retry: muster service update --force s_web'",
         "ROLLED_BACK, ROLLBACK_COMPLETED, The update was rolled back."
     })
     void aFailedPreStartFailsTheDeployWithItsLastOutput(String hook, String update, String advice) {

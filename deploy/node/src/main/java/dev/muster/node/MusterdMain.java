@@ -119,9 +119,7 @@ public final class MusterdMain {
     private static void stop(LocalApi api, ClusterPart part, Host host, Path stopContainers) {
         boolean permanently = Files.exists(stopContainers);
         boolean down = permanently || Systemd.hostGoesDown();
-        LOG.log(
-                System.Logger.Level.INFO,
-                down ? "stopping the daemon and all containers" : "stopping; containers keep running");
+        LOG.log(System.Logger.Level.INFO, down ? "stopping all containers too" : "stopping; containers keep running");
         api.close();
         try {
             if (!down) {

@@ -113,10 +113,7 @@ final class CredentialProgram {
         try (var input = process.getOutputStream()) {
             input.write(words.getBytes(StandardCharsets.UTF_8));
         } catch (IOException unread) {
-            LOG.log(
-                    System.Logger.Level.DEBUG,
-                    "the credential helper did not read its input: {0}",
-                    unread.getMessage());
+            LOG.log(System.Logger.Level.DEBUG, "the credential helper read no input: {0}", unread.getMessage());
         }
     }
 

@@ -29,9 +29,7 @@ final class TargetCommand {
     private static Flags flags() {
         return new Flags()
                 .text("credentials", "secret", "", "Secret with KEY=VALUE lines, such as AWS_ACCESS_KEY_ID")
-                .bool(
-                        "password-stdin",
-                        "Read the two passwords from standard input, for a target with existing backups")
+                .bool("password-stdin", "Read the two passwords from standard input, to use existing backups")
                 .bool("rm", "Stop making backups; existing backups are kept");
     }
 

@@ -49,8 +49,7 @@ final class BuildFlags {
                             if (!List.of("docker", "buildx", "podman", "buildah")
                                     .contains(name)) {
                                 throw new SyntaxFailure(
-                                        "expected docker, podman or buildah; to select a buildx builder, set"
-                                                + " BUILDX_BUILDER");
+                                        "expected docker, podman or buildah; BUILDX_BUILDER selects a buildx builder");
                             }
                         });
     }
@@ -58,7 +57,7 @@ final class BuildFlags {
     static Flags flags() {
         return builder()
                 .list("add-host", "Entry in /etc/hosts for RUN, as HOST:IP")
-                .list("build-arg", "Build argument: NAME=VALUE, or NAME to take the value from your shell")
+                .list("build-arg", "Build argument: NAME=VALUE, or NAME to take it from your shell")
                 .list("build-context", "Additional build context, as NAME=PATH")
                 .list("cache-from", "Additional cache source")
                 .list("cache-to", "Additional cache destination")

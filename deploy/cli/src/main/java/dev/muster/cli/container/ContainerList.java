@@ -49,13 +49,7 @@ final class ContainerList {
                 .bool("all", 'a', "Also show stopped containers")
                 .filter()
                 .format()
-                .checked(
-                        "last",
-                        'n',
-                        "int",
-                        "-1",
-                        "Show only this many of the newest containers",
-                        ContainerList::checkNumber)
+                .checked("last", 'n', "int", "-1", "Show only the newest N containers", ContainerList::checkNumber)
                 .bool("latest", 'l', "Show only the newest container")
                 .bool("no-trunc", "Do not truncate the output")
                 .quiet("Show only IDs")

@@ -150,8 +150,7 @@ final class LocalFiles {
                             .resolve(renamed(entry.link(), before, now))
                             .normalize();
                     if (!other.startsWith(directory.normalize())) {
-                        throw new IOException(
-                                "the container sent a link that points outside the destination: " + entry.link());
+                        throw new IOException("the container sent a link to an outside path: " + entry.link());
                     }
                     requireDirectories(directory.normalize(), other);
                     Files.createLink(target, other);

@@ -206,7 +206,7 @@ public final class NodeAdd {
                 ports.warnings().forEach(warning -> report.warning(target.name(), warning));
                 if (!ports.errors().isEmpty()) {
                     throw new CommandFailure(String.join("\n", ports.errors())
-                            + "\nMuster is running there, but has not joined. Open the ports, and run the"
+                            + "\nMuster runs there, but has not joined. Open the ports, and run the"
                             + " command again");
                 }
             }

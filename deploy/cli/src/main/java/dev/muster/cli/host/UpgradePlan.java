@@ -55,8 +55,7 @@ record UpgradePlan(Packages packages, PackageVersion version) {
                 .or(() -> AddPlan.member(daemon, nodes))
                 .orElseThrow(() -> new CommandFailure("the host " + host.name() + " is not in a cluster"));
         if (expected.isPresent() && !expected.get().getId().equals(node.getId())) {
-            throw new CommandFailure(
-                    "ssh connects to a different node, " + Nodes.name(node) + " (" + node.getId() + ")");
+            throw new CommandFailure("ssh connects to another node, " + Nodes.name(node) + " (" + node.getId() + ")");
         }
         Optional<String> problem = Nodes.problem(node);
         if (problem.isPresent() && !locked) {

@@ -31,10 +31,7 @@ final class ConnectCommands {
                 OPERANDS,
                 "Detach a stand-alone container from a network",
                 () -> new Flags()
-                        .bool(
-                                "force",
-                                'f',
-                                "Accepted for compatibility with Docker; a stopped container is detached anyway"),
+                        .bool("force", 'f', "For Docker compatibility; a stopped container is detached anyway"),
                 invocation -> send(invocation, "disconnect", "Force", invocation.is("force")));
     }
 

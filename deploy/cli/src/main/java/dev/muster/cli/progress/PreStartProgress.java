@@ -26,9 +26,7 @@ final class PreStartProgress {
             case FAILED ->
                 update == UpdateStatus.State.UPDATING
                         ? waiting(now)
-                        : failed(
-                                status,
-                                "No new tasks will start. To retry, run: muster service update --force " + name);
+                        : failed(status, "No new tasks will start. To retry: muster service update --force " + name);
             case ROLLED_BACK ->
                 changed && service.hasUpdateStatus() ? failed(status, "The update was rolled back.") : Optional.empty();
             case DONE, UNRECOGNIZED -> Optional.empty();

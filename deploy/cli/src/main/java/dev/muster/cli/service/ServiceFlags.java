@@ -141,10 +141,7 @@ final class ServiceFlags {
                 .bool("read-only", "Mount the container's root file system read-only")
                 .text("isolation", "Isolation of the containers")
                 .text("stop-signal", "Signal that stops a container")
-                .duration(
-                        "stop-grace-period",
-                        "",
-                        "Time to wait after the stop signal before killing a container" + unless(create, "10s"))
+                .duration("stop-grace-period", "", "Time from the stop signal until SIGKILL" + unless(create, "10s"))
                 .list("cap-add", "Add capabilities")
                 .list("cap-drop", "Drop capabilities")
                 .integer("oom-score-adj", "0", "Adjust the container's OOM score (-1000 to 1000)")

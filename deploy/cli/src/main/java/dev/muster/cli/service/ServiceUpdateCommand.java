@@ -94,10 +94,7 @@ final class ServiceUpdateCommand {
 
     static Flags rollbackFlags() {
         return waitFlags()
-                .count(
-                        "to",
-                        "0",
-                        "Roll back to this revision (see `service history`); the replica count does not change");
+                .count("to", "0", "Roll back to this revision (see `service history`); the replica count is kept");
     }
 
     static int rollback(Invocation invocation) {

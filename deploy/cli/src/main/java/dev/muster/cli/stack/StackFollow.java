@@ -20,12 +20,8 @@ final class StackFollow {
                 .text("git", "url", "", "Address of the repository: https://HOST/PATH or USER@HOST:PATH")
                 .text("branch", "Branch or tag to follow, instead of the repository's default")
                 .list("compose-file", 'c', "strings", "Stack file, as a path in the repository", _ -> {})
-                .text(
-                        "credentials",
-                        "secret",
-                        "",
-                        "Secret with USER:TOKEN, or with an SSH key and the server's host keys")
-                .list("env", 'e', "Variable for the stack files: NAME=VALUE, or NAME to take the value from your shell")
+                .text("credentials", "secret", "", "Secret with USER:TOKEN, or with an SSH key and the host keys")
+                .list("env", 'e', "Variable for the stack files: NAME=VALUE, or NAME to take it from your shell")
                 .bool("no-resolve-image", "Do not ask registries for digests")
                 .bool("prune", "Remove the stack's objects that are no longer in the files, except volumes");
     }
@@ -43,7 +39,7 @@ final class StackFollow {
         if (!served) {
             invocation
                     .console()
-                    .warn("The webhook needs the dashboard. To enable it and print its address, run `muster"
+                    .warn("The webhook needs the dashboard. To enable it and get its address, run `muster"
                             + " dashboard`.");
         }
         return 0;

@@ -102,7 +102,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
         if (!builds.services().isEmpty() && !invocation.is("strict-swarm")) {
             invocation
                     .console()
-                    .warn("Not building " + String.join(", ", builds.services()) + ": use --build to build images");
+                    .warn("Not building " + String.join(", ", builds.services()) + ": use --build for that");
         }
         if (request.getStack().getBuildOnlyCount() > 0) {
             // An earlier leader would look for these images at Docker Hub.

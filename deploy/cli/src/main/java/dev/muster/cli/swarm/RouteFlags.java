@@ -17,16 +17,8 @@ final class RouteFlags {
                 .section("Routes")
                 .text("acme-dns", "provider", "", "DNS provider (lego's name for it), for wildcards and private hosts")
                 .text("acme-dns-secret", "secret", "", "Secret with the DNS provider's variables, as KEY=VALUE lines")
-                .text(
-                        "acme-eab-secret",
-                        "secret",
-                        "",
-                        "Secret with KEY_ID:HMAC_KEY, if the CA requires an external account")
-                .text(
-                        "acme-email",
-                        "address",
-                        "",
-                        "Email address for ordering certificates; accepts the CA's terms; '' stops ordering")
+                .text("acme-eab-secret", "secret", "", "Secret with KEY_ID:HMAC_KEY, if the CA needs an account")
+                .text("acme-email", "address", "", "Order certificates, and accept the CA's terms; '' stops ordering")
                 .text("acme-root", "file", "", "Root certificate to trust when connecting to the CA")
                 .text("acme-url", "url", "", "Directory URL of the ACME CA; '' for Let's Encrypt")
                 .text("dashboard-name", "host", "", "Host name of the dashboard: HOST[,tls=internal|secret:NAME]")

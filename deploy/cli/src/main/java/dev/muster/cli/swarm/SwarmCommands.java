@@ -102,9 +102,7 @@ public final class SwarmCommands {
     }
 
     private static Flags tokenFlags() {
-        return new Flags()
-                .quiet("Show the token only")
-                .bool("rotate", "Create a new token; the old one becomes invalid");
+        return new Flags().quiet("Show the token only").bool("rotate", "Create a new token, and revoke the old one");
     }
 
     private static int joinToken(Invocation invocation) {

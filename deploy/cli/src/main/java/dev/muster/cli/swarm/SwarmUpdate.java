@@ -33,11 +33,7 @@ final class SwarmUpdate {
     static Flags flags() {
         return ClusterFlags.addTo(ExternalCaFlag.addTo(new Flags()
                         .bool("autolock", "Lock managers: a manager needs the unlock key after each restart")
-                        .text(
-                                "notify",
-                                "secret",
-                                "",
-                                "Report failures to the URL in this secret; '' disables notifications")))
+                        .text("notify", "secret", "", "Report failures to the URL in this secret; '' disables it")))
                 .addAll(RouteFlags.flags());
     }
 

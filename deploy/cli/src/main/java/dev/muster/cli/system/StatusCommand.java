@@ -47,9 +47,7 @@ public final class StatusCommand {
     private static Flags flags() {
         return new Flags()
                 .text("format", "'json' prints one line of JSON per problem")
-                .text(
-                        "dismiss",
-                        "Dismiss the warning about this stack's or service's rollback, or about fewer 'managers'");
+                .text("dismiss", "Dismiss this stack's or service's rollback, or a drop in 'managers'");
     }
 
     private static int run(Invocation invocation) {

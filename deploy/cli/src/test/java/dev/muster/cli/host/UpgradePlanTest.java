@@ -85,7 +85,7 @@ class UpgradePlanTest {
         refuses(host(4, "has=command"), "its daemon does not respond");
         refuses(withDaemon(host(4), LocalNodeState.LOCAL_INACTIVE, ""), "is not in a cluster");
         assertThatThrownBy(() -> PLAN.decide(member(4, "muster=" + OLD), Optional.of(manager(2, false)), NODES))
-                .hasMessage("ssh connects to a different node, node-4 (id4)");
+                .hasMessage("ssh connects to another node, node-4 (id4)");
         assertThatThrownBy(() -> PLAN.decide(member(4, "muster=" + OLD), Optional.empty(), List.of(down(worker(4)))))
                 .hasMessageStartingWith("node-4 is Down");
     }

@@ -72,9 +72,7 @@ final class ExecRoutes {
         }
         if (body.path("Privileged").asBoolean()) {
             throw new HttpFailure(
-                    403,
-                    "a command cannot have more privileges than its container: run a service with --privileged"
-                            + " instead");
+                    403, "a command cannot have more privileges than its container: run a service with --privileged");
         }
         var keys = AttachRoute.detachKeys(body.path("DetachKeys").asText(""));
         var container = containers.apply(request.id());

@@ -96,10 +96,7 @@ record StandaloneClient(Containers containers, TaskContainer container, Standalo
                 }
             }
         } catch (ContainerFailure | RuntimeFailure e) {
-            LOG.log(
-                    System.Logger.Level.DEBUG,
-                    "the container exited before it received its input: {0}",
-                    e.getMessage());
+            LOG.log(System.Logger.Level.DEBUG, "the container exited before reading its input: {0}", e.getMessage());
         }
         return true;
     }

@@ -163,8 +163,7 @@ public record DockerTransfers(UserImages images, HostEvents events, Function<Ima
         });
         events.image("push", ref.familiar(), ref.familiarName());
         if (pushed.ofIndex()) {
-            messages.status(
-                    "Only the image for this node was pushed: the node does not have the images for other platforms");
+            messages.status("Only the image for this node was pushed: the node has no images for other platforms");
         }
         String tag = ref.tag().orElse("latest");
         messages.status(tag + ": digest: " + pushed.digest() + " size: " + pushed.bytes());

@@ -33,8 +33,7 @@ public record Pruning(Optional<Instant> createdBefore, List<String> with, List<S
 
     private static Instant moment(List<String> values, Instant now) {
         if (values.size() != 1) {
-            throw new HttpFailure(
-                    400, "invalid filter 'until': expected one timestamp or duration, not " + values.size());
+            throw new HttpFailure(400, "invalid filter 'until': expected one value, not " + values.size());
         }
         try {
             return Moment.parse(values.getFirst(), now);

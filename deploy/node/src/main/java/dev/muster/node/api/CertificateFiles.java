@@ -85,9 +85,7 @@ final class CertificateFiles {
 
     private void complain(String why) {
         String text = "--dashboard-cert " + certificate + ": " + why + ". The dashboard "
-                + (server.isPresent()
-                        ? "keeps its current certificate"
-                        : "uses a certificate signed by the cluster's CA");
+                + (server.isPresent() ? "keeps its current certificate" : "uses a certificate from the cluster's CA");
         if (!text.equals(problem)) {
             LOG.log(System.Logger.Level.WARNING, "{0}", text);
         }

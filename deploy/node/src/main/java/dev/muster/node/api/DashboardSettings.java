@@ -101,9 +101,7 @@ record DashboardSettings(
                 String secret = Files.readString(path).strip();
                 if (secret.length() < shortest) {
                     throw new HttpFailure(
-                            503,
-                            "the secret in " + path + " is too short: it must have at least " + shortest
-                                    + " characters");
+                            503, "the secret in " + path + " is too short: the minimum is " + shortest + " characters");
                 }
                 return secret;
             } catch (IOException e) {

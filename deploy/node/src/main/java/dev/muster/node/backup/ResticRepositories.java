@@ -96,10 +96,7 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
             restic.prune();
         } catch (WorkFailure | ProgramFailure e) {
             // The state has arrived. Trying again would add a snapshot each time to a target that only appends.
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "old state backups were not removed from the backup target: {0}",
-                    e.getMessage());
+            LOG.log(System.Logger.Level.WARNING, "cannot remove old state backups: {0}", e.getMessage());
         }
     }
 

@@ -116,8 +116,7 @@ final class DaemonKeys {
             case "proxies" -> fields(value).forEach(each -> proxy(each.getKey(), text(each.getValue())));
             case "data-root" ->
                 throw new IllegalArgumentException(
-                        "points to Docker's data directory: remove it, and give Muster another directory with"
-                                + " --data-dir");
+                        "points to Docker's data: remove it, and give Muster another directory with --data-dir");
             case "group" -> add(key, text(value).isEmpty() ? "root" : text(value));
             case "tls", "tlsverify" -> truth(value);
             case "ip-forward-no-drop" -> add(key, truth(value) ? "true" : "");

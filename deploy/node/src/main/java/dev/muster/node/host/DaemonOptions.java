@@ -148,7 +148,7 @@ public final class DaemonOptions {
     @Option(
             names = "--listen-addr",
             paramLabel = "HOST:PORT",
-            description = "The address to listen on for other nodes, unless init or join sets one (default:"
+            description = "The listen address for other nodes, unless init or join sets one (default:"
                     + " ${DEFAULT-VALUE}).")
     public String listenAddress = "0.0.0.0:2377";
 
@@ -199,8 +199,7 @@ public final class DaemonOptions {
 
     @Option(
             names = "--ip-forward-no-drop",
-            description =
-                    "Let this host route between its other networks, even if it was Muster that enabled IP forwarding.")
+            description = "Let this host route between its other networks, even if Muster enabled IP forwarding.")
     public boolean ipForwardNoDrop;
 
     @Option(
@@ -212,8 +211,7 @@ public final class DaemonOptions {
 
     @Option(
             names = "--no-ipv6-ports",
-            description =
-                    "Use only IPv4 for containers and published ports, and do not change this host's IPv6 settings.")
+            description = "Use only IPv4 for containers and published ports; do not change this host's IPv6 settings.")
     public boolean noIpv6Ports;
 
     @Option(

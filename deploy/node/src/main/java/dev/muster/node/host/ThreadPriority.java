@@ -30,9 +30,7 @@ final class ThreadPriority {
             var nice = function("nice", JAVA_INT);
             if ((int) setScheduler.invokeExact(0, SCHED_RESET_ON_FORK, arena.allocate(JAVA_INT)) == -1
                     || (int) nice.invokeExact(NICE) == -1) {
-                LOG.log(
-                        System.Logger.Level.INFO,
-                        "the kernel does not let the daemon raise the priority of its network thread");
+                LOG.log(System.Logger.Level.INFO, "cannot raise the priority of the daemon's network thread");
             }
         } catch (Throwable e) {
             throw new IllegalStateException("could not call the C library", e);

@@ -76,7 +76,7 @@ class CertificateFilesTest {
     void unusableFilesFailAtTheStart() {
         assertThat(inUse()).isEmpty();
         assertThat(files.problem())
-                .contains("there is no file " + certificate, "uses a certificate signed by the cluster's CA");
+                .contains("there is no file " + certificate, "uses a certificate from the cluster's CA");
     }
 
     @Test
