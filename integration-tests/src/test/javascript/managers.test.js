@@ -50,7 +50,7 @@ test("a change of leader is over by itself, and then changes work", async () => 
 test("without a majority it says since when, where else to look, and that nothing can be changed", async () => {
   next("kill the other one");
   await bannerShows("This manager hears no other one since");
-  await bannerShows("2 of 3 managers do not answer");
+  await bannerShows("2 of 3 managers do not respond");
   assert.ok(await page.getByRole("button", { name: "Scale…" }).isDisabled());
   await page.locator("body.stale #live", { hasText: "as of" }).waitFor();
   await page.getByRole("link", { name: "Health", exact: true }).click();

@@ -286,7 +286,7 @@ class AutolockIT {
             long count = 0;
             for (int host = 1; host <= MANAGERS; host++) {
                 try (var lines = Files.lines(manager(host).resolveSibling("log"))) {
-                    count += lines.filter(line -> line.contains(" seals from now on"))
+                    count += lines.filter(line -> line.contains(" is now used for encryption"))
                             .count();
                 }
             }

@@ -184,7 +184,7 @@ class ManagersIT {
         int other = otherThan(leader);
         cluster.host("stop", leader);
         String successor = nodeId(other, "node-" + swarm.leader(other));
-        assertThat(logged(leader, "stopping: " + successor + " leads from now on"))
+        assertThat(logged(leader, "stopping: " + successor + " is now the leader"))
                 .as("the leader's last word names the one that leads now")
                 .isTrue();
         type(other, "echo x | muster config create after-stop -").ok();

@@ -122,8 +122,8 @@ class RecoveryIT {
         cluster.host("poweroff", 2);
         assertThat(type(SURVIVOR, "echo x | muster config create nobody -").err())
                 .as("without a majority nothing is taken")
-                .contains("2 of 3 managers do not answer: node-1 (", "node-2 (", "--force-new-cluster");
-        assertThat(type(SURVIVOR, "muster info").ok()).contains("2 of 3 managers do not answer", "ClusterID:");
+                .contains("2 of 3 managers do not respond: node-1 (", "node-2 (", "--force-new-cluster");
+        assertThat(type(SURVIVOR, "muster info").ok()).contains("2 of 3 managers do not respond", "ClusterID:");
         assertThat(type(WORKER, "muster swarm init --force-new-cluster").err())
                 .contains("no manager state to create a cluster from");
         assertThat(type(SURVIVOR, "muster swarm init --force-new-cluster").ok()).contains("is now a manager");
@@ -240,7 +240,7 @@ class RecoveryIT {
         cluster.host("start", SURVIVOR);
         type(SURVIVOR, "head -c 3000 " + backup + " >" + backup + ".short").ok();
         assertThat(type(SURVIVOR, "muster swarm restore " + backup + ".short").err())
-                .contains("damaged", "it ends too early");
+                .contains("damaged", "it is truncated");
         assertThat(type(SURVIVOR, "muster info --format '{{.Swarm.LocalNodeState}}'")
                         .ok())
                 .as("a backup that is damaged changes nothing")

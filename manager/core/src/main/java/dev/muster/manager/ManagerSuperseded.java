@@ -9,6 +9,6 @@ public final class ManagerSuperseded extends RuntimeException {
 
     public ManagerSuperseded() {
         super("the cluster was re-created on another manager (swarm init --force-new-cluster, or swarm restore):"
-                + " this node is no longer one of its managers; promote it there to make it one again");
+                + " this node is no longer one of its managers; promote it there to make it a manager again");
     }
 }

@@ -144,7 +144,7 @@ final class AddressPool {
      */
     String exhaustion() {
         return "no free address in network " + space + ": "
-                + (free <= 0 ? "all " + space.size() + " are in use" : "the last ones are kept for the nodes")
+                + (free <= 0 ? "all " + space.size() + " are in use" : "the last ones are reserved for the nodes")
                 + "; use a network with a larger subnet";
     }
 }

@@ -166,7 +166,7 @@ final class NetworkAllocation {
 
     private Optional<String> problem6(Optional<Ipv6Subnet> subnet, List<IpamConfig> configs) {
         if (subnet.isEmpty()) {
-            return Optional.of("no free IPv6 subnet in the cluster's prefix; remove networks or name a subnet");
+            return Optional.of("no free IPv6 subnet in the cluster's prefix; remove networks or specify a subnet");
         }
         return subnets6.stream()
                 .filter(subnet.get()::overlaps)
@@ -181,7 +181,8 @@ final class NetworkAllocation {
         if (config.getSubnet().isEmpty()) {
             var next = ingress ? ingressSubnet() : subnets.next();
             if (next.isEmpty()) {
-                return Optional.of("no free subnet in the cluster's address pools; remove networks or name a subnet");
+                return Optional.of(
+                        "no free subnet in the cluster's address pools; remove networks or specify a" + " subnet");
             }
             subnet = next.get();
         } else {

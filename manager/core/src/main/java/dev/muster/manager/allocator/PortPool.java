@@ -108,7 +108,7 @@ final class PortPool {
 
     static String exhaustion(PortProtocol protocol) {
         return "no free port to publish: all of " + FIRST_DYNAMIC + "-" + LAST_DYNAMIC + "/" + word(protocol)
-                + " are in use; name a published port";
+                + " are in use; specify a published port";
     }
 
     static boolean isIngress(PortConfig port) {

@@ -24,7 +24,7 @@ final class FirstTerm {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ManagerFailure("interrupted while making the cluster", e);
+            throw new ManagerFailure("interrupted while creating the cluster", e);
         }
     }
 }

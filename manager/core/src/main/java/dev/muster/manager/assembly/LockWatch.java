@@ -68,7 +68,7 @@ final class LockWatch implements AutoCloseable {
             followed = version;
             return true;
         } catch (IOException | RuntimeException e) {
-            LOG.log(WARNING, "this manager''s disk is not locked or unlocked as the cluster says: {0}", e.getMessage());
+            LOG.log(WARNING, "this manager''s disk does not match the autolock setting yet: {0}", e.getMessage());
             return false;
         }
     }

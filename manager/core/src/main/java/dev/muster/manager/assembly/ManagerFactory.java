@@ -41,7 +41,7 @@ public record ManagerFactory(ManagerConfig config, TlsContexts tls, ManagerConte
     public ManagerNode resume(ManagerKeys keys) {
         try {
             var stored = MemberFile.load(config.directory())
-                    .orElseThrow(() -> new ManagerFailure(config.directory() + " holds no manager's state"));
+                    .orElseThrow(() -> new ManagerFailure(config.directory() + " has no manager state"));
             return start(stored, keys.ring());
         } catch (RaftException e) {
             throw new ManagerFailure(String.valueOf(e.getMessage()), e);

@@ -29,7 +29,7 @@ record ManagerJoin(TlsContexts tls, EventLoopGroup loops, LongSupplier nanoTime)
      */
     JoinRaftResponse ask(List<String> managers, JoinRaftRequest request, Duration timeout) {
         if (managers.isEmpty()) {
-            throw new ManagerFailure("no other manager is known that could let this one in");
+            throw new ManagerFailure("no other manager is known that this one could join");
         }
         long deadline = nanoTime.getAsLong() + timeout.toNanos();
         while (true) {
@@ -43,7 +43,7 @@ record ManagerJoin(TlsContexts tls, EventLoopGroup loops, LongSupplier nanoTime)
                 }
             }
             if (nanoTime.getAsLong() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
-                throw new ManagerFailure("no manager let this one in: " + String.join("; ", answers));
+                throw new ManagerFailure("no manager accepted the request to join: " + String.join("; ", answers));
             }
             LockSupport.parkNanos(this, PAUSE.toNanos());
         }

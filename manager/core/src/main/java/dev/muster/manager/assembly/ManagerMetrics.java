@@ -73,10 +73,10 @@ public record ManagerMetrics(
                 .add(raft.appliedIndex());
         Map<MemberId, String> addresses =
                 members.stream().collect(Collectors.toMap(GroupMembers.Member::id, GroupMembers.Member::address));
-        var lags = to.gauge("muster_raft_peer_lag_entries", "Entries that another manager's log still lacks", "peer");
+        var lags = to.gauge("muster_raft_peer_lag_entries", "Entries still missing from another manager's log", "peer");
         raft.group().lags().forEach((peer, lag) -> lags.add(lag, addresses.getOrDefault(peer, "joining")));
         var silences = to.gauge(
-                "muster_raft_peer_silence_seconds", "Time since another manager was last heard by the leader", "peer");
+                "muster_raft_peer_silence_seconds", "Time since the leader last heard from another manager", "peer");
         raft.group()
                 .silence()
                 .forEach((peer, silence) -> silences.add(seconds(silence), addresses.getOrDefault(peer, "joining")));
@@ -89,7 +89,7 @@ public record ManagerMetrics(
     private void addState(ClusterState state, Families to) {
         to.gauge("muster_raft_disk_free_bytes", "Free space for the log; below 96 MB changes are refused")
                 .add(raft.disk().freeBytes());
-        to.gauge("muster_state_bytes", "Memory that the cluster's state takes").add(state.heapBytes());
+        to.gauge("muster_state_bytes", "Memory that the cluster's state uses").add(state.heapBytes());
         StateBounds.limit(state)
                 .ifPresent(limit -> to.gauge(
                                 "muster_state_limit_bytes", "Memory for the state on the manager that has the least")

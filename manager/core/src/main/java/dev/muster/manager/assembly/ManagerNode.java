@@ -229,7 +229,7 @@ public final class ManagerNode implements AutoCloseable {
         awaitLeading();
         var result = raft.propose(first);
         if (!result.accepted()) {
-            throw new ManagerFailure("the cluster could not be made: " + result.message());
+            throw new ManagerFailure("the cluster could not be created: " + result.message());
         }
     }
 

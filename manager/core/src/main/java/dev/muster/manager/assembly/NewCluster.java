@@ -92,7 +92,7 @@ public final class NewCluster {
     public static NewCluster prepare(Request request, TimeAndRandomness sources, Proxies proxies) {
         ClusterSpecCheck.check(request.spec());
         if (request.spec().hasRoutes()) {
-            throw ControlFailure.invalid("the settings of routes are given with swarm update, after swarm init");
+            throw ControlFailure.invalid("set the route options with `muster swarm update`, after `muster swarm init`");
         }
         ClusterSpecCheck.addresses(request.addressPools(), request.subnetSize(), request.dataPathPort());
         var root = root(request.spec(), sources);
@@ -110,8 +110,8 @@ public final class NewCluster {
                 .setManagerTokenSecret(JoinToken.newSecret(random));
         if (!spec.getSigningCaCertificatePem().isEmpty()
                 || !spec.getSigningCaKeyPem().isEmpty()) {
-            throw ControlFailure.invalid("a cluster begins with a root of its own, or with an external CA's: rotate to"
-                    + " another one with `muster swarm ca --rotate`");
+            throw ControlFailure.invalid("a new cluster creates its own root CA or uses an external CA: change it"
+                    + " later with `muster swarm ca --rotate`");
         }
         if (spec.getExternalCasCount() == 0) {
             var authority = CertificateAuthority.create(random, sources.clock().instant());

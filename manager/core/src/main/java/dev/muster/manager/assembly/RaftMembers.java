@@ -63,7 +63,7 @@ record RaftMembers(RaftNode raft) implements RaftGroup, LogDisk {
                 .filter(this::answers)
                 .findFirst()
                 .ifPresent(successor -> {
-                    LOG.log(INFO, "stopping: {0} leads from now on", successor.nodeId());
+                    LOG.log(INFO, "stopping: {0} is now the leader", successor.nodeId());
                     try {
                         long applied = raft.appliedIndex();
                         handOver(successor.id());

@@ -161,7 +161,7 @@ public final class LeaderTerm implements AutoCloseable {
         threads.add(Thread.ofPlatform()
                 .name(name)
                 .daemon()
-                .uncaughtExceptionHandler((thread, e) -> LOG.log(ERROR, thread.getName() + " ended by an error", e))
+                .uncaughtExceptionHandler((thread, e) -> LOG.log(ERROR, thread.getName() + " ended with an error", e))
                 .start(task));
     }
 

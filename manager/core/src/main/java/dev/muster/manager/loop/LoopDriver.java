@@ -145,7 +145,7 @@ public final class LoopDriver implements AutoCloseable {
     private void failed(RuntimeException e) {
         // Log only the first of consecutive failures: the same bug would otherwise fill the log.
         if (errors == 0) {
-            LOG.log(ERROR, "loop " + loop.name() + " failed; it is tried again, later each time", e);
+            LOG.log(ERROR, "loop " + loop.name() + " failed; retrying with increasing delays", e);
         }
         errors++;
         unsettled = Touched.EVERYTHING;
@@ -178,7 +178,7 @@ public final class LoopDriver implements AutoCloseable {
         if (rejections == REJECTIONS_TO_WARN) {
             LOG.log(
                     WARNING,
-                    "loop {0}: {1} of {2} changes were not taken, {3} times in a row; first: {4}",
+                    "loop {0}: {1} of {2} changes were rejected, {3} times in a row; first: {4}",
                     loop.name(),
                     failed.size(),
                     results.size(),

@@ -14,7 +14,7 @@ public record ExternalAccount(String keyId, String macKey) {
         var parts = FORM.matcher(RouteSecrets.text(secret).strip());
         if (!parts.matches()) {
             throw new SyntaxFailure(
-                    "the secret of --acme-eab-secret must have one line: KEY_ID:HMAC_KEY, as the authority gives them");
+                    "the secret of --acme-eab-secret must have one line: KEY_ID:HMAC_KEY, as provided by the CA");
         }
         return new ExternalAccount(
                 parts.group(1), parts.group(2).replace('+', '-').replace('/', '_'));

@@ -38,7 +38,7 @@ final class ProxyProblems {
         for (var node : chosen) {
             var proxy = node.getDescription().getProxy();
             if (!RouteNodes.knowsRoutes(node)) {
-                add(ALL_HOSTS, "its version of Muster serves no routes: upgrade it", node);
+                add(ALL_HOSTS, "its version of Muster does not support routes: upgrade it", node);
             } else if (!proxy.getProblem().isEmpty()) {
                 add(ALL_HOSTS, proxy.getProblem(), node);
             } else if (!proxy.getRunning()) {
@@ -46,12 +46,12 @@ final class ProxyProblems {
             }
 
             if (RouteNodes.knowsRoutes(node) && node.getDescription().getFeatureLevel() < FeatureLevel.V0_2_0) {
-                add(TASK_TLS, "its version of Muster has no TLS to tasks: upgrade it", node);
+                add(TASK_TLS, "its version of Muster does not support TLS to tasks: upgrade it", node);
                 if (RouteNodes.settings(state).getProxyProtocolCount() > 0) {
-                    add(ALL_HOSTS, "its version of Muster does not know the PROXY protocol: upgrade it", node);
+                    add(ALL_HOSTS, "its version of Muster does not support the PROXY protocol: upgrade it", node);
                 }
                 if (RouteNodes.settings(state).getMaxHeaderBytes() > 0) {
-                    add(ALL_HOSTS, "its version of Muster does not know --route-max-header-size: upgrade it", node);
+                    add(ALL_HOSTS, "its version of Muster does not support --route-max-header-size: upgrade it", node);
                 }
             }
             proxy.getHostProblemsMap().forEach((host, problem) -> add(host, problem, node));

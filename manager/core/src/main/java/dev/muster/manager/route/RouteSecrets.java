@@ -163,7 +163,7 @@ public final class RouteSecrets {
             }
             if (!RouteSyntax.isPasswordHash(parts[1])) {
                 throw new SyntaxFailure("line " + number
-                        + " needs a bcrypt hash with a cost of at most 7: make it with htpasswd -nB NAME");
+                        + " needs a bcrypt hash with a cost of at most 7: create it with `htpasswd -nB NAME`");
             }
             if (users.put(parts[0], parts[1]) != null) {
                 throw new SyntaxFailure("line " + number + " repeats the name of an earlier line");
@@ -190,7 +190,7 @@ public final class RouteSecrets {
             throw new SyntaxFailure("a route cannot use a template");
         }
         return SourceText.decode("", secret.getSpec().getData().toByteArray(), new Problems())
-                .orElseThrow(() -> new SyntaxFailure("it is not text in UTF-8"))
+                .orElseThrow(() -> new SyntaxFailure("it is not UTF-8 text"))
                 .replace("\uFEFF", "");
     }
 }

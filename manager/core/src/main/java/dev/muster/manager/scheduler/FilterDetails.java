@@ -99,7 +99,7 @@ final class FilterDetails {
                             + cut(generic.getKind()) + ", and at most " + free + " is free there"));
         }
         return parts.isEmpty() && leftOut.size() > 1
-                ? "what a task reserves is free there, but not all of it on one node"
+                ? "the resources that a task reserves are free there, but not all on one node"
                 : list(parts, "; ");
     }
 

@@ -143,7 +143,7 @@ final class Rebalancing {
             store();
         } else {
             long slot = astray.getFirst().getSlot();
-            end(NodeName.of(state, status.getMovesOrThrow(slot)) + " did not take the task of slot " + slot);
+            end(NodeName.of(state, status.getMovesOrThrow(slot)) + " did not get the task of slot " + slot);
         }
     }
 

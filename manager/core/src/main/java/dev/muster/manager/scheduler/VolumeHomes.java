@@ -227,7 +227,7 @@ final class VolumeHomes {
                 + FilterDetails.name(home)
                 + obstacle.map(which -> ", " + which).orElse("")
                 + (obstacle.isPresent() && home.getStatus().getState() == NodeState.NODE_READY && !here.isEmpty()
-                        ? "; to take the data along: muster volume move " + here.getFirst()
+                        ? "; to move the data too: muster volume move " + here.getFirst()
                         : "")
                 + RejoinedHosts.advice(state, here, home.getId())
                         .or(() -> HomeVolumes.startEmptyAdvice(state, here))

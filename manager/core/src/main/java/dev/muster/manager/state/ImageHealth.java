@@ -131,6 +131,6 @@ public record ImageHealth(ListSharedImagesResponse.Entry entry, int managers, bo
         }
         return isUnavailable()
                 ? "start those managers, or share and deploy the image again"
-                : "the other managers fetch a copy when they are up and have the space";
+                : "the other managers fetch a copy when they are up and have enough disk space";
     }
 }

@@ -96,7 +96,7 @@ public final class StateBounds {
     private static Optional<String> refusal(long stateBytes, long capacity, long heapBytes) {
         return heapBytes == 0 || stateBytes <= Math.max(ALWAYS_BYTES, capacity)
                 ? Optional.empty()
-                : Optional.of("the cluster's state takes " + SizeText.of(stateBytes) + ", and this manager can hold "
+                : Optional.of("the cluster's state needs " + SizeText.of(stateBytes) + ", and this manager can hold "
                         + SizeText.of(capacity) + ", as its daemon may use " + SizeText.of(heapBytes)
                         + ": start it with a larger MUSTER_HEAP");
     }
@@ -148,11 +148,11 @@ public final class StateBounds {
     }
 
     private static String full(ClusterState state, Node manager, long capacity) {
-        return "the cluster's state is full: it takes " + SizeText.of(state.heapBytes()) + " of the "
+        return "the cluster's state is full: it uses " + SizeText.of(state.heapBytes()) + " of the "
                 + SizeText.of(capacity) + " that manager "
                 + manager.getDescription().getHostname()
-                + " can hold, and the rest is reserved for tasks; remove configs, secrets or services, or start"
-                + " the daemons of managers with a larger MUSTER_HEAP; containers and reads go on";
+                + " can hold, and the rest is reserved for tasks; remove configs, secrets or services, or restart"
+                + " the managers with a larger MUSTER_HEAP; containers and reads still work";
     }
 
     private static Optional<Node> smallest(ClusterState state) {

@@ -57,7 +57,7 @@ public final class StoredObjects {
             case DEPLOY -> stored.getDeploy();
             case SHARED_IMAGE -> stored.getSharedImage();
             case SHARED_NAME -> stored.getSharedName();
-            case OBJECT_NOT_SET -> throw new IllegalArgumentException("a stored object of a kind unknown here");
+            case OBJECT_NOT_SET -> throw new IllegalArgumentException("a stored object of an unknown kind");
         };
     }
 

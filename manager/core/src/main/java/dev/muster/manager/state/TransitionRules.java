@@ -46,11 +46,11 @@ final class TransitionRules {
             case AuditEntry _ -> "an audit entry never changes";
             case Service service ->
                 ((Service) before).getPendingDelete() && !service.getPendingDelete()
-                        ? "a service that is being removed cannot be taken back"
+                        ? "a service that is being removed cannot be restored"
                         : null;
             case Network network ->
                 ((Network) before).getPendingDelete() && !network.getPendingDelete()
-                        ? "a network that is being removed cannot be taken back"
+                        ? "a network that is being removed cannot be restored"
                         : null;
             case Cluster cluster -> cluster((Cluster) before, cluster);
             default -> null;

@@ -81,7 +81,7 @@ public final class BackupStatus {
         }
         UnsentChanges.since(state).ifPresent(since -> {
             var setAt = Timestamps.instant(target.get().getSetAt());
-            var lacking = "the target lacks the changes since " + StorageOperations.time(Timestamps.of(since));
+            var lacking = "the target is missing the changes since " + StorageOperations.time(Timestamps.of(since));
             var _ = (since.isAfter(setAt) ? since : setAt)
                             .plus(STATE_LATE_AFTER)
                             .isBefore(now)
@@ -185,7 +185,7 @@ public final class BackupStatus {
             row.addProblems("standby copy overdue");
         } else if (volume.getPolicy().hasStandby()
                 && state.node(volume.getStandby().getNodeId()).isEmpty()) {
-            row.addNotes("the standby copy is not made yet");
+            row.addNotes("there is no standby copy yet");
         }
         if (!NodeEligibility.unreachable(state.node(volume.getHome()))) {
             DeletedVolumes.earlierData(state, volume).ifPresent(row::addNotes);
@@ -235,7 +235,7 @@ public final class BackupStatus {
                     .filter(_ ->
                             HomeVolumes.name(revision, mount.getSource(), 1).isEmpty());
         }
-        return Optional.of(NestedMounts.isNamedVolume(mount) ? "its driver keeps it" : "an anonymous volume")
+        return Optional.of(NestedMounts.isNamedVolume(mount) ? "stored by its driver" : "an anonymous volume")
                 .filter(_ -> mount.getType() != Mount.Type.TMPFS);
     }
 }

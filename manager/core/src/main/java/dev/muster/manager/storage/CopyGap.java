@@ -25,10 +25,10 @@ public record CopyGap(String volume, String service, String directory, Kind kind
 
     /** What is mounted there. */
     public enum Kind {
-        IMAGE_VOLUME("the image's own VOLUME, which each new task gets empty"),
-        ANONYMOUS("an anonymous volume, which each new task gets empty"),
+        IMAGE_VOLUME("the image's own VOLUME, which is empty in each new task"),
+        ANONYMOUS("an anonymous volume, which is empty in each new task"),
         BIND("a bind mount"),
-        PER_NODE("a volume of which each node has its own"),
+        PER_NODE("a volume that is separate on each node"),
         /** The only kind that another node sees too. */
         EXTERNAL("a volume outside the node");
 
@@ -115,7 +115,7 @@ public record CopyGap(String volume, String service, String directory, Kind kind
 
     /** To follow the word "copies". */
     public String text() {
-        return "lack " + ShownText.line(directory) + " of service " + service + ", " + kind.words;
+        return "do not include " + ShownText.line(directory) + " of service " + service + ", " + kind.words;
     }
 
     public String warning() {

@@ -88,7 +88,7 @@ public final class CsiWorks {
         Predicate<CsiStep> meant =
                 step -> isAssigned(step, nodeId) && step.getWorkId().equals(report.getWorkId());
         var error = report.getError().isEmpty() && report.getSerializedSize() > MAX_REPORT_BYTES
-                ? "the driver's answer is too large"
+                ? "the driver's response is too large"
                 : report.getError();
         for (var volume : state.clusterVolumes().values()) {
             var next = volume.toBuilder();

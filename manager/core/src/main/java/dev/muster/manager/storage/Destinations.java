@@ -65,7 +65,7 @@ public final class Destinations {
                 .flatMap(node -> obstacle(group, arriving, node).stream())
                 .limit(3)
                 .toList();
-        return reasons.isEmpty() ? "there is no other node" : "no node can take it: " + String.join("; ", reasons);
+        return reasons.isEmpty() ? "there is no other node" : "no node is suitable: " + String.join("; ", reasons);
     }
 
     public void plan(VolumeGroup group, String nodeId) {
@@ -97,9 +97,10 @@ public final class Destinations {
                 .or(() -> arriving.stream()
                         .filter(name -> hasOwn(name, node.getId()))
                         .findFirst()
-                        .map(name -> host + " has a volume " + name
-                                + " of its own, whose data may exist nowhere else: save what you need (muster volume backup --node "
-                                + host + " " + name + "), then run muster volume rm " + name + " there"));
+                        .map(name -> host + " has its own volume " + name
+                                + ", whose data may exist nowhere else: save what you need (muster volume backup"
+                                + " --node "
+                                + host + " " + name + "), then run `muster volume rm " + name + "` there"));
     }
 
     /** An outdated copy that the node sets aside, or has just set aside, does not count. The node checks again itself. */

@@ -94,8 +94,8 @@ class PoolsTest {
                 Stream.generate(pool::forTask).takeWhile(Optional::isPresent).count();
         assertThat(tasks).as("of 13 without the gateway's").isEqualTo(10);
         assertThat(pool.exhaustion())
-                .isEqualTo("no free address in network front (10.0.1.0/28): the last ones are kept for the nodes; use a"
-                        + " network with a larger subnet");
+                .isEqualTo("no free address in network front (10.0.1.0/28): the last ones are reserved for the nodes;"
+                        + " use a network with a larger subnet");
         assertThat(Stream.generate(pool::forNode).takeWhile(Optional::isPresent))
                 .hasSize(3);
         var large = new AddressPool(network("10.0.1.0/24", "", ""), NetworkUse.NONE, 1);

@@ -241,8 +241,8 @@ class ClusterObjectsTest {
         request.getSpecBuilder().setIngress(true).getAnnotationsBuilder().setName("ingress");
         request.getSpecBuilder().getIpamBuilder().getConfigsBuilder(0).setSubnet("192.168.7.0/24");
         assertThatThrownBy(() -> control.networks().create(request.build()))
-                .hasMessage("subnet 192.168.7.0/24 contains 192.168.7.9, the address of node w1: nodes would lose each"
-                        + " other; choose a subnet that no host is in");
+                .hasMessage("subnet 192.168.7.0/24 contains 192.168.7.9, the address of node w1: nodes could no longer"
+                        + " reach each other; choose a subnet that contains no host");
     }
 
     @Test

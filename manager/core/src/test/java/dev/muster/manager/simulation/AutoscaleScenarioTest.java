@@ -40,13 +40,13 @@ class AutoscaleScenarioTest {
         assertThat(String.join("\n", steps)).isEqualTo("""
                 load 2.15
                 load 3.24
-                10 s: 4 → 6 tasks: 0.64 cores each, aim 0.5
+                10 s: 4 → 6 tasks: 0.64 cores each, target 0.5
                 load 40.0
-                5 s: 6 → 11 tasks: 0.89 cores each, aim 0.5
-                35 s: 11 → 20 tasks: 3.64 cores each, aim 0.5
+                5 s: 6 → 11 tasks: 0.89 cores each, target 0.5
+                35 s: 11 → 20 tasks: 3.64 cores each, target 0.5
                 load 0.0
-                310 s: 20 → 13 tasks: at most 0.32 cores each for 5 minutes, aim 0.5
-                340 s: 13 → 2 tasks: at most 0 cores each for 5 minutes, aim 0.5""");
+                310 s: 20 → 13 tasks: at most 0.32 cores each for 5 minutes, target 0.5
+                340 s: 13 → 2 tasks: at most 0 cores each for 5 minutes, target 0.5""");
     }
 
     @Test
@@ -54,7 +54,7 @@ class AutoscaleScenarioTest {
         var web = steady(1, 4, "max=8,cpu=3,requests=200");
         assertThat(web.run(400)).isEmpty();
         web.load = 8;
-        assertThat(web.run(60)).first().asString().endsWith("requests a second each, aim 200");
+        assertThat(web.run(60)).first().asString().endsWith("requests per second each, target 200");
         assertThat(web.replicas()).isEqualTo(8);
     }
 

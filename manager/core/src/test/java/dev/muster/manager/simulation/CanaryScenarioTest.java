@@ -86,7 +86,7 @@ class CanaryScenarioTest {
                 """);
         assertThat(web.images()).containsExactly("v2", "v2", "v2");
         assertThat(web.status()).isEqualTo(UpdateStatus.State.COMPLETED);
-        assertThat(acts()).containsExactly("PromoteService: no fault for 1m30s");
+        assertThat(acts()).containsExactly("PromoteService: no failures for 1m30s");
     }
 
     @Test

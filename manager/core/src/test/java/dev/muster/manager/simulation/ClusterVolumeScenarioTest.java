@@ -204,7 +204,7 @@ class ClusterVolumeScenarioTest {
                 .setName("data")
                 .setForce(true)
                 .build();
-        assertThatThrownBy(() -> requests.detach(detach)).hasMessageContaining("is on no node that is down");
+        assertThatThrownBy(() -> requests.detach(detach)).hasMessageContaining("is not on a node that is down");
         var lost = nodes("db").getFirst();
         cluster.nodeState(lost, NodeState.NODE_DOWN);
         cluster.run(Duration.ofDays(2));

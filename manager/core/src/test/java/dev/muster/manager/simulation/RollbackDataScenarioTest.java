@@ -45,8 +45,8 @@ class RollbackDataScenarioTest extends StackScenario {
                 .allMatch(task -> task.getServiceName().equals("shop_api") && !Hooks.isPreStart(task)));
         assertThat(String.join("\n", rollBack(0, false).getPlan().getWarningsList()))
                 .contains(
-                        "since deploy 1: pre_start or a job was due in shop_api and shop_job",
-                        "shop_job stays as it is");
+                        "since deploy 1: pre_start or a job had to run in shop_api and shop_job",
+                        "shop_job is not changed");
         assertThat(images("api")).containsExactly("after-ends", "after-ends");
         assertThat(history()).containsExactly("1 succeeded", "2 succeeded", "3 succeeded");
     }
@@ -62,8 +62,8 @@ class RollbackDataScenarioTest extends StackScenario {
         var before = cluster.state().tasks().keySet();
         assertThat(rollBack(0, false).getPlan().getWarningsList())
                 .containsExactlyInAnyOrder(
-                        "shop_seed does not come back, since it would run again",
-                        "shop_report stays as it is, since going back would run it again");
+                        "shop_seed is not restored, because it would run again",
+                        "shop_report is not changed, because a rollback would run it again");
         assertThat(cluster.state().tasks().keySet()).isSubsetOf(before);
     }
 
@@ -91,7 +91,7 @@ class RollbackDataScenarioTest extends StackScenario {
 
             assertThat(rollBack(0, false).getPlan().getWarningsList())
                     .anyMatch(warning ->
-                            warning.startsWith(pruned ? "shop_job does not come back" : "shop_job stays as it is"));
+                            warning.startsWith(pruned ? "shop_job is not restored" : "shop_job is not changed"));
             assertThat(runsOfTheJob()).isEqualTo(runs);
             assertThat(images("api")).containsExactly("v1", "v1");
             assertThat(history().getLast()).endsWith("succeeded");
@@ -132,7 +132,7 @@ class RollbackDataScenarioTest extends StackScenario {
         cluster.run(Duration.ofMinutes(1));
 
         assertThat(rollBack(1, true).getPlan().getWarningsList())
-                .anyMatch(warning -> warning.contains("a job was due in shop_job"));
+                .anyMatch(warning -> warning.contains("a job had to run in shop_job"));
     }
 
     private static ServiceSpec.Builder database(String volume, String node) {

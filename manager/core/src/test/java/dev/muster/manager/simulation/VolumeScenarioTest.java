@@ -124,7 +124,7 @@ class VolumeScenarioTest {
         assertThat(reasons())
                 .singleElement()
                 .asString()
-                .contains("is drained; to take the data along: muster volume move dbdata");
+                .contains("is drained; to move the data too: muster volume move dbdata");
     }
 
     @Test
@@ -143,7 +143,8 @@ class VolumeScenarioTest {
         assertThat(reasons())
                 .containsExactly(
                         "no suitable node (scheduling constraints not satisfied on 1 node): volume dbdata is on node1,"
-                                + " which does not meet node.labels.type==database; to take the data along: muster volume move dbdata"
+                                + " which does not meet node.labels.type==database; to move the data too: muster"
+                                + " volume move dbdata"
                                 + REMEDY);
     }
 

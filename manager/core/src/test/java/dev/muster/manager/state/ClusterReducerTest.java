@@ -232,8 +232,7 @@ class ClusterReducerTest {
                         .update(state.service("web").orElseThrow().toBuilder()
                                 .setPendingDelete(false)
                                 .build()),
-                new Rejection.Illegal(
-                        ObjectKey.service("web"), "a service that is being removed cannot be taken back"));
+                new Rejection.Illegal(ObjectKey.service("web"), "a service that is being removed cannot be restored"));
         reject(
                 changes().create(task("t2", WEB, 2)),
                 new Rejection.MissingReference(ObjectKey.task("t2"), ObjectKey.service("web")));

@@ -175,7 +175,7 @@ class StateBoundsTest {
     @Test
     void aManagerThatCannotHoldTheStateIsTurnedAwayButBeginsAgainWithWhatItHad() {
         assertThat(StateBounds.refusal(150L * MEGABYTE, SMALL_HEAP))
-                .hasValueSatisfying(why -> assertThat(why).contains("takes 150 MB", "can hold 100 MB", "MUSTER_HEAP"));
+                .hasValueSatisfying(why -> assertThat(why).contains("needs 150 MB", "can hold 100 MB", "MUSTER_HEAP"));
         assertThat(StateBounds.refusalToResume(150L * MEGABYTE, SMALL_HEAP)).isEmpty();
         assertThat(StateBounds.refusalToResume(250L * MEGABYTE, SMALL_HEAP)).isPresent();
         assertThat(StateBounds.refusal(150L * MEGABYTE, 0))

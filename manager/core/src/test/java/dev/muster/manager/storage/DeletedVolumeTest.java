@@ -190,6 +190,6 @@ class DeletedVolumeTest {
         cluster.succeed();
 
         assertThat(cluster.volume("data").hasOldCopy()).isTrue();
-        assertThatThrownBy(() -> cluster.calls.promote(FORCED)).hasMessageContaining("use muster volume move");
+        assertThatThrownBy(() -> cluster.calls.promote(FORCED)).hasMessageContaining("use `muster volume move`");
     }
 }

@@ -87,7 +87,7 @@ class LostHomeTest {
         promoteAndReturn(true);
         cluster.run(Duration.ofMinutes(1));
 
-        assertThatThrownBy(() -> cluster.move("data", home)).hasMessageContaining("has a volume data of its own");
+        assertThatThrownBy(() -> cluster.move("data", home)).hasMessageContaining("has its own volume data");
     }
 
     @Test

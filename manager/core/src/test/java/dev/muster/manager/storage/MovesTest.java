@@ -242,7 +242,7 @@ class MovesTest {
         cluster.report(to, "data", true);
 
         assertThatThrownBy(() -> cluster.move("data", third)).hasMessageContaining("does not meet node.hostname");
-        assertThatThrownBy(() -> cluster.move("data", to)).hasMessageContaining("has a volume data of its own");
+        assertThatThrownBy(() -> cluster.move("data", to)).hasMessageContaining("has its own volume data");
         assertThatThrownBy(() -> cluster.move("data", from)).hasMessageContaining("already");
         assertThatThrownBy(() -> cluster.move("cache", to)).hasMessageContaining("several nodes");
         assertThatThrownBy(() -> cluster.move("other", to)).hasMessageContaining("no node has data");

@@ -107,7 +107,7 @@ class AccountTest {
         var own = ann();
         var before = managers.state().userNamed("ann");
 
-        assertThat(changePassword(own, now(), "wrong").answer()).contains("The present password is wrong");
+        assertThat(changePassword(own, now(), "wrong").answer()).contains("The current password is wrong");
         for (int i = 0; i < 6; i++) {
             changePassword(own, now(), "wrong");
         }

@@ -235,7 +235,7 @@ class DashboardTest {
                         .setPassword("correct horse battery")
                         .build());
         cut.contact = new Freshness.Contact(
-                "n1", Optional.of(cut.now), 1, 3, Set.of(), "2 of 3 managers do not answer", Map.of());
+                "n1", Optional.of(cut.now), 1, 3, Set.of(), "2 of 3 managers do not respond", Map.of());
         long version = cut.state().version();
         Dashboard alone = cut.manager();
         var login = Managers.ask(

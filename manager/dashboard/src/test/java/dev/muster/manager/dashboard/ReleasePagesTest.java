@@ -177,7 +177,7 @@ class ReleasePagesTest {
                         "2 tasks restart, all at once")
                 .doesNotContain("hunter2");
         assertThatThrownBy(() -> press(plan.replaceFirst("(name=\"planned\" value=\")", "$1x"), "rollback"))
-                .hasMessageContaining("no longer do what the plan showed");
+                .hasMessageContaining("The plan is out of date");
         press(plan, "rollback");
         assertThat(cluster.service("web").getSpec().getAnnotations().getLabelsMap())
                 .isEmpty();

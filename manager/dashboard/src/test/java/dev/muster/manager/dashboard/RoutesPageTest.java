@@ -63,9 +63,9 @@ class RoutesPageTest {
     void aFailingReceiverOfNotificationsIsAProblem() throws IOException {
         deployWeb("a.test");
         var changed = cluster.state().cluster().orElseThrow().toBuilder();
-        changed.getNotificationsBuilder().setError("no answer in time");
+        changed.getNotificationsBuilder().setError("the request timed out");
         cluster.replace(changed.build());
-        assertThat(List.of(page(""), page("health"))).allMatch(page -> page.contains("no answer in time"));
+        assertThat(List.of(page(""), page("health"))).allMatch(page -> page.contains("the request timed out"));
     }
 
     @Test

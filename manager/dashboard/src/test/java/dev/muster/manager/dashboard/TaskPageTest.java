@@ -68,6 +68,6 @@ class TaskPageTest {
         assertThat(managers.state().audit().values())
                 .anyMatch(entry -> entry.getAction().equals("ReplaceTask")
                         && entry.getSubjects(0).getName().equals("web.1"));
-        assertThat(replace()).contains("being replaced already");
+        assertThat(replace()).contains("already being replaced");
     }
 }

@@ -287,7 +287,7 @@ class WholeServiceTest {
                 .secrets()
                 .remove(RemoveSecretRequest.newBuilder().setId("two").build());
         secret("two");
-        assertThat(post("change", planned)).contains("no longer do what the plan showed");
+        assertThat(post("change", planned)).contains("The plan is out of date");
         planned = RenderedForm.fields(plan("bare", Map.of("secret.new1.source", "two")));
         post("restart", dialog("bare", "restart"));
         assertThat(post("change", planned)).contains("has changed since");

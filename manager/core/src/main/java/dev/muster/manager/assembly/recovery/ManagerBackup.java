@@ -74,8 +74,8 @@ public final class ManagerBackup {
         var cluster = contents.state().cluster().orElseThrow();
         var root = cluster.getRootCa();
         if (root.getKeyPem().isEmpty()) {
-            throw new ManagerFailure("the key of the cluster's root certificate is with an external CA and not in the"
-                    + " backup: nobody can issue a certificate to this node");
+            throw new ManagerFailure("the key of the cluster's root certificate is at an external CA and not in the"
+                    + " backup: no certificate can be issued to this node");
         }
         var random = sources.secureRandom();
         try {

@@ -47,7 +47,7 @@ public final class ManagerRecovery {
             ManagerConfig config, Self self, ManagerKeys keys, ClusterSpec settings, TimeAndRandomness sources) {
         try {
             var place = MemberFile.load(config.directory())
-                    .orElseThrow(() -> new ManagerFailure(config.directory() + " holds no manager's state"));
+                    .orElseThrow(() -> new ManagerFailure(config.directory() + " has no manager state"));
             var found = StateOnDisk.read(config.directory(), self.clusterId(), place.epoch(), keys.ring());
             LOG.log(
                     INFO,
@@ -110,7 +110,7 @@ public final class ManagerRecovery {
         MemberFile.store(config.directory(), member, state.epoch());
         LOG.log(
                 INFO,
-                "the cluster goes on with this manager alone, in epoch {0}, as member {1}",
+                "the cluster continues with this manager alone, in epoch {0}, as member {1}",
                 Long.toUnsignedString(state.epoch()),
                 member);
     }

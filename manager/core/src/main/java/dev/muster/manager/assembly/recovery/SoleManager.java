@@ -119,7 +119,7 @@ public final class SoleManager {
         return switch (applied.verdicts().getFirst()) {
             case Verdict.Accepted _ -> applied.state();
             case Verdict.Rejected(var reasons) ->
-                throw new IllegalStateException("the state that was found cannot go on: " + reasons);
+                throw new IllegalStateException("the state that was found cannot be used: " + reasons);
         };
     }
 }

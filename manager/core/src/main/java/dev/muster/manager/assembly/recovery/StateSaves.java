@@ -204,7 +204,7 @@ public final class StateSaves {
     /** An interrupt means that the manager stops, which is no failure to record. */
     private StorageFailure failure(String message) {
         if (Thread.currentThread().isInterrupted()) {
-            throw ControlFailure.unavailable("the manager stops");
+            throw ControlFailure.unavailable("the manager is stopping");
         }
         return StorageFailure.newBuilder()
                 .setAt(Timestamps.of(clock.instant()))

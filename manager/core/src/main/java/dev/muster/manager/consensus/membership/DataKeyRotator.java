@@ -120,7 +120,7 @@ public final class DataKeyRotator {
         if (activate(next)) {
             LOG.log(
                     INFO,
-                    "data key {0} seals from now on; {1} managers have it",
+                    "data key {0} is now used for encryption; {1} managers have it",
                     next.key().getId(),
                     ids.size());
             pending = null;
@@ -172,7 +172,7 @@ public final class DataKeyRotator {
             return true;
         });
         if (done) {
-            LOG.log(INFO, "{0} data keys are forgotten: no log and no snapshot names them", held.size());
+            LOG.log(INFO, "{0} data keys were removed: no log or snapshot uses them", held.size());
         }
     }
 

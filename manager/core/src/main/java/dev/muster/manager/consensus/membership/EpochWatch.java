@@ -79,7 +79,7 @@ public final class EpochWatch {
     private static void warn(Node manager, String how) {
         LOG.log(
                 WARNING,
-                "the cluster has gone on without this manager: {0} at {1} {2}",
+                "the cluster has continued without this manager: {0} at {1} {2}",
                 manager.getId(),
                 manager.getManagerStatus().getAddress(),
                 how);

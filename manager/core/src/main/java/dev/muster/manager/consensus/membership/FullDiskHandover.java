@@ -52,11 +52,11 @@ public final class FullDiskHandover {
         }
         var successor = successor(term.states().current());
         if (successor.isEmpty()) {
-            problem(refusal, "no other manager that can be reached has plenty of room: changes are refused");
+            problem(refusal, "no other reachable manager has enough disk space: changes are refused");
             return;
         }
         try {
-            problem(refusal, "manager " + successor.get().nodeId() + " has room and is to lead");
+            problem(refusal, "manager " + successor.get().nodeId() + " has disk space and takes over as leader");
             group.handOver(successor.get().id());
         } catch (RuntimeException e) {
             // After a successful handover the term ends, and this thread with it.

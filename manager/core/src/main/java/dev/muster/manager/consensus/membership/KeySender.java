@@ -32,7 +32,7 @@ public final class KeySender implements DataKeyRotator.Sender {
         } catch (StatusRuntimeException e) {
             var status = Status.fromThrowable(e);
             throw new IllegalStateException(
-                    "the manager at " + address + " does not take data keys: " + status.getCode() + " "
+                    "the manager at " + address + " does not accept data keys: " + status.getCode() + " "
                             + status.getDescription(),
                     e);
         } finally {

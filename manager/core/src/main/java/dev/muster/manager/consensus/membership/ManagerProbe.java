@@ -40,11 +40,11 @@ public final class ManagerProbe {
                         .map(peer -> address + " is node " + peer.nodeId());
             }
         } catch (IOException e) {
-            return Optional.of(address + " does not answer: " + e.getMessage());
+            return Optional.of(address + " does not respond: " + e.getMessage());
         } catch (IllegalArgumentException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM cannot speak TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 

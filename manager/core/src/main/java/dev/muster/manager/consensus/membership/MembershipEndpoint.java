@@ -55,7 +55,7 @@ public final class MembershipEndpoint extends MembershipGrpc.MembershipImplBase 
                 if (node.getSpec().getRole() != NodeRole.ROLE_MANAGER || node.getRole() != NodeRole.ROLE_MANAGER) {
                     throw refused(
                             Status.FAILED_PRECONDITION,
-                            "node " + node.getId() + " is to be a worker: promote it first (node promote)");
+                            "node " + node.getId() + " has the role worker: promote it first (muster node promote)");
                 }
                 if (request.getFeatureLevel() < state.featureLevel()) {
                     throw refused(
@@ -113,7 +113,7 @@ public final class MembershipEndpoint extends MembershipGrpc.MembershipImplBase 
                     .build());
             responses.onCompleted();
         } catch (RuntimeException e) {
-            responses.onError(refused(Status.UNAVAILABLE, "the keys could not be kept: " + e.getMessage()));
+            responses.onError(refused(Status.UNAVAILABLE, "the keys could not be stored: " + e.getMessage()));
         }
     }
 
@@ -137,7 +137,7 @@ public final class MembershipEndpoint extends MembershipGrpc.MembershipImplBase 
         }
         if (!request.getRaftMemberId().startsWith(callerId + ".")) {
             throw refused(
-                    Status.INVALID_ARGUMENT, "a member's id is NODE.LOG, not '" + request.getRaftMemberId() + "'");
+                    Status.INVALID_ARGUMENT, "a member ID must be NODE.LOG, not '" + request.getRaftMemberId() + "'");
         }
         try {
             ManagerAddress.parse(request.getAddress());

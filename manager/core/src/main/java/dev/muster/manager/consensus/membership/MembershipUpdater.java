@@ -161,7 +161,7 @@ public final class MembershipUpdater {
                 group.remove(memberId);
             }
             case Step.HandOver(String successor) -> {
-                LOG.log(INFO, "this manager is to leave the Raft group: {0} leads from now on", successor);
+                LOG.log(INFO, "this manager is leaving the Raft group: {0} is now the leader", successor);
                 group.handOver(successor);
                 return false;
             }
@@ -207,7 +207,7 @@ public final class MembershipUpdater {
                             .build()));
             return nodeId;
         });
-        LOG.log(INFO, "node {0} is a worker from now on", nodeId);
+        LOG.log(INFO, "node {0} is now a worker", nodeId);
     }
 
     /** Logs a problem once, however often it repeats in a row. */

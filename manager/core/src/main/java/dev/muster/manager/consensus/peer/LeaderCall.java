@@ -35,7 +35,7 @@ final class LeaderCall {
                 if (over) {
                     call.cancel(true);
                     throw Status.UNAVAILABLE
-                            .withDescription("it does not answer, and there is a new term")
+                            .withDescription("it does not respond, and there is a new term")
                             .withCause(e)
                             .asRuntimeException();
                 }

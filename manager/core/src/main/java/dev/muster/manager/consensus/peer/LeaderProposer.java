@@ -264,7 +264,7 @@ public final class LeaderProposer implements Proposer {
             if (state.isEmpty() && one.result instanceof ProposalResult.Accepted(long version)) {
                 one.answered(
                         new ProposalResult.Unknown("the leader has committed it as version " + version
-                                + ", but this manager did not hear of it in time"),
+                                + ", but this manager did not receive it in time"),
                         Optional.empty());
             } else if (one.uncertain() && state.isPresent() && withdrawn) {
                 one.lookUpWithdrawn(state.get());

@@ -90,7 +90,7 @@ public final class LinearizableReads {
             wait = REMINDER.next(wait);
             if (waited.compareTo(APPLIED) > 0) {
                 throw new ReadFailedException("this manager does not receive committed entries: entry " + index
-                        + " of the log has not come in " + DurationText.exact(waited));
+                        + " of the log has not arrived within " + DurationText.exact(waited));
             }
             if (log.leadingTerm() == 0) {
                 leaderIndex();
@@ -113,10 +113,11 @@ public final class LinearizableReads {
             if (check.leadingTerm().get(CHECK.toMillis(), TimeUnit.MILLISECONDS) == term) {
                 return committed;
             }
-            throw new ReadFailedException("no majority of managers says that this one still leads");
+            throw new ReadFailedException("no majority of managers confirms that this one is still the leader");
         } catch (TimeoutException | ExecutionException e) {
             throw new ReadFailedException(
-                    "no majority of managers said within " + DurationText.exact(CHECK) + " that this one still leads",
+                    "no majority of managers confirmed within " + DurationText.exact(CHECK) + " that this one is still"
+                            + " the leader",
                     e);
         }
     }
@@ -127,7 +128,7 @@ public final class LinearizableReads {
                 .orElseThrow(() -> new ReadFailedException(
                         states.current().cluster().isEmpty()
                                 ? "this manager has not received or loaded the cluster's state yet: try again in a moment"
-                                : "no manager is known to lead"));
+                                : "there is no known leader"));
         try {
             return LeaderCall.answer(
                             ReadsGrpc.newFutureStub(channel)
@@ -138,7 +139,7 @@ public final class LinearizableReads {
                             log::term)
                     .getIndex();
         } catch (StatusRuntimeException e) {
-            throw new ReadFailedException("the leader does not say what is committed: " + e.getMessage(), e);
+            throw new ReadFailedException("the leader did not report its commit index: " + e.getMessage(), e);
         }
     }
 }

@@ -46,7 +46,7 @@ final class LostProposals {
             return new ProposalResult.Accepted(newest);
         }
         if (traces.equals(EnumSet.of(Trace.OPEN))) {
-            return new ProposalResult.Refused("it was lost on the way: " + why);
+            return new ProposalResult.Refused("it was lost in transit: " + why);
         }
         return new ProposalResult.Unknown(why);
     }

@@ -47,7 +47,8 @@ final class ProposalMessages {
             }
             case REFUSED -> new ProposalResult.Refused(outcome.getRefused());
             case UNKNOWN -> new ProposalResult.Unknown(outcome.getUnknown());
-            case OUTCOME_NOT_SET -> new ProposalResult.Unknown("the leader's answer has the format of a newer version");
+            case OUTCOME_NOT_SET ->
+                new ProposalResult.Unknown("the leader's response has the format of a newer" + " version");
         };
     }
 
@@ -55,7 +56,7 @@ final class ProposalMessages {
         return reasons.stream().anyMatch(reason -> reason.getReasonCase() == RejectionReason.ReasonCase.REASON_NOT_SET)
                 ? new ProposalResult.Unknown(
                         "the leader rejects the change for a reason that only a newer version knows: upgrade this"
-                                + " manager, or ask the leader itself")
+                                + " manager, or run the command on the leader")
                 : new ProposalResult.Rejected(
                         reasons.stream().map(ProposalMessages::rejection).toList());
     }

@@ -57,7 +57,7 @@ public final class ProposalsEndpoint extends ProposalsGrpc.ProposalsImplBase {
             return all(request, new ProposalResult.NotLeader(Optional.empty()));
         }
         if (!attempts.begin(request.getTerm(), request.getAttempt())) {
-            return all(request, new ProposalResult.Refused("it came after it was withdrawn"));
+            return all(request, new ProposalResult.Refused("it arrived after it was withdrawn"));
         }
         try {
             return local.proposeForOther(request.getTerm(), request.getChangeSetsList());
@@ -89,7 +89,7 @@ public final class ProposalsEndpoint extends ProposalsGrpc.ProposalsImplBase {
             Thread.currentThread().interrupt();
         }
         responses.onError(Status.UNAVAILABLE
-                .withDescription("it is still on its way into the log")
+                .withDescription("it is still being written to the log")
                 .asRuntimeException());
     }
 }

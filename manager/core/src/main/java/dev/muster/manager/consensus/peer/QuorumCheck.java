@@ -41,7 +41,7 @@ final class QuorumCheck {
                     0,
                     voters.stream().mapToInt(Set::size).max().orElse(0),
                     Set.of(),
-                    "the other managers have not let this one in yet: first they must be able to reach it at its"
+                    "the other managers have not added this one yet: first they must be able to reach it at its"
                             + " address, on both ports (2377/tcp and 2378/tcp by default)"));
         }
         var silent = new HashSet<String>();
@@ -83,10 +83,11 @@ final class QuorumCheck {
                 .filter(cluster -> !cluster.getUnlockKey().isEmpty())
                 .isPresent();
         int needed = Math.max(1, silent.size() - (all - 1) / 2);
-        return silent.size() + " of " + all + " managers do not answer: " + String.join(", ", names)
-                + ". Without more than half of them nothing can be looked up or changed; containers go on. Bring "
+        return silent.size() + " of " + all + " managers do not respond: " + String.join(", ", names)
+                + ". Without more than half of them nothing can be read or changed; containers keep running. Bring "
                 + needed + " of them back" + (locked ? ", and unlock what was restarted (muster swarm unlock)" : "")
-                + ". If they are lost for good, go on with this manager alone: muster swarm init --force-new-cluster";
+                + ". If they are lost permanently, continue with this manager alone: muster swarm init"
+                + " --force-new-cluster";
     }
 
     private String name(ClusterState state, String member) {

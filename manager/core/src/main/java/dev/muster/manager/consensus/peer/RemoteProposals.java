@@ -55,7 +55,7 @@ final class RemoteProposals implements LeaderProposer.Remote {
             if (response.getOutcomesCount() != changeSets.size()) {
                 return all(
                         changeSets,
-                        new ProposalResult.Unknown("the leader did not answer for each change set"),
+                        new ProposalResult.Unknown("the leader did not respond to each change set"),
                         Optional.of(lost));
             }
             return Optional.of(new LeaderProposer.Sent(
@@ -107,7 +107,7 @@ final class RemoteProposals implements LeaderProposer.Remote {
             case PERMISSION_DENIED, UNAUTHENTICATED, UNIMPLEMENTED, INVALID_ARGUMENT, NOT_FOUND ->
                 all(changeSets, new ProposalResult.Refused(text), Optional.empty());
             case DEADLINE_EXCEEDED ->
-                all(changeSets, new ProposalResult.Unknown("the leader did not answer in time"), Optional.of(lost));
+                all(changeSets, new ProposalResult.Unknown("the leader did not respond in time"), Optional.of(lost));
             default -> all(changeSets, new ProposalResult.Unknown(text), Optional.of(lost));
         };
     }

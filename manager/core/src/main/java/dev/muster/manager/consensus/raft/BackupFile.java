@@ -112,7 +112,7 @@ public final class BackupFile {
         try (var buffered = new BufferedInputStream(Files.newInputStream(file));
                 var in = new DataInputStream(buffered)) {
             if (!Arrays.equals(in.readNBytes(LINE.length), LINE)) {
-                throw new RaftException(file + " is no backup of a Muster cluster");
+                throw new RaftException(file + " is not a backup of a Muster cluster");
             }
             var headerBytes = SnapshotFile.readRecord(in);
             var header = BackupHeader.parseFrom(headerBytes);
@@ -133,7 +133,7 @@ public final class BackupFile {
                     keys.getActive(),
                     header.hasSealedKey() ? unlockKey : Optional.empty());
         } catch (EOFException e) {
-            throw new RaftException("backup " + file + " is damaged: it ends too early", e);
+            throw new RaftException("backup " + file + " is damaged: it is truncated", e);
         } catch (InvalidProtocolBufferException e) {
             throw new RaftException("backup " + file + " is damaged: its header cannot be read", e);
         } catch (RaftException | UnreadableLogException e) {
@@ -157,13 +157,12 @@ public final class BackupFile {
         if (!header.hasSealedKey()) {
             return header.getKey().toByteArray();
         }
-        var unlock = unlockKey.orElseThrow(
-                () -> new LockedException("the backup is sealed, as the managers were locked: the unlock key that was"
-                        + " valid then is needed"));
+        var unlock = unlockKey.orElseThrow(() -> new LockedException(
+                "the backup is encrypted because autolock was on: the unlock key that was" + " valid then is needed"));
         try {
             return Sealer.of(UNLOCK_KEY, unlock, random).open(header.getSealedKey(), KEY_PLACE);
         } catch (RaftException e) {
-            throw new LockedException("invalid key: it does not open the backup");
+            throw new LockedException("invalid key: it does not decrypt the backup");
         }
     }
 }

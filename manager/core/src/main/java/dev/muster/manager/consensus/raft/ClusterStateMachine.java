@@ -186,7 +186,7 @@ final class ClusterStateMachine extends BaseStateMachine {
             return context.build();
         }
         // A request from a remote Raft client is not sealed by us, and no Muster component sends one.
-        return context.build().setException(new IOException("this manager takes proposals from itself only"));
+        return context.build().setException(new IOException("this manager accepts only its own proposals"));
     }
 
     @Override

@@ -59,8 +59,9 @@ public final class DiskSpace {
                 : Optional.of(new ProposalResult.Refused(
                         "the leader's disk is full: " + directory + " has " + SizeText.of(now)
                                 + " left, and the last " + SizeText.of(RESERVE_BYTES)
-                                + " are kept so that the log stays whole;"
-                                + " nothing is changed until there is room again, containers and reads go on"));
+                                + " are reserved for the Raft log;"
+                                + " changes are refused until there is space again, but containers and reads still"
+                                + " work"));
     }
 
     /**
@@ -80,9 +81,10 @@ public final class DiskSpace {
         long now = freeBytes();
         return now - bytes >= SNAPSHOT_LEAVES_BYTES
                 ? Optional.empty()
-                : Optional.of("a snapshot of " + SizeText.of(bytes) + " has no room: " + directory + " has "
+                : Optional.of("a snapshot of " + SizeText.of(bytes) + " does not fit on the"
+                        + " disk: " + directory + " has "
                         + SizeText.of(now) + " left, of which " + SizeText.of(SNAPSHOT_LEAVES_BYTES)
-                        + " are for the log; the log stays longer until there is room");
+                        + " are for the log; the log is not compacted until there is space");
     }
 
     /**
@@ -103,9 +105,10 @@ public final class DiskSpace {
 
     private RaftException full(@Nullable Throwable cause) {
         var message = "the disk of this manager is full: " + directory + " has " + SizeText.of(freeBytes())
-                + " left; nothing is lost, and it goes on by itself when " + SizeText.of(START_BYTES)
+                + " left; nothing is lost, and it continues automatically when " + SizeText.of(START_BYTES)
                 + " are free";
-        return RaftException.temporary(message, cause == null ? new IOException("too little room to start") : cause);
+        return RaftException.temporary(
+                message, cause == null ? new IOException("not enough disk space to" + " start") : cause);
     }
 
     /** Recognizes Linux's messages for ENOSPC and EDQUOT, which Java passes on as text only. */

@@ -40,14 +40,15 @@ record EntryAppender(RaftCalls calls, KeyRing keys, Supplier<Optional<String>> l
         var cause = error != null || reply == null ? error : reply.getException();
         if (cause == null) {
             // Committed, but a record before it is not: the same on every manager.
-            outcome.failed(
-                    new ProposalResult.Refused("the log took the change in part only, so it counts as not taken"));
+            outcome.failed(new ProposalResult.Refused(
+                    "only part of the change was written to the log, so it was not" + " applied"));
         } else if (entry.appended()) {
-            outcome.failed(new ProposalResult.Unknown("this manager ceased to lead before it was committed: " + cause));
+            outcome.failed(
+                    new ProposalResult.Unknown("this manager lost leadership before it was" + " committed: " + cause));
         } else if (cause instanceof NotLeaderException) {
             outcome.failed(new ProposalResult.NotLeader(leader.get()));
         } else {
-            outcome.failed(new ProposalResult.Refused("the log did not take it: " + cause));
+            outcome.failed(new ProposalResult.Refused("the log did not accept it: " + cause));
         }
     }
 }

@@ -141,7 +141,7 @@ public final class KeyRing {
             }
             throw new LockedException(
                     unlockKey.isPresent()
-                            ? "invalid key: it does not open the key ring in " + directory
+                            ? "invalid key: it does not decrypt the key ring in " + directory
                             : "Swarm is encrypted and needs to be unlocked before it can be used. Please use \"muster"
                                     + " swarm unlock\" to unlock it.");
         } catch (IOException e) {
@@ -192,8 +192,8 @@ public final class KeyRing {
     public synchronized void activate(String id, long index) {
         var next = keys.get(id);
         if (next == null) {
-            throw new RaftException("data key " + id + " was activated, but this manager does not have it; let it leave"
-                    + " and join again");
+            throw new RaftException("data key " + id + " was activated, but this manager does not have it; make it"
+                    + " leave the cluster and join again");
         }
         if (!active.equals(id) && next.getRetiredAt() == 0) {
             keys.computeIfPresent(

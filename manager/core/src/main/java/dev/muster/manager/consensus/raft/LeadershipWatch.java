@@ -61,7 +61,7 @@ final class LeadershipWatch implements AutoCloseable {
         if (running != null) {
             try {
                 if (!running.join(CLOSE_TIMEOUT)) {
-                    LOG.log(ERROR, "the end of a leadership takes longer than {0}", CLOSE_TIMEOUT);
+                    LOG.log(ERROR, "stepping down as leader takes longer than {0}", CLOSE_TIMEOUT);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -109,14 +109,14 @@ final class LeadershipWatch implements AutoCloseable {
             try {
                 listener.leadershipBegan(leadership);
             } catch (RuntimeException e) {
-                LOG.log(ERROR, "the leadership of term " + term + " could not begin; it is tried again", e);
+                LOG.log(ERROR, "the leadership of term " + term + " could not begin; retrying", e);
                 proposals.close();
                 current = null;
             }
         }
 
         private void end(Leadership leadership) {
-            LOG.log(INFO, "this manager leads no longer; its term was {0}", Long.toString(leadership.term()));
+            LOG.log(INFO, "this manager is no longer the leader; its term was {0}", Long.toString(leadership.term()));
             proposals.close();
             current = null;
             try {

@@ -43,7 +43,7 @@ final class LogOnDisk {
     private static void requireMemory(long snapshotBytes) {
         StateBounds.refusalToResume(snapshotBytes, Runtime.getRuntime().maxMemory())
                 .ifPresent(why -> {
-                    throw RaftException.temporary(why, new IOException("too little memory to start"));
+                    throw RaftException.temporary(why, new IOException("not enough memory to start"));
                 });
     }
 }

@@ -55,7 +55,7 @@ final class LogParts {
             }
             case PART -> part(record.getPart(), recordTerm);
             case RECORD_NOT_SET ->
-                throw new RaftException("a record of the log has a form unknown here: run a newer version");
+                throw new RaftException("a record of the log has an unknown format: run a newer version");
         };
     }
 

@@ -29,7 +29,7 @@ public record MemberId(String nodeId, String log) {
     public static MemberId parse(String text) {
         int between = text.indexOf(BETWEEN);
         if (between < 0) {
-            throw new IllegalArgumentException("'" + text + "' does not name a member: NODE.LOG");
+            throw new IllegalArgumentException("'" + text + "' is not a member ID: expected NODE.LOG");
         }
         return new MemberId(text.substring(0, between), text.substring(between + 1));
     }

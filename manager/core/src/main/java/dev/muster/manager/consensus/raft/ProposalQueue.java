@@ -181,7 +181,7 @@ final class ProposalQueue implements AutoCloseable {
             one.complete(refused());
         } else if (nanos <= 0) {
             one.complete(new ProposalResult.Refused(
-                    "too many changes are waiting for the log, none of them was taken for " + TIMEOUT));
+                    "too many changes are waiting for the log, and none was accepted for " + TIMEOUT));
         } else {
             waiting.add(one);
             waitingBytes += one.bytes;
@@ -200,9 +200,9 @@ final class ProposalQueue implements AutoCloseable {
                 if (waiting.remove(one)) {
                     waitingBytes -= one.bytes;
                 }
-                return new ProposalResult.Refused("the log did not take the change in time");
+                return new ProposalResult.Refused("the log did not accept the change in time");
             }
-            return new ProposalResult.Unknown("the log did not answer in time");
+            return new ProposalResult.Unknown("the log did not respond in time");
         } finally {
             lock.unlock();
         }

@@ -88,9 +88,9 @@ final class RaftCalls {
             }
         } catch (ExecutionException e) {
             var cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw new RaftException("Raft did not answer: " + cause.getMessage(), cause);
+            throw new RaftException("Raft did not respond: " + cause.getMessage(), cause);
         } catch (TimeoutException e) {
-            throw new RaftException("Raft did not answer within " + timeout, e);
+            throw new RaftException("Raft did not respond within " + timeout, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RaftException("interrupted while waiting for Raft", e);

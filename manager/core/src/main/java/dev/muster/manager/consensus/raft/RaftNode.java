@@ -112,7 +112,8 @@ public final class RaftNode implements Proposer, AutoCloseable {
         this.closedCheck = new ClosedMemberCheck(
                 division,
                 cause -> failed.accept(RaftException.temporary(
-                        "Raft has stopped on this manager after an error, which is in the daemon's log; it is started again",
+                        "Raft has stopped on this manager after an error, which is in the daemon's log; it is being"
+                                + " restarted",
                         cause)));
         this.calls = new RaftCalls(server, groupId, random);
         this.group = new GroupMembers(division, calls);

@@ -103,17 +103,17 @@ final class Sealer {
     /** The bytes that were sealed for this place. */
     byte[] open(Sealed sealed, byte[] place) {
         if (sealed.getFormat() != FORMAT) {
-            throw new RaftException("sealed bytes have format " + sealed.getFormat() + ", this manager reads " + FORMAT
+            throw new RaftException("encrypted data has format " + sealed.getFormat() + ", this manager reads " + FORMAT
                     + ": run a newer version");
         }
         if (sealed.getNonce().size() != SALT_BYTES + NONCE_BYTES) {
-            throw new RaftException("sealed bytes are damaged: their nonce has "
+            throw new RaftException("encrypted data is damaged: its nonce has "
                     + sealed.getNonce().size() + " bytes");
         }
         var key = lookup.apply(sealed.getKeyId())
-                .orElseThrow(() -> new RaftException("sealed with key " + sealed.getKeyId()
-                        + ", which this manager does not have; if its data directory was put together from several, let"
-                        + " the manager leave and join again"));
+                .orElseThrow(() -> new RaftException("encrypted with key " + sealed.getKeyId()
+                        + ", which this manager does not have; if its data directory has files from several managers,"
+                        + " make it leave the cluster and join again"));
         try {
             return run(
                     Cipher.DECRYPT_MODE,
@@ -123,7 +123,7 @@ final class Sealer {
                     sealed.getCiphertext().toByteArray());
         } catch (GeneralSecurityException e) {
             throw new RaftException(
-                    "sealed bytes do not open with key " + sealed.getKeyId() + ": they or the key are damaged", e);
+                    "cannot decrypt with key " + sealed.getKeyId() + ": the data or the key is damaged", e);
         }
     }
 

@@ -39,7 +39,7 @@ public final class Seed {
             SnapshotFile.write(unfinished, state, BEFORE_ALL_TERMS, index, keys.sealer(), () -> false);
             AtomicFiles.move(unfinished, file);
         } catch (IOException e) {
-            throw new RaftException("cannot write the state to begin with, " + file + ": " + e.getMessage(), e);
+            throw new RaftException("cannot write the initial state to " + file + ": " + e.getMessage(), e);
         }
     }
 

@@ -166,7 +166,7 @@ final class SnapshotFile {
         } catch (InvalidProtocolBufferException e) {
             throw new RaftException(name + " is damaged: a record of it cannot be read", e);
         } catch (EOFException e) {
-            throw new RaftException(name + " is damaged: it ends too early", e);
+            throw new RaftException(name + " is damaged: it is truncated", e);
         }
     }
 

@@ -230,7 +230,7 @@ final class SnapshotTaker {
             finished(at.getIndex());
         } catch (IOException | RuntimeException e) {
             if (!cancelled) {
-                LOG.log(ERROR, "no snapshot was written at index " + at.getIndex() + "; the log stays longer", e);
+                LOG.log(ERROR, "no snapshot was written at index " + at.getIndex() + "; the log is not compacted", e);
             }
             finished(-1);
         }

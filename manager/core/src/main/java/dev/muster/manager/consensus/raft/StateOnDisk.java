@@ -98,7 +98,7 @@ public final class StateOnDisk {
             return;
         }
         if (logged.getIndex() != applied + 1) {
-            throw new RaftException("the log in " + group + " lacks the entries from " + (applied + 1) + " to "
+            throw new RaftException("the log in " + group + " is missing the entries from " + (applied + 1) + " to "
                     + (logged.getIndex() - 1) + ": restore a backup");
         }
         applied = logged.getIndex();

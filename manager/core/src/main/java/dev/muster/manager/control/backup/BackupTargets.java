@@ -84,8 +84,8 @@ public final class BackupTargets {
         var state = address.state(passwords.getState(), variables);
         if (passwords.getVolumes().equals(passwords.getState())) {
             throw ControlFailure.invalid(
-                    "the two passwords must differ: workers get that of the volumes, and the state has the cluster's"
-                            + " keys");
+                    "the two passwords must differ: workers get the password for volumes, and the state contains the"
+                            + " cluster's keys");
         }
         // Both are examined first, so that a refusal leaves nothing at the target.
         var missing = Stream.of(volumes, state)
@@ -124,9 +124,9 @@ public final class BackupTargets {
                 throw ControlFailure.invalid(
                         generated
                                 ? "there is already a repository at " + repository.getAddress()
-                                        + ": give its passwords with --password-stdin, or choose another address"
+                                        + ": pass its passwords with --password-stdin, or choose another address"
                                 : "wrong password for the repository " + repository.getAddress()
-                                        + ": give the right passwords with --password-stdin");
+                                        + ": pass the correct passwords with --password-stdin");
         };
     }
 

@@ -19,7 +19,7 @@ public record TargetAddress(String text) {
     public TargetAddress {
         if (text.length() <= MAX_LENGTH && WITH_PASSWORD.matcher(text).find()) {
             throw ControlFailure.invalid(
-                    "the address must not contain a password: give it in the credentials, as RESTIC_REST_USERNAME and"
+                    "the address must not contain a password: put it in the credentials, as RESTIC_REST_USERNAME and"
                             + " RESTIC_REST_PASSWORD for a REST server");
         }
         if (text.length() > MAX_LENGTH

@@ -42,7 +42,7 @@ public final class ContainerCalls {
         if (!permits.tryAcquire()) {
             throw new ControlFailure(
                     RpcCode.RESOURCE_EXHAUSTED,
-                    MAX + " requests for containers of other nodes are under way: end one, or ask another manager");
+                    MAX + " requests for containers of other nodes are in progress: end one, or use another manager");
         }
         try {
             return new ClosingConversation<>(nodes.open(task.getNodeId(), NodeCall.RELAY, request), permits::release);

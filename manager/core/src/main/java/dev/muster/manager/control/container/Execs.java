@@ -48,7 +48,7 @@ public final class Execs {
         if (!permits.tryAcquire()) {
             throw new ControlFailure(
                     RpcCode.RESOURCE_EXHAUSTED,
-                    MAX + " commands are running in containers through this manager: end one, or ask another manager");
+                    MAX + " commands are running in containers through this manager: end one, or use another manager");
         }
         try {
             var record = RecordedExec.begin(transactions, state, task, resolved);
@@ -74,7 +74,8 @@ public final class Execs {
         if (order.getPrivileged()) {
             throw new ControlFailure(
                     RpcCode.PERMISSION_DENIED,
-                    "a command has no more privileges than its container: run a service with --privileged instead");
+                    "a command cannot have more privileges than its container: run a service with --privileged"
+                            + " instead");
         }
     }
 }

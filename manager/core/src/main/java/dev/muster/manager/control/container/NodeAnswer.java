@@ -35,14 +35,15 @@ final class NodeAnswer {
             if (e.getCause() instanceof CallFailure failure) {
                 throw new ControlFailure(failure.code(), failure.text());
             }
-            throw ControlFailure.unavailable("node " + node + " broke off: "
+            throw ControlFailure.unavailable("node " + node + " stopped responding: "
                     + Optional.ofNullable(e.getCause())
                             .map(Throwable::getMessage)
                             .orElse(""));
         } catch (TimeoutException e) {
             throw new ControlFailure(
                     RpcCode.DEADLINE_EXCEEDED,
-                    "node " + node + " has not answered for " + DurationText.exact(timeout) + ": it may still do it");
+                    "node " + node + " has not responded for " + DurationText.exact(timeout) + ": it may still"
+                            + " complete the request");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw ControlFailure.unavailable("node " + node + " was not waited for");

@@ -84,7 +84,7 @@ public final class NodeDisks {
         for (NodeItem planned : request.getItemsList()) {
             NodeItem item = needs.marked(planned);
             if (item.getServicesCount() > 0) {
-                result.addSkipped(NodeItems.skipped(item, "service " + item.getServices(0) + " names it now"));
+                result.addSkipped(NodeItems.skipped(item, "service " + item.getServices(0) + " uses it now"));
             } else if (!planned.getRollbacksList().containsAll(item.getRollbacksList())) {
                 result.addSkipped(NodeItems.skipped(
                         item, "a rollback of " + String.join(", ", item.getRollbacksList()) + " needs it now"));
@@ -127,7 +127,8 @@ public final class NodeDisks {
         }
         if (!permits.tryAcquire()) {
             throw new ControlFailure(
-                    RpcCode.RESOURCE_EXHAUSTED, "this manager waits for " + MAX + " answers of nodes: try again");
+                    RpcCode.RESOURCE_EXHAUSTED,
+                    "this manager is waiting for " + MAX + " responses from nodes: try" + " again");
         }
         try (var conversation = nodes.open(node.getId(), call, request)) {
             return NodeAnswer.await(name(node), conversation, TIMEOUT)
@@ -136,8 +137,8 @@ public final class NodeDisks {
             throw new ControlFailure(
                     e.code(),
                     e.code() == RpcCode.UNIMPLEMENTED
-                            ? "node " + name(node) + " or the leading manager runs an earlier version: upgrade it, or"
-                                    + " run muster system df and muster system prune on the node"
+                            ? "node " + name(node) + " or the leader runs an earlier version: upgrade it, or"
+                                    + " run `muster system df` and `muster system prune` on the node"
                             : e.text());
         } finally {
             permits.release();

@@ -74,7 +74,7 @@ public final class PortProbes {
             spec.addAllEndpoints(host.getEndpointsList());
         }
         if (!permits.tryAcquire(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-            return notTested("the manager runs too many port checks");
+            return notTested("the manager is running too many port checks");
         }
         try (var conversation = nodes.open(node.getId(), NodeCall.PROBE_PORTS, spec.build())) {
             return NodeAnswer.await(node.getDescription().getHostname(), conversation, TIMEOUT)

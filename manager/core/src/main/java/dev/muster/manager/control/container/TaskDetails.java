@@ -59,7 +59,7 @@ public final class TaskDetails {
         var path = request.getPath();
         if (!path.startsWith("/") || path.length() > MAX_PATH || path.indexOf(0) >= 0) {
             throw ControlFailure.invalid(
-                    "a path begins with /, and has up to " + MAX_PATH + " characters, none of them NUL");
+                    "a path must begin with /, and have at most " + MAX_PATH + " characters, none of them NUL");
         }
         var task = placed(request.getTaskId());
         transactions.note(ContainerCalls.entry(
@@ -84,7 +84,8 @@ public final class TaskDetails {
         var node = NodeName.of(transactions.afterwards(), task.getNodeId());
         if (!permits.tryAcquire()) {
             throw new ControlFailure(
-                    RpcCode.RESOURCE_EXHAUSTED, "this manager asks nodes about " + MAX + " tasks already: try again");
+                    RpcCode.RESOURCE_EXHAUSTED,
+                    "this manager is already querying nodes about " + MAX + " tasks: try" + " again");
         }
         try (var conversation = nodes.open(task.getNodeId(), call, request)) {
             var part = NodeAnswer.await(node, conversation, TIMEOUT);

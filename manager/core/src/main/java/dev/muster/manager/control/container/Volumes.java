@@ -83,12 +83,12 @@ public final class Volumes {
     private <Q extends MessageLite, R extends MessageLite> R ask(Node node, NodeCall<Q, Empty, R> call, Q request) {
         if (!permits.tryAcquire()) {
             throw new ControlFailure(
-                    RpcCode.RESOURCE_EXHAUSTED, "this manager asks for " + MAX + " volumes already: try again");
+                    RpcCode.RESOURCE_EXHAUSTED, "this manager is already querying " + MAX + " volumes: try again");
         }
         try (var conversation = nodes.open(node.getId(), call, request)) {
             return NodeAnswer.await(name(node), conversation, TIMEOUT)
                     .orElseThrow(() -> ControlFailure.unimplemented(
-                            "node " + name(node) + " runs an earlier version, which cannot be asked for its volumes"));
+                            "node " + name(node) + " runs an earlier version, which cannot report its volumes"));
         } catch (RpcFailure e) {
             throw new ControlFailure(e.code(), e.text());
         } finally {

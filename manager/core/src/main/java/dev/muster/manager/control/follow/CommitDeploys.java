@@ -170,7 +170,7 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, Git git, I
                             .getSpec();
                     if (secret.hasTemplating() || StackCheck.in(stack.getId(), secret.getAnnotations())) {
                         throw ControlFailure.invalid("secret " + name
-                                + " is a template or a part of the stack: make one with `muster secret create`");
+                                + " is a template or a part of the stack: create another with `muster secret create`");
                     }
                     return secret.getData().toStringUtf8();
                 });

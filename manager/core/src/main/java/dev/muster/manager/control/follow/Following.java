@@ -75,7 +75,8 @@ public final class Following {
                 .setWebhookPath(WEBHOOK_PATH + wanted.getWebhookToken());
         if (request.getSource().getUrl().matches("(http|git)://.*")) {
             response.addWarnings(
-                    "the repository is read without TLS: whoever is on the way can read secrets, and deploy anything");
+                    "the repository is read without TLS: anyone who intercepts the connection can read secrets and"
+                            + " deploy anything");
         }
         before.nodes().values().stream()
                 .filter(node -> node.getRole() == NodeRole.ROLE_MANAGER
@@ -93,7 +94,7 @@ public final class Following {
         var files = request.getSource().getFilesList();
         if (files.isEmpty() || !files.stream().allMatch(file -> file.matches("(?!/)\\P{Cc}+"))) {
             throw ControlFailure.invalid(
-                    "name the stack file by its path in the repository, as in -c deploy/stack.yml");
+                    "specify the stack file by its path in the repository, as in -c deploy/stack.yml");
         }
         if (request.getSerializedSize() > StackTexts.MAX_BYTES) {
             throw ControlFailure.invalid("the variables and names have more than " + SizeText.of(StackTexts.MAX_BYTES));
@@ -131,8 +132,8 @@ public final class Following {
         transactions.commit(
                 "UnfollowStack",
                 (state, changes) -> changes.delete(FollowedStacks.named(state, request.getName())
-                        .orElseThrow(() ->
-                                ControlFailure.precondition("stack " + request.getName() + " follows no repository"))));
+                        .orElseThrow(() -> ControlFailure.precondition(
+                                "stack " + request.getName() + " does not follow a" + " repository"))));
         return UnfollowStackResponse.getDefaultInstance();
     }
 

@@ -30,10 +30,10 @@ public final class CertifiedCallers implements Gate.Callers {
     @Override
     public HttpCaller of(Exchange exchange) {
         var certificate = exchange.certificate()
-                .orElseThrow(() -> new HttpFailure(401, "a client's certificate of this cluster is needed"));
+                .orElseThrow(() -> new HttpFailure(401, "a client certificate from this cluster is required"));
         var client = find(certificate)
                 .orElseThrow(() -> new HttpFailure(
-                        401, "this client's certificate was revoked: `muster client create` makes a new one"));
+                        401, "this client's certificate was revoked: `muster client create` creates a new one"));
         if (!clock.instant().isBefore(Timestamps.instant(client.getExpiresAt()))) {
             throw new HttpFailure(
                     401,
@@ -42,7 +42,9 @@ public final class CertifiedCallers implements Gate.Callers {
         }
         var role = UserRole.of(client.getRole())
                 .orElseThrow(() -> new HttpFailure(
-                        403, "the role " + client.getRole() + " of client " + client.getName() + " is not known here"));
+                        403,
+                        "the role " + client.getRole() + " of client " + client.getName() + " is unknown to this"
+                                + " manager"));
         return new HttpCaller("client " + client.getName(), role, exchange.address());
     }
 

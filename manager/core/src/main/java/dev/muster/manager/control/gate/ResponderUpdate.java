@@ -72,7 +72,7 @@ final class ResponderUpdate {
             throw new ControlFailure(
                     RpcCode.PERMISSION_DENIED,
                     what + " needs the role operator, because the service " + reach.get() + ": " + caller.name()
-                            + " is " + caller.role().word() + ", and may not reach a host");
+                            + " is " + caller.role().word() + ", and may not access a host");
         }
     }
 

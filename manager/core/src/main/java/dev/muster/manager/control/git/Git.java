@@ -58,7 +58,7 @@ public record Git(Map<String, String> environment, InstantSource clock, Duration
                         .map(line -> new Head(ref.replace("^{}", ""), line.substring(0, line.indexOf('\t')))))
                 .findFirst()
                 .orElseThrow(() -> new GitFailure(
-                        remote.url() + " has no " + remote.branchInWords() + ": name another with --branch"));
+                        remote.url() + " has no " + remote.branchInWords() + ": specify another with --branch"));
     }
 
     /** Fetches the commit of the branch or tag, without history or submodules. It is removed when the reader returns. */

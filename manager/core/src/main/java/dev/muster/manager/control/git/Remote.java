@@ -41,8 +41,8 @@ public final class Remote {
         if (url.length() > MAX_LENGTH || !(parts.matches() || isSsh(url))) {
             throw new GitFailure(
                     WITH_USER.matcher(url).lookingAt()
-                            ? "the repository's address must have no user or password: put USER:TOKEN into a secret,"
-                                    + " and name that with --credentials"
+                            ? "the repository's address must not contain a user or password: put USER:TOKEN into a"
+                                    + " secret, and specify it with --credentials"
                             : "write the repository's address as https://HOST/PATH, or USER@HOST:PATH for SSH."
                                     + " ssh://, http:// and git:// work too, but local paths do not");
         }
@@ -64,7 +64,7 @@ public final class Remote {
                     "the secret of --credentials must have one line in ASCII: USER:TOKEN, or only a token");
         }
         if (credentials.isPresent() && scheme.equals("git")) {
-            throw new GitFailure("git:// takes no credentials: use an address with https://");
+            throw new GitFailure("git:// does not support credentials: use an address with https://");
         }
     }
 

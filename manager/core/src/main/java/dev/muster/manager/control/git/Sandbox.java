@@ -154,7 +154,8 @@ final class Sandbox implements AutoCloseable {
         }
         if (errors.contains("Host key verification failed")) {
             return "the server of " + remote.url()
-                    + " has another key than the secret of --credentials. If that is expected, put what `ssh-keyscan [-p PORT] HOST` prints into the secret";
+                    + " has a host key that is not in the secret of --credentials. If that is expected, put the output"
+                    + " of `ssh-keyscan [-p PORT] HOST` into the secret";
         }
         if (errors.contains("Permission denied (publickey")) {
             return "the server of " + remote.url()
@@ -162,7 +163,8 @@ final class Sandbox implements AutoCloseable {
         }
         if (errors.contains("could not read Username")) {
             return remote.url()
-                    + " needs credentials, has moved, or does not exist: --credentials names a secret with USER:TOKEN";
+                    + " needs credentials, has moved, or does not exist: use --credentials with a secret that contains"
+                    + " USER:TOKEN";
         }
         // Without curl's timing, the same failure has the same text, and is stored once.
         var text = ShownText.line(remote.withoutCredentials(errors)

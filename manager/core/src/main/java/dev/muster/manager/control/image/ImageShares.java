@@ -233,8 +233,8 @@ public final class ImageShares {
         return new Copies(
                 state,
                 SharedImages.withDigest(state, digest)
-                        .orElseThrow(
-                                () -> ControlFailure.precondition("the image was removed meanwhile: share it again")));
+                        .orElseThrow(() -> ControlFailure.precondition(
+                                "the image was removed in the meantime: share it" + " again")));
     }
 
     private void unaudited(Writer.Decision<ChangeSetBuilder> decision) {
@@ -257,7 +257,7 @@ public final class ImageShares {
     }
 
     private <T> T inStore(StoreCall<T> call) {
-        var here = store.orElseThrow(() -> ControlFailure.precondition("this manager stores no images"));
+        var here = store.orElseThrow(() -> ControlFailure.precondition("this manager does not store images"));
         var manager = "manager " + NodeName.of(transactions.afterwards(), here.nodeId());
         try {
             return call.run(here);

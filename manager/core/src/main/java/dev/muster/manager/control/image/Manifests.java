@@ -102,7 +102,7 @@ record Manifests(SharedImage image, Map<Blob, ByteString> documents) {
             }
             if (variants.put(platform, new Variant(variant.getConfig(), config, layers(variant, config))) != null) {
                 throw ControlFailure.invalid(
-                        "two of the images are for " + platform + ": a name has one for each platform");
+                        "two of the images are for " + platform + ": a name can have only one image per platform");
             }
         }
         return List.copyOf(variants.values());
@@ -136,7 +136,7 @@ record Manifests(SharedImage image, Map<Blob, ByteString> documents) {
         var listed = config.path("rootfs").path("diff_ids");
         // Builders write no list for an image without layers.
         if (layers.isEmpty() ? !listed.isEmpty() : !diffIds.equals(listed)) {
-            throw ControlFailure.invalid("the image's layers are not those that its configuration lists");
+            throw ControlFailure.invalid("the image's layers do not match its configuration");
         }
         return layers;
     }

@@ -31,7 +31,7 @@ public final class Logs {
         var state = transactions.read();
         var selector = request.getSelector();
         if (selector.getServiceIdsCount() + selector.getTaskIdsCount() + selector.getNodeIdsCount() == 0) {
-            throw ControlFailure.invalid("a service, task or node must be named to read logs of");
+            throw ControlFailure.invalid("specify the service, task or node whose logs you want to read");
         }
         var resolved = LogSelector.newBuilder();
         each(
@@ -56,7 +56,7 @@ public final class Logs {
             throw ControlFailure.invalid("lines around each match need a pattern to match");
         }
         if (options.getFollow() && (options.hasUntil() || options.hasBefore())) {
-            throw ControlFailure.invalid("new lines cannot be followed and have an end: choose follow or until");
+            throw ControlFailure.invalid("follow and until cannot be used together: choose one");
         }
     }
 

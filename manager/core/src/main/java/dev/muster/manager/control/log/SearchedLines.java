@@ -21,9 +21,8 @@ final class SearchedLines implements Responses<ServiceLogsResponse> {
     public void send(ServiceLogsResponse response) throws IOException {
         searched |= response.getSearched();
         if (!searched && response.getMessagesCount() > 0) {
-            throw ControlFailure.unavailable(
-                    "the leading manager runs an earlier version of Muster, which cannot search"
-                            + " logs: upgrade it first (muster node ls shows the versions)");
+            throw ControlFailure.unavailable("the leader runs an earlier version of Muster, which cannot search"
+                    + " logs: upgrade it first (muster node ls shows the versions)");
         }
         sink.send(response);
     }

@@ -101,7 +101,7 @@ public final class Networks {
             // Each host has an address in this network, and would route traffic for the other hosts into it.
             conflicts(state, spec).findFirst().ifPresent(conflict -> {
                 throw ControlFailure.precondition(
-                        conflict + ": nodes would lose each other; choose a subnet that no host is in");
+                        conflict + ": nodes could no longer reach each other; choose a subnet that contains no host");
             });
         }
         return Network.newBuilder().setId(id).setSpec(spec).build();

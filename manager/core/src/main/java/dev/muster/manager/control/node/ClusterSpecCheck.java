@@ -36,7 +36,7 @@ public final class ClusterSpecCheck {
         var shown = ClusterName.of(wanted);
         if (shown.length() > ClusterName.MAX_LENGTH || shown.chars().anyMatch(Character::isISOControl)) {
             throw ControlFailure.invalid(
-                    "the name of a cluster is one line of at most " + ClusterName.MAX_LENGTH + " characters");
+                    "the name of a cluster must be one line of at most " + ClusterName.MAX_LENGTH + " characters");
         }
         if (Durations.duration(wanted.getHeartbeatPeriod()).isNegative()) {
             throw ControlFailure.invalid("heartbeat time period cannot be a negative duration");

@@ -168,8 +168,8 @@ public final class Clusters {
         ControlFailure.requireLevel(state, FeatureLevel.V0_1_0, "--notify");
         var secret = state.secretNamed(name)
                 .filter(_ -> !Names.isEarlierVersion(name))
-                .orElseThrow(() -> ControlFailure.invalid(
-                        "--notify: secret not found: give the name of a secret that holds the URL"));
+                .orElseThrow(() ->
+                        ControlFailure.invalid("--notify: secret not found: specify a secret that contains the URL"));
         SlackWebhook.problem(secret).ifPresent(problem -> {
             throw ControlFailure.invalid("--notify: " + problem);
         });

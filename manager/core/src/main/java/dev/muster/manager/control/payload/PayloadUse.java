@@ -94,7 +94,7 @@ public final class PayloadUse {
     /** Refuses a change to an earlier version. */
     static void requireNewest(String kind, String name) {
         if (Names.isEarlierVersion(name)) {
-            throw ControlFailure.invalid(name + " is an earlier version and stays as it is: update " + kind + " "
+            throw ControlFailure.invalid(name + " is an earlier version and cannot be changed: update " + kind + " "
                     + Names.withoutVersion(name));
         }
     }

@@ -43,7 +43,7 @@ public final class RegistryLogins {
         if (!request.getHelper().isEmpty() && role != UserRole.ADMIN) {
             throw new ControlFailure(
                     RpcCode.PERMISSION_DENIED,
-                    "a credential helper is a program that runs on the managers: naming one needs the role admin");
+                    "a credential helper is a program that runs on the managers: specifying one needs the role admin");
         }
         var given = given(request);
         var _ = replaced(transactions.read(), given.getId(), request);
@@ -64,7 +64,7 @@ public final class RegistryLogins {
         var login = ClusterLogin.newBuilder().setId(registry(request.getName()));
         if (!request.getHelper().isEmpty()) {
             if (!request.getUsername().isEmpty() || !request.getPassword().isEmpty()) {
-                throw ControlFailure.invalid("give either a credential helper, or a user name and a password");
+                throw ControlFailure.invalid("specify either a credential helper, or a user name and a password");
             }
             if (!HELPER.matcher(request.getHelper()).matches()) {
                 throw ControlFailure.invalid(
@@ -87,8 +87,8 @@ public final class RegistryLogins {
         var name = RegistryNames.normal(address);
         if (!ADDRESS.matcher(address.strip()).matches()
                 || !RegistryNames.ofImage(name + "/image").equals(Optional.of(name))) {
-            throw ControlFailure.invalid(
-                    "name the registry as its images begin, without a repository: registry.example.com, registry.example.com:5000, or docker.io for Docker Hub");
+            throw ControlFailure.invalid("specify the registry's host, without a repository: registry.example.com,"
+                    + " registry.example.com:5000, or docker.io for Docker Hub");
         }
         return name;
     }
@@ -99,7 +99,7 @@ public final class RegistryLogins {
         if (request.hasReplaces()
                 && request.getReplaces() != before.map(ClusterLogin::getSerial).orElse(0L)) {
             throw request.getReplaces() == 0
-                    ? ControlFailure.exists("the cluster has a login to " + registry + " already: replace that one")
+                    ? ControlFailure.exists("the cluster already has a login to " + registry + ": replace that one")
                     : ControlFailure.outOfSequence();
         }
         if (before.isEmpty() && state.logins().size() >= MAX_LOGINS) {

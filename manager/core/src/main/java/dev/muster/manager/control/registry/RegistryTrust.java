@@ -44,7 +44,7 @@ public record RegistryTrust(Transactions transactions) {
                 .limit(MAX_KEYS + 1)
                 .toList());
         if (keys.isEmpty() || keys.size() > MAX_KEYS) {
-            throw ControlFailure.invalid("a trust rule has 1 to " + MAX_KEYS + " keys");
+            throw ControlFailure.invalid("a trust rule needs 1 to " + MAX_KEYS + " keys");
         }
         var rule = TrustRule.newBuilder().setPattern(pattern).addAllKeys(keys).build();
         var dropped = transactions.commit("SetTrustRule", (state, changes) -> {

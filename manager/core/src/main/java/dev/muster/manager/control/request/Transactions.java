@@ -102,7 +102,7 @@ public final class Transactions {
             case ProposalResult.NotLeader _, ProposalResult.Refused _ -> RpcCode.UNAVAILABLE;
             case ProposalResult.TooLarge _ -> RpcCode.INVALID_ARGUMENT;
             case ProposalResult.Unknown _ -> RpcCode.DEADLINE_EXCEEDED;
-            case ProposalResult.Accepted _ -> throw new IllegalArgumentException("an accepted change is no failure");
+            case ProposalResult.Accepted _ -> throw new IllegalArgumentException("an accepted change is not a failure");
         };
     }
 

@@ -23,7 +23,8 @@ public final class UndoneChanges {
         return FollowedStacks.named(state, stack)
                 .map(followed ->
                         "stack " + stack + " follows " + followed.getSource().getUrl()
-                                + ": the next commit that changes the stack undoes changes made by hand. Change the files there, or stop following: muster stack unfollow "
+                                + ": the next commit that changes the stack undoes manual changes. Change the files"
+                                + " there, or stop following: muster stack unfollow "
                                 + stack);
     }
 

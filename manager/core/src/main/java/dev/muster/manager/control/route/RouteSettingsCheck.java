@@ -98,7 +98,7 @@ public final class RouteSettingsCheck {
                 "--acme-email needs one address, such as admin@example.com");
         require(
                 acme.getUrl().isEmpty() || isHttps(acme.getUrl()),
-                "--acme-url needs the https:// address of the authority's directory, without a password");
+                "--acme-url needs the https:// address of the CA's ACME directory, without a password");
         require(
                 acme.getDnsProvider().matches("[a-z0-9-]{0,40}"),
                 "--acme-dns needs a provider as 'lego dnshelp' lists it");
@@ -116,7 +116,7 @@ public final class RouteSettingsCheck {
         if (!acme.getRootPem().isEmpty()) {
             require(
                     !acme.getRootPem().contains("PRIVATE KEY"),
-                    "--acme-root: the file has a private key; give only the certificate");
+                    "--acme-root: the file has a private key; pass only the certificate");
             try {
                 var _ = Pem.readCertificates(acme.getRootPemBytes().toByteArray());
             } catch (PkiFailure e) {

@@ -51,7 +51,7 @@ public final class AutoscaledCount {
                     return largest > 0 && cores * 1e9 >= largest;
                 })
                 .map(_ -> "service " + spec.getAnnotations().getName()
-                        + " cannot grow by its CPU use: cpu in the label " + AutoscaleSpec.LABEL.key()
+                        + " cannot scale up by CPU usage: cpu in the label " + AutoscaleSpec.LABEL.key()
                         + " counts cores, and no node has more. For 70% of a core, write cpu=0.7");
     }
 

@@ -22,7 +22,7 @@ final class CanaryRules {
                     "has no canaries to promote: they start when a service with the label muster.canary is updated");
         }
         if (request.getRun() != 0 && request.getRun() != service.getCanary().getRun()) {
-            throw refusal(service, "has been updated again: look at its new canaries first");
+            throw refusal(service, "has been updated again: check its new canaries first");
         }
         if (!service.hasStopped() && !service.getCanary().hasRunningSince()) {
             throw refusal(service, "cannot be promoted before all its canaries run and have opened their ports");
@@ -36,7 +36,7 @@ final class CanaryRules {
                 && !entrances(service.getSpec()).containsAll(entrances(service.getPreviousSpec()))) {
             throw refusal(
                     service,
-                    "would lose a port or network that its old tasks need beside the canaries:"
+                    "would lose a port or network that its old tasks need while the canaries run:"
                             + " make this change without the label muster.canary, then add the label again");
         }
     }

@@ -63,7 +63,7 @@ public record DependencyCheck(Function<String, Optional<ServiceSpec>> services) 
             }
         }
         DependencyCycles.through(spec, all).ifPresent(cycle -> {
-            throw ControlFailure.invalid("services would wait for each other for ever: " + String.join(" -> ", cycle));
+            throw ControlFailure.invalid("services would wait for each other forever: " + String.join(" -> ", cycle));
         });
     }
 

@@ -51,7 +51,7 @@ public final class ImagePins {
     /** If the image's tag is looked up even when a request asks not to: the note that says so. */
     public Optional<String> forcedLookup(ServiceSpec spec) {
         return signed.rule(image(spec))
-                .map(_ -> "image " + image(spec) + " needs a signature, so its registry was asked all the same.");
+                .map(_ -> "image " + image(spec) + " needs a signature, so its registry was still queried.");
     }
 
     /**
@@ -121,8 +121,8 @@ public final class ImagePins {
                     Optional.of(found.note()),
                     false));
         }
-        var note = "image " + image + " has its name from tag, load or import on this manager, so no registry was"
-                + " asked. Each node uses its own image of that name, if it has one. `muster image share " + image
+        var note = "image " + image + " was tagged, loaded or imported on this manager, so no registry was"
+                + " queried. Each node uses its own image of that name, if it has one. `muster image share " + image
                 + "` gives all nodes this one; `muster pull " + image
                 + "` returns to the registry's image.";
         return resolver.localId(image)
@@ -174,7 +174,7 @@ public final class ImagePins {
             case Missing missing ->
                 new Pinned(
                         spec,
-                        Optional.of(missing.reason() + ". If the nodes have it already, add --no-resolve-image"
+                        Optional.of(missing.reason() + ". If the nodes already have it, add --no-resolve-image"
                                 + " (with stack deploy: --resolve-image never)"),
                         true);
             case Refused refused -> new Pinned(spec, Optional.of(warning(image, refused.reason())), false);

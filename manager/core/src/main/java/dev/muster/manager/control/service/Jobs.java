@@ -24,12 +24,13 @@ final class Jobs {
                     "service " + name + " is not a job: `muster service update --force` restarts its tasks");
         }
         if (job.hasStopped()) {
-            throw ControlFailure.precondition("job " + name + " is stopped: first `muster service start " + name + "`");
+            throw ControlFailure.precondition(
+                    "job " + name + " is stopped: first run `muster service" + " start " + name + "`");
         }
         if (!JobRuns.isScheduled(job)) {
             if (state.tasksByService(job.getId()).stream().anyMatch(TaskStates::active)) {
                 throw ControlFailure.precondition(
-                        "job " + name + " is still running: wait, or begin again with `muster service update --force`");
+                        "job " + name + " is still running: wait, or restart it with `muster service update --force`");
             }
         } else if (!JobRuns.isIdle(job) && !ScheduleOptions.of(job.getSpec()).replaces()) {
             throw ControlFailure.precondition(

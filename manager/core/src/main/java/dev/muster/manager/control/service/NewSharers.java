@@ -49,7 +49,7 @@ public final class NewSharers {
             return "service " + name(spec) + " now shares volume " + own.getSource() + " with " + name(other)
                     + (own.getReadOnly() || theirs.getReadOnly()
                             ? ""
-                            : ", and both write to it at the same time: no database survives that");
+                            : ", and both write to it at the same time: this corrupts a database");
         }
     }
 

@@ -94,8 +94,7 @@ public final class PreparedChange {
         transactions.commit(origin, (state, changes) -> {
             var service = decision.decide(state, changes);
             if (!seen.test(plan(state, changes, service))) {
-                throw ControlFailure.precondition(
-                        "This would no longer do what the plan showed. Nothing was changed: show the plan again.");
+                throw ControlFailure.precondition("The plan is out of date. Nothing was changed: show the plan again.");
             }
             return service;
         });

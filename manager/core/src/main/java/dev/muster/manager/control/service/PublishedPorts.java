@@ -80,7 +80,7 @@ final class PublishedPorts {
                         + String.join(", ", hosts.subList(0, Math.min(MAX_NAMED, hosts.size())))
                         + (hosts.size() > MAX_NAMED ? " and " + (hosts.size() - MAX_NAMED) + " other hosts" : "")
                         + " listens there, and the service would take its place. Choose another published port, or"
-                        + " stop the process or its container and try again some seconds later");
+                        + " stop the process or its container and try again a few seconds later");
             }
         }
     }

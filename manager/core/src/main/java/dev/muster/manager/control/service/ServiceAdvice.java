@@ -42,7 +42,7 @@ public final class ServiceAdvice {
                 && spec.hasGlobal()
                 && !PredefinedNetwork.of(spec).contains(PredefinedNetwork.HOST)) {
             advice.add("mounts of NFS, SMB and iSCSI hang when this CSI driver restarts, because they are tied to its"
-                    + " network. For such storage, set network_mode: host, or give --network host");
+                    + " network. For such storage, set network_mode: host, or use --network host");
         }
         return advice.stream()
                 .map(text -> ShownText.line("service " + spec.getAnnotations().getName() + ": " + text))
@@ -95,7 +95,7 @@ public final class ServiceAdvice {
     }
 
     private static String route(String host, String port) {
-        return "For a route of its own, add the service label " + RouteLabels.LABEL.key() + ": " + host + ",port="
+        return "To use Muster's routes, add the service label " + RouteLabels.LABEL.key() + ": " + host + ",port="
                 + port;
     }
 
@@ -104,8 +104,8 @@ public final class ServiceAdvice {
         return Optional.ofNullable(labels.get("swarm.cronjob.schedule"))
                 .filter(_ -> !"false".equals(labels.get("swarm.cronjob.enable")))
                 .map(times -> times.strip().replaceFirst("^\\S++\\s++(?=(\\S++\\s*+){5}$)", ""))
-                .map(times -> "no service runs swarm-cronjob, and Muster does not read its labels. For a schedule of"
-                        + " its own, use the mode replicated-job without replicas: 0, and the service label "
+                .map(times -> "no service runs swarm-cronjob, and Muster does not read its labels. To use Muster's"
+                        + " schedules, use the mode replicated-job without replicas: 0, and the service label "
                         + ScheduleOptions.TIMES.key() + ": \"" + times + "\"");
     }
 }

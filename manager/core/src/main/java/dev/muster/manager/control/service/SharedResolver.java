@@ -60,7 +60,7 @@ public record SharedResolver(ImageResolver registries, ClusterStates states, Ins
                 .orElse(image.getMeta().getCreatedAt());
         var age = DurationText.rough(Duration.between(Timestamps.instant(sharedAt), clock.instant()));
         var note = "image " + name + " was shared with the cluster " + LetterCase.lower(age)
-                + " ago, so no registry was asked.";
+                + " ago, so no registry was queried.";
         if (image.getHoldersList().stream().noneMatch(id -> state.managers().containsKey(id))) {
             return note + " No manager has its layers any more: share it again.";
         }

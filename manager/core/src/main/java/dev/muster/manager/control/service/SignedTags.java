@@ -17,7 +17,8 @@ record SignedTags(ImageResolver resolver) {
         return rule(image).map(rule -> {
             var resolution = resolver.localId(image).isPresent()
                     ? new ImageResolver.Missing(
-                            "it has its name from tag, load or build on this manager. Push and sign it, or pull the registry's image")
+                            "it was tagged, loaded or built on this manager. Push and sign it, or pull the registry's"
+                                    + " image")
                     : resolver.resolve(image, registryAuth);
             return switch (resolution) {
                 case Resolved resolved -> resolved;

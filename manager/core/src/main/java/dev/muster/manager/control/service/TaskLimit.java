@@ -56,7 +56,7 @@ final class TaskLimit {
             throw ControlFailure.invalid(wanted + " tasks are more than this cluster can hold: at most " + free
                     + " for this service" + (others == 0 ? "" : ", as others have " + others) + ". Manager "
                     + smallest.map(node -> node.getDescription().getHostname()).orElse("") + " may use "
-                    + SizeText.of(heap) + " of memory: a larger MUSTER_HEAP for managers gives room for more");
+                    + SizeText.of(heap) + " of memory: increase MUSTER_HEAP on the managers to allow more");
         }
     }
 

@@ -101,7 +101,7 @@ record RollbackWarnings(StackRollback rollback) {
                 .toList();
         return Optional.of("a migration may have changed data since deploy "
                         + rollback.target().getNumber()
-                        + ": pre_start or a job was due in " + Words.few(services)
+                        + ": pre_start or a job had to run in " + Words.few(services)
                         + ". A rollback does not undo that: the earlier version gets the data as it is now")
                 .filter(_ -> !services.isEmpty());
     }
@@ -130,9 +130,9 @@ record RollbackWarnings(StackRollback rollback) {
         }
         var job = service(name);
         if (job.isEmpty()) {
-            return Optional.of(name + " does not come back, since it would run again");
+            return Optional.of(name + " is not restored, because it would run again");
         }
-        var stays = name + " stays as it is, since going back would run it again";
+        var stays = name + " is not changed, because a rollback would run it again";
         if (rollback.isUnfinished(name)) {
             return Optional.of(
                     stays + ". It has not completed: if it has failed, the other services start without it, and it"

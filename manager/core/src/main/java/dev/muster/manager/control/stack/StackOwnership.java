@@ -53,7 +53,7 @@ record StackOwnership(ClusterState state, StackSpec stack) {
         if (!allowed) {
             throw ControlFailure.exists(taken(kind, stored) + "; mark it external, or give it another name");
         }
-        return taken(kind, stored) + "; it is used as it is: mark it external, or give it another name";
+        return taken(kind, stored) + "; it is used unchanged: mark it external, or give it another name";
     }
 
     private boolean isChosen(Annotations stored) {

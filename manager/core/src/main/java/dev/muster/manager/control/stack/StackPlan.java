@@ -198,8 +198,8 @@ final class StackPlan {
                     .map(FieldChange::getField)
                     .collect(Collectors.joining(", "));
             if (!different.isEmpty()) {
-                notes.add("network " + name + " stays as it was made, though the stack files have another " + different
-                        + ": networks do not change. Give it another name, or remove it first");
+                notes.add("network " + name + " is not updated, although the stack files have a different " + different
+                        + ": networks cannot be changed. Give it another name, or remove it first");
             }
             act(
                     StackAction.Action.UNCHANGED,

@@ -101,7 +101,7 @@ final class StackPrune {
         var users = Stream.concat(services, settings).sorted().collect(Collectors.joining(", "));
         if (!users.isEmpty()) {
             kept.add(ObjectKey.word(key.kind()) + " " + annotations.getName()
-                    + " is not in the stack files any more, but stays, as it is in use by " + users);
+                    + " is no longer in the stack files, but is kept because it is in use by " + users);
         }
         return users.isEmpty();
     }
@@ -131,7 +131,7 @@ final class StackPrune {
                 names(stack.getSecretsList().stream().map(SecretSpec::getAnnotations), stack.getExternalSecretsList());
             case KIND_CONFIG ->
                 names(stack.getConfigsList().stream().map(ConfigSpec::getAnnotations), stack.getExternalConfigsList());
-            default -> throw new IllegalArgumentException("no part of a stack: " + kind);
+            default -> throw new IllegalArgumentException("not part of a stack: " + kind);
         };
         return names.map(Names::key).collect(Collectors.toSet());
     }

@@ -96,7 +96,7 @@ final class StackVolumes {
         return same.build().equals(stored)
                 ? List.of()
                 : List.of("cluster volume " + name
-                        + " stays as it was made, though the stack files have other settings: give it another"
+                        + " is not updated, although the stack files have different settings: give it another"
                         + " name, or remove it first");
     }
 

@@ -59,8 +59,8 @@ public record Status(Transactions transactions, HealthCache health) {
                     .toList()
                     .forEach(response::addDismissed);
             if (response.getDismissedCount() == 0) {
-                throw ControlFailure.precondition(request.getName() + " has no problem that can be dismissed: only"
-                        + " a rollback of a stack or a service can, and a smaller number of " + MANAGERS);
+                throw ControlFailure.precondition(request.getName() + " has no problem that can be dismissed: you can"
+                        + " dismiss only a rollback of a stack or service, or a reduced number of " + MANAGERS);
             }
             return response.build();
         });

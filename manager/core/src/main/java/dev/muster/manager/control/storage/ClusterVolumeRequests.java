@@ -55,7 +55,7 @@ public final class ClusterVolumeRequests {
             }
             var volume = ensure(state, changes, spec);
             if (!volume.getSpec().equals(spec)) {
-                throw ControlFailure.exists("cluster volume " + volume.getId() + " exists with other settings");
+                throw ControlFailure.exists("cluster volume " + volume.getId() + " exists with different settings");
             }
             return volume;
         });
@@ -136,11 +136,12 @@ public final class ClusterVolumeRequests {
                             .toList();
             if (stuck.isEmpty() && lost.isEmpty()) {
                 throw ControlFailure.precondition("volume " + volume.getId()
-                        + " is on no node that is down or fails to unmount it. It leaves other nodes when"
+                        + " is not on a node that is down or fails to unmount it. Other nodes release it when"
                         + " their tasks end");
             }
             if (!request.getForce()) {
-                throw ControlFailure.precondition("a host that still runs may go on writing to volume " + volume.getId()
+                throw ControlFailure.precondition("a host that still runs may continue writing to"
+                        + " volume " + volume.getId()
                         + ", and destroy its data: make sure that the host is off, then add --force");
             }
             stuck.forEach(one -> one.setStep(CsiStep.newBuilder().setType(CsiWork.Type.DETACH)));

@@ -89,13 +89,13 @@ final class NewOperations {
         var to = Optional.of(nodeId)
                 .filter(id -> !id.isEmpty())
                 .or(() -> destinations.choose(group, names, volume.getHome()))
-                .orElseThrow(() ->
-                        refusal(volume, "has nowhere to go: " + destinations.explain(group, names, volume.getHome())));
+                .orElseThrow(() -> refusal(
+                        volume, "has no suitable" + " node: " + destinations.explain(group, names, volume.getHome())));
         var obstacle = state.node(to)
                 .map(node -> destinations.obstacle(group, names, node))
                 .orElseGet(() -> Operations.obstacle(state, to));
         if (obstacle.isPresent()) {
-            throw refusal(volume, "cannot go there: " + obstacle.get());
+            throw refusal(volume, "cannot be placed there: " + obstacle.get());
         }
         destinations.plan(group, to);
         return to;
@@ -113,7 +113,8 @@ final class NewOperations {
         if (Operations.volumeIds(other).anyMatch(volume.getId()::equals)) {
             throw refusal(
                     volume,
-                    "is busy with the " + Operations.title(state, other) + ": wait, or run muster volume cancel "
+                    "is busy with the " + Operations.title(state, other) + ": wait, or cancel it with: muster volume"
+                            + " cancel "
                             + other.getId());
         }
     }
@@ -126,7 +127,7 @@ final class NewOperations {
         if (spread.isPresent() || !volume.getId().equals(volume.getName())) {
             throw refusal(
                     volume,
-                    "has no single home: each node"
+                    "is not on a single node: each node"
                             + spread.map(use -> " with a task of service " + use.serviceName())
                                     .orElse("")
                             + " has its own. A backup of it can be restored in place, or under another name with --as");
@@ -135,7 +136,8 @@ final class NewOperations {
 
     void requireTarget() {
         if (!Lookup.cluster(state).hasBackupTarget()) {
-            throw ControlFailure.precondition("the cluster has no backup target: muster backup target ADDRESS");
+            throw ControlFailure.precondition(
+                    "the cluster has no backup target. To set one: muster backup target" + " ADDRESS");
         }
     }
 

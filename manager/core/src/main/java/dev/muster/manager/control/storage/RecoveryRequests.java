@@ -41,7 +41,7 @@ record RecoveryRequests(NewOperations begun) {
         if (request.getMissing()) {
             undecided(begun.state)
                     .forEach(volume -> begun.response.addRefusals("volume " + volume.getId() + " is on "
-                            + volume.getHomeName() + ", which does not count as down yet: try again in a minute"));
+                            + volume.getHomeName() + ", which is not marked as down yet: try again in a minute"));
             begun.each(
                     begun.state.volumes().values().stream()
                             .filter(begun::isLost)
@@ -88,7 +88,7 @@ record RecoveryRequests(NewOperations begun) {
                     volume,
                     "has " + newest.standbyText() + ", which is newer than its backups: muster volume promote "
                             + (homeLives ? "--force " : "") + volume.getName()
-                            + ". To take a backup all the same, give its time with --at");
+                            + ". To use a backup anyway, specify its time with --at");
         }
         var volumes = withNested(request, volume, group);
         var to = !nodeId.isEmpty()
@@ -150,7 +150,7 @@ record RecoveryRequests(NewOperations begun) {
             if (!nodeId.isEmpty() && !nodeId.equals(newest.standbyNode())) {
                 throw refusal(
                         one,
-                        "is to go to " + Operations.hostname(begun.state, nodeId) + ", but its newest copy is "
+                        "would be restored on " + Operations.hostname(begun.state, nodeId) + ", but its newest copy is "
                                 + newest.standbyText()
                                 + ": promote it and move it afterwards, or choose a backup with --at");
             }
@@ -177,7 +177,7 @@ record RecoveryRequests(NewOperations begun) {
     private void requireNotRejoined(Volume volume, boolean chosen, String flag) {
         var newest = NewestCopy.of(begun.state, volume);
         if (!chosen && newest.rejoined().isPresent()) {
-            throw refusal(volume, newest.rejoinedAdvice() + ". To take an older copy instead, add " + flag);
+            throw refusal(volume, newest.rejoinedAdvice() + ". To use an older copy instead, add " + flag);
         }
     }
 
@@ -205,7 +205,7 @@ record RecoveryRequests(NewOperations begun) {
             }
             if (newest.standby().isPresent() && (request.hasAt() || newest.isStandby() || !begun.isLost(volume))) {
                 begun.response.addWarnings("volume " + volume.getName() + " does not get " + newest.standbyText()
-                        + ", which is set aside there for a day");
+                        + ", which is kept there for a day");
             }
             backup.map(VolumeBackup::getWarning).filter(text -> !text.isEmpty()).ifPresent(begun.response::addWarnings);
         }
@@ -261,7 +261,7 @@ record RecoveryRequests(NewOperations begun) {
                         one,
                         "has " + newest.backupText() + ", which is newer than " + newest.standbyText()
                                 + ": muster volume restore " + (group.names().size() == 1 ? one.getName() : "--missing")
-                                + ". To take the standby copy all the same, add --force");
+                                + ". To use the standby copy anyway, add --force");
             }
         }
         promote(group, volumes, to);
@@ -271,9 +271,9 @@ record RecoveryRequests(NewOperations begun) {
     private String adviceForLivingHome(Volume volume) {
         var before = NewestCopy.beforeDeletion(begun.state, volume);
         if (before.standby().isPresent()) {
-            return "To replace its present data with " + before.standbyText() + ", add --force";
+            return "To replace its current data with " + before.standbyText() + ", add --force";
         }
-        return "A promotion would lose the newest writes: use muster volume move"
+        return "A promotion would lose the newest writes: use `muster volume move`"
                 + (begun.state.nodesWithVolume(volume.getName()).contains(volume.getHome())
                         ? ""
                         : ". If the volume was just deleted there, try again in two minutes");

@@ -71,7 +71,7 @@ record StorageRequests(NewOperations begun) {
         if (!gaps.isEmpty() && !force) {
             throw refusal(
                     volume,
-                    "cannot be moved whole: " + String.join("; ", gaps)
+                    "cannot be moved completely: " + String.join("; ", gaps)
                             + ". To leave that behind: muster volume move --force " + volume.getName()
                             + (nodeId.isEmpty() ? "" : " " + Operations.hostname(begun.state, nodeId)));
         }
@@ -114,7 +114,7 @@ record StorageRequests(NewOperations begun) {
         }
         if (newest.backup().isPresent() && !begun.isLost(volume)) {
             begun.response.addWarnings("the backups of volume " + volume.getId()
-                    + " stay at the target, but muster backup ls will not list them");
+                    + " stay at the target, but `muster backup ls` will not list them");
         }
         Operations.retireStandby(begun.state, volume.toBuilder(), true, begun.changes, begun.random);
         begun.changes.delete(volume);

@@ -37,7 +37,8 @@ final class VolumeFinder {
     Volume recorded(String id) {
         return Optional.ofNullable(state.volumes().get(id))
                 .orElseThrow(() -> new ControlFailure(
-                        RpcCode.NOT_FOUND, "volume " + id + " has no record: muster volume status lists them"));
+                        RpcCode.NOT_FOUND,
+                        "volume " + id + " is not known: `muster volume status` lists the known" + " volumes"));
     }
 
     /** The record of the volume. If its host has joined again, a volume without a record is found too. */
@@ -75,13 +76,13 @@ final class VolumeFinder {
                 .toList();
         var nodes = used.isEmpty() ? List.copyOf(state.nodesWithVolume(name)) : used;
         if (nodes.size() > 1) {
-            throw ControlFailure.precondition("several nodes have a volume " + name + " of their own ("
+            throw ControlFailure.precondition("several nodes have their own volume " + name + " ("
                     + nodes.stream()
                             .map(id -> Operations.hostname(state, id))
                             .sorted()
                             .limit(5)
                             .collect(Collectors.joining(", "))
-                    + "). It cannot be moved; to back up or restore one, give --node");
+                    + "). It cannot be moved; to back up or restore one, use --node");
         }
         return nodes.stream().findFirst().flatMap(id -> on(name, id));
     }

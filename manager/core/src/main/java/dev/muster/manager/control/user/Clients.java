@@ -53,15 +53,15 @@ public final class Clients {
         var name = request.getName();
         if (!NAME.matcher(name).matches()) {
             throw ControlFailure.invalid("invalid client name '" + name
-                    + "': 1 to 64 letters, digits and ._@- are allowed, a letter or a digit first");
+                    + "': use 1 to 64 letters, digits and ._@-, starting with a letter or digit");
         }
         var role = UserRole.of(request.getRole())
                 .orElseThrow(() -> ControlFailure.invalid("invalid role '" + request.getRole()
-                        + "': it is viewer, responder, deployer, operator or admin"));
+                        + "': valid roles are viewer, responder, deployer, operator and admin"));
         var lifetime = Durations.duration(request.hasLifetime(), request.getLifetime(), LIFETIME);
         if (lifetime.compareTo(MIN_LIFETIME) < 0 || lifetime.compareTo(MAX_LIFETIME) > 0) {
             throw ControlFailure.invalid(
-                    "a client's certificate is valid for one minute at least and ten years at most");
+                    "a client certificate must be valid for at least one minute and at most ten years");
         }
         var key = key(request);
         return transactions.commit("CreateClient", (state, changes) -> {
@@ -95,8 +95,7 @@ public final class Clients {
     private static void requireRoom(Cluster cluster, String name) {
         if (cluster.getApiClientsList().stream()
                 .anyMatch(client -> client.getName().equals(name))) {
-            throw ControlFailure.exists(
-                    "client " + name + " already exists: remove it first if it is to get a new certificate");
+            throw ControlFailure.exists("client " + name + " already exists: remove it first to get a new certificate");
         }
         if (cluster.getApiClientsCount() >= MAX) {
             throw ControlFailure.precondition("there are " + MAX + " clients already: remove those that are not used");

@@ -80,7 +80,7 @@ public final class Users {
         var name = request.getName();
         if (!NAME.matcher(name).matches()) {
             throw ControlFailure.invalid("invalid user name '" + name
-                    + "': 1 to 64 letters, digits and ._@- are allowed, a letter or a digit first");
+                    + "': use 1 to 64 letters, digits and ._@-, starting with a letter or digit");
         }
         if (name.equalsIgnoreCase(ROOT)) {
             throw ControlFailure.invalid("the name " + name
@@ -121,15 +121,15 @@ public final class Users {
 
     private static UserRole role(String word) {
         return UserRole.of(word)
-                .orElseThrow(() -> ControlFailure.invalid(
-                        "invalid role '" + word + "': it is viewer, responder, deployer, operator or admin"));
+                .orElseThrow(() -> ControlFailure.invalid("invalid role '" + word
+                        + "': valid roles are viewer, responder, deployer, operator and" + " admin"));
     }
 
     PasswordHash kept(String password) {
         int length = password.codePointCount(0, password.length());
         if (length < MIN_PASSWORD || length > MAX_PASSWORD) {
-            throw ControlFailure.invalid("a password has " + MIN_PASSWORD + " characters at least and " + MAX_PASSWORD
-                    + " at most: this one has " + length);
+            throw ControlFailure.invalid("a password must have " + MIN_PASSWORD + " to " + MAX_PASSWORD
+                    + " characters: this one has " + length);
         }
         return passwords
                 .keep(password)
@@ -185,7 +185,7 @@ public final class Users {
     public void changePassword(String name, String present, String password, String address, long keptBeganMs) {
         User checked = switch (check(transactions::read, name, present, address, false)) {
             case SignIn.Known known -> known.user();
-            case SignIn.Unknown _ -> throw ControlFailure.invalid("The present password is wrong.");
+            case SignIn.Unknown _ -> throw ControlFailure.invalid("The current password is wrong.");
             case SignIn.Later later ->
                 throw new ControlFailure(
                         RpcCode.RESOURCE_EXHAUSTED,

@@ -66,7 +66,7 @@ final class LayerCheck implements AutoCloseable {
         try (var in = new BufferedInputStream(new GrowingFile(), BUFFER_BYTES)) {
             result = problemOf(in);
         } catch (IOException | IllegalArgumentException e) {
-            result = "it is damaged: " + Objects.requireNonNullElse(e.getMessage(), "it ends too early");
+            result = "it is damaged: " + Objects.requireNonNullElse(e.getMessage(), "it is truncated");
         } finally {
             synchronized (this) {
                 problem = result;

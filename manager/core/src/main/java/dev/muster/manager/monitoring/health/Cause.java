@@ -42,19 +42,19 @@ public record Cause(Explained stored, String text, String brief) {
             case UNHEALTHY -> "its health check fails" + (subject.isEmpty() ? "" : ": " + subject);
             case OUT_OF_MEMORY -> "it runs out of memory";
             case HOST_RESTARTED -> "its host or container runtime was restarted";
-            case IMAGE_NOT_FOUND -> "there is no image " + subject;
+            case IMAGE_NOT_FOUND -> "cannot find the image " + subject;
             case IMAGE_REFUSED, LOGIN_REFUSED ->
                 "the registry refuses the image " + subject + ": it needs a login, or does not exist";
             case COMMAND_NOT_FOUND -> "the image has no command " + subject;
             case COMMAND_NOT_EXECUTABLE -> "the command " + subject + " is not executable";
             case DISK_FULL -> "the disk of the node is full";
             case NO_NODE_AVAILABLE -> "all nodes are down, drained or paused";
-            case RESOURCES -> "no node has room: " + stored;
-            case MAX_REPLICAS -> "every node that could run it has as many of its tasks as allowed";
+            case RESOURCES -> "no node has enough resources: " + stored;
+            case MAX_REPLICAS -> "every node that could run it has reached its limit of replicas per node";
             case PORT_IN_USE -> "a port is in use: " + stored;
             case NO_INGRESS -> "it has a published port or a route, but the cluster has no ingress network";
             case CONSTRAINTS_NO_LONGER_MET -> "its node no longer meets its constraints";
-            case RESOURCES_NO_LONGER_FREE -> "its node no longer has what it reserves";
+            case RESOURCES_NO_LONGER_FREE -> "its node no longer has the resources that it reserves";
             default -> stored;
         };
     }
@@ -77,17 +77,17 @@ public record Cause(Explained stored, String text, String brief) {
             case DISK_FULL -> "disk full";
             case NO_NODE_AVAILABLE -> "no node is available";
             case CONSTRAINTS -> "no node meets its constraints";
-            case RESOURCES -> "no node has room";
+            case RESOURCES -> "insufficient resources";
             case WRONG_PLATFORM -> "wrong platform";
             case PORT_IN_USE -> "port in use";
-            case MAX_REPLICAS -> "limit for each node reached";
-            case NODES_UNSUITABLE -> "no node fits";
+            case MAX_REPLICAS -> "max replicas per node reached";
+            case NODES_UNSUITABLE -> "no suitable node";
             case NO_ADDRESS -> "no address";
             case NO_INGRESS -> "no ingress network";
-            case CONSTRAINTS_NO_LONGER_MET, RESOURCES_NO_LONGER_FREE -> "node no longer fits";
+            case CONSTRAINTS_NO_LONGER_MET, RESOURCES_NO_LONGER_FREE -> "node no longer suitable";
             case NODE_DOWN -> "its node is down";
             case VOLUME_HELD -> "its volume is held";
-            case VOLUME_ELSEWHERE -> "its volume is elsewhere";
+            case VOLUME_ELSEWHERE -> "its volume is on another node";
             case WAITS_FOR_SERVICE, SERVICE_FAILED, SERVICE_UNAVAILABLE ->
                 "waits for " + (subject.isEmpty() ? "a missing service" : subject);
             case PRE_START_FAILED -> "pre_start failed";
@@ -121,7 +121,7 @@ public record Cause(Explained stored, String text, String brief) {
             case COMMAND_NOT_FOUND, COMMAND_NOT_EXECUTABLE -> "Correct its command, or its image.";
             case PORT_CLOSED -> "Check on which port and address its program listens.";
             case CONSTRAINTS, NO_NODE_AVAILABLE -> "Compare its placement with the nodes: muster node ls";
-            case RESOURCES, MAX_REPLICAS -> "Add a node, or ask for less.";
+            case RESOURCES, MAX_REPLICAS -> "Add a node, or lower the service's requirements.";
             case VOLUME_ELSEWHERE -> "See where its data and its copies are: muster volume status";
             case SERVICE_FAILED, SERVICE_UNAVAILABLE -> "Fix or start the service that it waits for.";
             default -> "See its tasks: muster service ps --no-trunc " + service;

@@ -47,7 +47,7 @@ public final class DeployHealth {
                                     ? ""
                                     : " " + Words.few(keeping) + (keeping.size() == 1 ? " still has" : " still have")
                                             + " the rejected image."))
-                    .setFix("Deploy a correction, or take the whole deploy back: muster stack rollback " + stack
+                    .setFix("Deploy a fix, or roll back the whole deploy: muster stack rollback " + stack
                             + ". To accept it: muster status --dismiss " + stack)
                     .setAttempt(Long.toString(deploy.getNumber()))
                     .build();
@@ -90,7 +90,7 @@ public final class DeployHealth {
                                 name,
                                 "has an update that was rolled back")
                         .setWhy("Revision " + rejected.getRevision() + " has failed: " + rejected.getCause() + ".")
-                        .setFix("Update it with a correction, or accept it: muster status --dismiss " + name)
+                        .setFix("Update it with a fix, or accept it: muster status --dismiss " + name)
                         .setAttempt(Long.toString(rejected.getRevision()))
                         .build());
     }

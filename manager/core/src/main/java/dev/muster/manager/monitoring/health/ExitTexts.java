@@ -39,7 +39,7 @@ public final class ExitTexts {
                     "out of memory");
         }
         return switch (status.getState()) {
-            case TASK_COMPLETE -> plain(Code.EXITED, "ended by itself, without an error");
+            case TASK_COMPLETE -> plain(Code.EXITED, "exited without an error");
             case TASK_SHUTDOWN -> plain(Code.ON_REQUEST, "stopped");
             case TASK_ORPHANED -> plain(Code.NODE_DOWN, "lost with its node");
             default -> status.getErr().isEmpty() ? plain(Code.OTHER, "no reason given") : Cause.of(task);

@@ -109,7 +109,7 @@ record LostNodes(ClusterState state, List<Node> lost) {
     private static String services(List<HealthProblem> worstFirst) {
         var first = worstFirst.getFirst();
         var names = Words.few(worstFirst.stream().map(HealthProblem::getName).toList());
-        var lack = names + (worstFirst.size() == 1 ? " lacks" : " lack") + " tasks without it.";
+        var lack = names + (worstFirst.size() == 1 ? " is" : " are") + " missing tasks because of this node.";
         return Problems.isFailing(first)
                 ? lack + " " + first.getName() + " " + first.getText() + ". " + first.getWhy()
                 : lack;

@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /** What is wrong with nodes, their disks, and the managers' majority. Pure. */
 public final class NodeHealth {
-    public static final String FAILING = "cannot apply what it was given";
+    public static final String FAILING = "cannot apply its configuration";
 
     private NodeHealth() {}
 
@@ -36,7 +36,7 @@ public final class NodeHealth {
             return Optional.of(lost(node, name, now));
         }
         if (node.getManagerStatus().getReachability() == Reachability.REACHABILITY_UNREACHABLE) {
-            return Optional.of(warning(node, name, "does not answer as a manager")
+            return Optional.of(warning(node, name, "is unreachable as a manager")
                     .setWhy("If its host is down, its tasks move when its heartbeats are overdue.")
                     .setFix("Check its daemon, and that the other managers reach "
                             + node.getManagerStatus().getRaftAddress() + ".")
@@ -76,7 +76,7 @@ public final class NodeHealth {
                         down ? "is down" : "is not connected")
                 .setWhy(why(node, now))
                 .setFix("Check the host, its network and musterd."
-                        + (down ? " If it is lost for good, " + removal : ""))
+                        + (down ? " If it is lost permanently, " + removal : ""))
                 .build();
     }
 
@@ -88,7 +88,7 @@ public final class NodeHealth {
                 "No heartbeat since " + new Age(Timestamps.instant(status.getSince()), now).minute() + " UTC.";
             case NODE_DISCONNECTED ->
                 status.hasAwaitedUntil() ? "Its daemon was stopped." : "It has lost the connection to its manager.";
-            default -> "The leader of the managers has not heard from it yet.";
+            default -> "The leader has not heard from it yet.";
         };
     }
 
@@ -106,9 +106,9 @@ public final class NodeHealth {
                         + " left."
                         + (disk.getFull()
                                 ? " New images, logs and data" + (manager ? ", and changes of the cluster," : "")
-                                        + " need room."
+                                        + " need disk space."
                                 : ""))
-                .setFix("Enlarge the disk, or see what uses it and what can go: muster node df " + nodeId)
+                .setFix("Enlarge the disk, or see what uses it and what can be removed: muster node df " + nodeId)
                 .build();
     }
 

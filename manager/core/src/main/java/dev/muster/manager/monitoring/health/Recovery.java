@@ -27,9 +27,12 @@ public final class Recovery {
             case DISK ->
                 state.node(id).isEmpty()
                         ? REMOVED
-                        : state.node(id).filter(NodeHealth::isConnected).map(_ -> "has room on its disk again");
+                        : state.node(id).filter(NodeHealth::isConnected).map(_ -> "has free disk space again");
             case MANAGERS ->
-                Optional.of(state.managers().size() < 3 ? "stays with fewer managers" : "can lose a manager again");
+                Optional.of(
+                        state.managers().size() < 3
+                                ? "continues with fewer managers"
+                                : "can tolerate a manager" + " failure again");
             case SERVICE -> health.service(id).map(Recovery::service).orElse(REMOVED);
             case ROUTE -> health.routes(id).isEmpty() ? REMOVED : route(health, id);
             case DEPLOY ->

@@ -68,7 +68,7 @@ public record ServiceHealth(
     private static final String IN_PROGRESS = "in progress";
     private static final String FAILED = "failed";
     private static final String FAILING = "failing";
-    private static final String ROUTE_TROUBLE = "has a route in trouble";
+    private static final String ROUTE_TROUBLE = "has a route with a problem";
 
     public static ServiceHealth of(ClusterState state, Service service, Instant now) {
         if (service.hasStopped()) {
@@ -324,7 +324,7 @@ public record ServiceHealth(
                                 : wayBack(service, known)
                                         + known.fix(name)
                                         + (JobRuns.isIdle(service)
-                                                ? ". A run that succeeds ends this: muster service run " + name
+                                                ? ". A successful run clears this problem: muster service run " + name
                                                 : ""))
                 .setReason(known.stored().reason())
                 .setAttempt(paused ? service.getLatestRevision() + " paused" : "")

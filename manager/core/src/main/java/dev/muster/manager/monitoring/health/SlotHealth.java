@@ -204,7 +204,7 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
         if (status.getState() == TaskState.TASK_COMPLETE) {
             long seconds =
                     Math.max(1, RestartRule.lifetime(last.get()).plusMillis(500).toSeconds());
-            return slot + " ends by itself after " + DurationText.exact(Duration.ofSeconds(seconds)) + often;
+            return slot + " exits without an error after " + DurationText.exact(Duration.ofSeconds(seconds)) + often;
         }
         Cause cause = ExitTexts.cause(state, last.get());
         return switch (cause.stored().code()) {

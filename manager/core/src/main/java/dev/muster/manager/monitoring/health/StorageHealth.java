@@ -69,7 +69,7 @@ public final class StorageHealth {
                 .filter(Volume::hasBackupFailure)
                 .map(_ -> problem(
                                 Topic.BACKUP, volume, volume.getBackupFailure().getAt(), "could not be backed up")
-                        .setWhy(failure + " It is tried again every 5 minutes.")
+                        .setWhy(failure + " It is retried every 5 minutes.")
                         .setFix(fix)
                         .build());
     }

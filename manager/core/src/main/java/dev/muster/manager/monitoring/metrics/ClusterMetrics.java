@@ -47,7 +47,8 @@ public final class ClusterMetrics {
     }
 
     private static void addSilence(ClusterState state, Families to) {
-        var silent = to.gauge("muster_node_silent_hosts", "Hosts that do not answer the probes of this node", "node");
+        var silent = to.gauge(
+                "muster_node_silent_hosts", "Hosts that do not respond to the probes of this" + " node", "node");
         for (var node : state.nodes().values()) {
             int count = node.getDescription().getNetwork().getSilentHostsCount();
             if (count > 0 && node.getStatus().getState() == NodeState.NODE_READY) {
@@ -57,7 +58,7 @@ public final class ClusterMetrics {
     }
 
     private static void addProblems(ClusterState state, Families to) {
-        var problems = to.gauge("muster_node_problems", "Things that a node was given and cannot apply", "node");
+        var problems = to.gauge("muster_node_problems", "Settings that a node received and cannot apply", "node");
         for (var node : state.nodes().values()) {
             int count = NodeProblems.of(node).size();
             if (count > 0) {

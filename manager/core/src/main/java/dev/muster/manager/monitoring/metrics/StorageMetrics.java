@@ -24,7 +24,7 @@ public final class StorageMetrics {
                 addCopies(volume, to);
             }
         }
-        var operations = to.gauge("muster_storage_operations", "Operations on volumes that are under way", "type");
+        var operations = to.gauge("muster_storage_operations", "Operations on volumes that are in progress", "type");
         Operations.active(state)
                 .forEach(one -> operations.add(1, LetterCase.lower(one.getType().name())));
         state.cluster().ifPresent(cluster -> addSavedStates(state, cluster, to));
@@ -37,7 +37,7 @@ public final class StorageMetrics {
         to.gauge("muster_volume_backup_failed", "1 if the last attempt of a backup has failed", "volume")
                 .add(volume.hasBackupFailure() ? 1 : 0, label);
         if (volume.getPolicy().hasStandby()) {
-            to.gauge("muster_volume_standby_late", "1 if the standby copy is much older than asked for", "volume")
+            to.gauge("muster_volume_standby_late", "1 if the standby copy is much older than its interval", "volume")
                     .add(VolumePolicies.standbyLate(volume, now) ? 1 : 0, label);
         }
     }

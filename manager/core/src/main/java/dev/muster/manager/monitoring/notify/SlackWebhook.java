@@ -56,22 +56,22 @@ public record SlackWebhook(Outbound outbound, Duration timeout) {
             return status / 100 == 2
                     ? Optional.empty()
                     : Optional.of(new Failure(
-                            "the receiver answers with status " + status,
+                            "the receiver responds with status " + status,
                             status == 400 || status == 413 || status == 422));
         } catch (IOException | RuntimeException e) {
             return failure(
                     switch (e) {
                         case UnknownHostException _ -> "the host name has no address";
-                        case HttpTimeoutException _ -> "no answer in time";
+                        case HttpTimeoutException _ -> "the request timed out";
                         case ConnectException _ -> "no connection to the receiver";
                         case SSLException _ ->
                             "TLS has failed: check that the managers trust the receiver's certificate";
-                        case IllegalArgumentException _ -> "the answer or the leader's proxy setting is invalid";
-                        default -> "no valid answer (" + e.getClass().getSimpleName() + ")";
+                        case IllegalArgumentException _ -> "the response or the leader's proxy setting is invalid";
+                        default -> "no valid response (" + e.getClass().getSimpleName() + ")";
                     });
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return failure("this manager no longer leads");
+            return failure("this manager is no longer the leader");
         }
     }
 

@@ -26,8 +26,8 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Connects calls with their nodes, on the leader. Nodes accept no connections: a call is announced to its node, which
- * then connects to accept it. Any thread; blocks.
+ * Connects calls with their nodes, on the leader. Managers do not connect to workers, which listen only for other nodes
+ * that fetch volumes or layers: a call is announced to its node, which connects to accept it. Any thread; blocks.
  *
  * @param <S> the messages to nodes
  * @param <H> the messages from nodes
@@ -85,7 +85,7 @@ final class CallBroker<S, H> {
                 var _ = announcer.test(nodeId, cancel);
             });
         } catch (TimeoutException e) {
-            throw giveUp(call, "does not answer");
+            throw giveUp(call, "does not respond");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw giveUp(call, "was not waited for");

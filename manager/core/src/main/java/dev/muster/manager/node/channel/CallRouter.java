@@ -44,6 +44,6 @@ public record CallRouter(Supplier<Optional<ManagedChannel>> leader, ChannelEndpo
     }
 
     static RpcFailure leaderUnavailable(IOException cause) {
-        return new RpcFailure(RpcCode.UNAVAILABLE, "the leading manager does not answer: " + cause.getMessage());
+        return new RpcFailure(RpcCode.UNAVAILABLE, "the leader does not respond: " + cause.getMessage());
     }
 }

@@ -62,8 +62,7 @@ final class LegacyCall implements Conversation<CallFrame, CallFrame> {
                         .setRemove(RemoveVolumeRequest.parseFrom(start.getRequest()));
             } else {
                 throw new RpcFailure(
-                        RpcCode.UNIMPLEMENTED,
-                        "the leading manager runs an earlier version, which has no call " + call);
+                        RpcCode.UNIMPLEMENTED, "the leader runs an earlier version, which has no call " + call);
             }
             return order.build();
         } catch (InvalidProtocolBufferException e) {

@@ -103,7 +103,7 @@ public final class LegacyExecEndpoint extends ExecGrpc.ExecImplBase {
                 manager.end();
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "a manager disconnected during its order: {0}", e.getMessage());
+            LOG.log(System.Logger.Level.DEBUG, "a manager disconnected during its request: {0}", e.getMessage());
         }
     }
 }

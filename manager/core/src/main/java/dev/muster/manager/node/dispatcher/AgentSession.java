@@ -67,7 +67,7 @@ final class AgentSession {
 
     /** Why the session has ended or, if the session continues, why one of its streams has. */
     synchronized StatusRuntimeException endOfStream() {
-        return end != null ? end : DispatcherStatus.over("a newer stream took the place of this one");
+        return end != null ? end : DispatcherStatus.over("a newer stream replaced this one");
     }
 
     void end(StatusRuntimeException status) {

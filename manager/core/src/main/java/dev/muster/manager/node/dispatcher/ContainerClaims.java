@@ -69,8 +69,8 @@ final class ContainerClaims {
             var reference = one.getPlace().getNetworkId();
             var network = state.network(reference).or(() -> state.networkNamed(reference));
             if (response.getAnswersCount() > MAX) {
-                answer.setRefusal(
-                        "the stand-alone containers of a node have at most " + MAX + " places in overlay networks");
+                answer.setRefusal("the stand-alone containers of a node can have at most " + MAX
+                        + " attachments to overlay" + " networks");
             } else if (!hasProperNames(one)) {
                 answer.setRefusal(
                         "a container has up to " + MAX_NAMES + " names in a network, each of the form " + NAME);

@@ -234,7 +234,7 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
     static StatusRuntimeException internal(String method, RuntimeException e) {
         LOG.log(ERROR, "Dispatcher." + method + " failed", e);
         return Status.INTERNAL
-                .withDescription("the manager failed; its log says why")
+                .withDescription("the manager failed; see its log for the reason")
                 .asRuntimeException();
     }
 }

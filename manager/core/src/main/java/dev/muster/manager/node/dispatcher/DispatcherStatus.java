@@ -63,7 +63,8 @@ final class DispatcherStatus {
                 Status.UNAVAILABLE.withDescription(result.message()).asRuntimeException();
             case ProposalResult.TooLarge _ ->
                 Status.INVALID_ARGUMENT.withDescription(result.message()).asRuntimeException();
-            case ProposalResult.Accepted _ -> throw new IllegalArgumentException("an accepted proposal is no failure");
+            case ProposalResult.Accepted _ ->
+                throw new IllegalArgumentException("an accepted proposal is not a" + " failure");
         };
     }
 }

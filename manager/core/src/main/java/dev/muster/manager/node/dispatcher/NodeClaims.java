@@ -30,8 +30,8 @@ final class NodeClaims {
     /** Refuses a description that is larger than any honest one: every manager keeps it in memory. */
     static void requireSizeLimit(String nodeId, NodeDescription reported) {
         if (reported.getSerializedSize() > DESCRIPTION_LIMIT_BYTES) {
-            throw DispatcherStatus.invalid("node " + nodeId + " describes itself in " + reported.getSerializedSize()
-                    + " bytes: at most " + DESCRIPTION_LIMIT_BYTES + " are taken");
+            throw DispatcherStatus.invalid("node " + nodeId + " sent a description of " + reported.getSerializedSize()
+                    + " bytes: at most " + DESCRIPTION_LIMIT_BYTES + " are allowed");
         }
     }
 
@@ -97,7 +97,8 @@ final class NodeClaims {
                 .findFirst()
                 .ifPresent(other -> {
                     throw DispatcherStatus.invalid("the data path address " + reported + " of node " + nodeId
-                            + " is that of node " + other.getId() + ": give another one with --data-path-addr");
+                            + " is already used by node " + other.getId() + ": specify another one with"
+                            + " --data-path-addr");
                 });
         return reported;
     }

@@ -225,7 +225,7 @@ final class LogReading implements AutoCloseable {
             }
             case ASKED -> {
                 if (!options().getFollow() && since(progress.sinceNanos).compareTo(SILENCE_BOUND) >= 0) {
-                    miss(nodeId, progress, "node " + name(nodeId) + " does not answer");
+                    miss(nodeId, progress, "node " + name(nodeId) + " does not respond");
                 }
             }
             case MISSING, DONE -> {
@@ -302,7 +302,7 @@ final class LogReading implements AutoCloseable {
     private void brokeOff(String nodeId, Progress progress, String why) {
         progress.breaks++;
         if (progress.breaks > MAX_BREAKS) {
-            miss(nodeId, progress, "node " + name(nodeId) + " broke off: " + why);
+            miss(nodeId, progress, "node " + name(nodeId) + " stopped responding: " + why);
         } else {
             progress.move(Step.WAITING, nanoTime.getAsLong());
         }

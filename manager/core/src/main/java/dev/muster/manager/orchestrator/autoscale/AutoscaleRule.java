@@ -81,7 +81,7 @@ record AutoscaleRule(ClusterState state, Service service, AutoscaleSpec spec, Li
                 Math.clamp((long) Math.ceil(demand.tasks()), replicas(), 2 * replicas()),
                 spec.cpu().isPresent() && latest.throttled() > 0
                         ? latest.throttled() + " at the limit of " + text(AutoscaleSpec.cpuLimit(service.getSpec()), 3)
-                                + " cores, aim " + text(spec.cpu().get(), 3)
+                                + " cores, target " + text(spec.cpu().get(), 3)
                         : each(demand, ""));
     }
 
@@ -109,7 +109,7 @@ record AutoscaleRule(ClusterState state, Service service, AutoscaleSpec spec, Li
     private Demand highest(ToDoubleFunction<Metric> total) {
         return Stream.of(
                         spec.cpu().map(this::cpu),
-                        spec.requests().map(aim -> new Metric("requests a second", aim, ServiceLoad::requests)))
+                        spec.requests().map(aim -> new Metric("requests per second", aim, ServiceLoad::requests)))
                 .flatMap(Optional::stream)
                 .map(metric -> new Demand(metric, total.applyAsDouble(metric)))
                 .max(Comparator.comparingDouble(Demand::tasks))
@@ -152,7 +152,7 @@ record AutoscaleRule(ClusterState state, Service service, AutoscaleSpec spec, Li
 
     private String each(Demand demand, String period) {
         double each = demand.total() / replicas();
-        return text(each, each < 10 ? 2 : 0) + " " + demand.metric().unit() + " each" + period + ", aim "
+        return text(each, each < 10 ? 2 : 0) + " " + demand.metric().unit() + " each" + period + ", target "
                 + text(demand.metric().aim(), 3);
     }
 

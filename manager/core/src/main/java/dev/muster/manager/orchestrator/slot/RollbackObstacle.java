@@ -41,6 +41,6 @@ public final class RollbackObstacle {
         return DependencyCycles.through(
                         service.getPreviousSpec(),
                         name -> state.serviceNamed(name).map(Service::getSpec))
-                .map(cycle -> "services would wait for each other for ever: " + String.join(" -> ", cycle));
+                .map(cycle -> "services would wait for each other forever: " + String.join(" -> ", cycle));
     }
 }

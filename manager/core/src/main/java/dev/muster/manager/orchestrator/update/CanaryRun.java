@@ -197,9 +197,9 @@ final class CanaryRun {
         if (routed && counts.getRequests() < MIN_REQUESTS) {
             status.setWaitsForPerson(true);
             return report("canaries wait for promotion: they have had fewer than " + MIN_REQUESTS
-                    + " requests, too few to judge them");
+                    + " requests, too few to evaluate them");
         }
-        var reason = "no fault for "
+        var reason = "no failures for "
                 + DurationText.compact(Duration.between(since, now).truncatedTo(ChronoUnit.SECONDS))
                 + (routed ? "; " + comparison() : "");
         return Decision.propose(

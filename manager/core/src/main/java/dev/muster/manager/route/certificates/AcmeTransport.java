@@ -78,7 +78,7 @@ final class AcmeTransport extends GenericAcmeProvider implements AutoCloseable {
             return dialer.send(request.build().uri(), request, HttpResponse.BodyHandlers.limiting(whole, MAX_BYTES));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("no answer in time", e);
+            throw new IOException("the request timed out", e);
         }
     }
 

@@ -92,7 +92,7 @@ final class Attempt {
 
     private void orderByHttp() throws InterruptedException {
         if (!context.proxies().await(authority.thumbprint())) {
-            progress(Outcomes.checked(certificate, "no node runs a proxy that could answer the authority"));
+            progress(Outcomes.checked(certificate, "no node runs a proxy that could answer the CA's challenge"));
             return;
         }
         var checked = Outcomes.checked(certificate, context.check().problem(host, authority.thumbprint()));

@@ -183,8 +183,8 @@ final class Authority {
 
     static String words(Problem problem) {
         boolean needsBinding = problem.getType().toString().endsWith(":externalAccountRequired");
-        return "the authority says: " + problem
-                + (needsBinding ? "; give the key of your account there with --acme-eab-secret" : "");
+        return "the CA reports: " + problem
+                + (needsBinding ? "; specify the key of your account at the CA with --acme-eab-secret" : "");
     }
 
     private String words(Throwable failure) {
@@ -192,13 +192,13 @@ final class Authority {
         if (cause != null && (failure instanceof AcmeLazyLoadingException || failure instanceof AcmeNetworkException)) {
             return words(cause);
         }
-        var authority = "the authority at " + settings.url();
+        var authority = "the CA at " + settings.url();
         return switch (failure) {
             case AcmeServerException refusal -> words(refusal.getProblem());
             case UnknownHostException _ -> authority + " has no address";
             case SSLHandshakeException _
             when String.valueOf(failure.getMessage()).contains("PKIX path building") ->
-                authority + " has a certificate of an unknown root: give that root with --acme-root";
+                authority + " has a certificate from an unknown root CA: specify that root with --acme-root";
             default ->
                 authority + " cannot be used: "
                         + Objects.requireNonNullElse(

@@ -63,7 +63,7 @@ record ChallengeCheck(Function<String, List<InetAddress>> resolver, int port, Du
             boolean reached = false;
             for (int i = 0; i < results.size(); i++) {
                 var problem = results.get(i).isCancelled()
-                        ? Optional.of(place(addresses.get(i)) + " does not answer")
+                        ? Optional.of(place(addresses.get(i)) + " does not respond")
                         : results.get(i).resultNow();
                 if (!problem.orElse("").isEmpty()) {
                     return problem.orElseThrow();
@@ -89,12 +89,12 @@ record ChallengeCheck(Function<String, List<InetAddress>> resolver, int port, Du
             return Optional.of(
                     answer.contains(TOKEN + "." + thumbprint)
                             ? ""
-                            : "another server answers on " + place(address)
+                            : "another server responds on " + place(address)
                                     + (status.lookingAt() ? ", with status " + status.group(1) : ""));
         } catch (ConnectException | NoRouteToHostException _) {
             return Optional.of(place(address) + " is closed");
         } catch (IOException _) {
-            return connected ? Optional.of(place(address) + " does not answer") : Optional.empty();
+            return connected ? Optional.of(place(address) + " does not respond") : Optional.empty();
         }
     }
 

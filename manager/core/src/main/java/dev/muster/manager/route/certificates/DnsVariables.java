@@ -57,7 +57,7 @@ final class DnsVariables {
                 .distinct()
                 .toList();
         rule = " must be KEY=VALUE, with a key that begins with " + String.join(" or ", prefixes)
-                + " and names no file";
+                + " and does not refer to a file";
         var lines = secret.lines().map(String::strip).toList();
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).isEmpty() || lines.get(i).startsWith("#")) {

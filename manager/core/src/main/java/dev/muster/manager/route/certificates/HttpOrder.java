@@ -109,7 +109,7 @@ record HttpOrder(Login login, String host, LeaderTerm term, InstantSource clock)
                 var challenge = authorization
                         .findChallenge(Http01Challenge.class)
                         .orElseThrow(() -> new OrderFailure(
-                                OrderFailure.Kind.REFUSED, "the authority offers no HTTP challenge: use --acme-dns"));
+                                OrderFailure.Kind.REFUSED, "the CA offers no HTTP challenge: use --acme-dns"));
                 try {
                     if (challenge.getStatus() == Status.PENDING) {
                         challenge.trigger();
@@ -135,6 +135,6 @@ record HttpOrder(Login login, String host, LeaderTerm term, InstantSource clock)
                 .isPresent();
         return new OrderFailure(
                 notAnswered ? OrderFailure.Kind.CHALLENGE : OrderFailure.Kind.REFUSED,
-                problem.or(order::getError).map(Authority::words).orElse("the authority has ended the order"));
+                problem.or(order::getError).map(Authority::words).orElse("the CA has ended the order"));
     }
 }

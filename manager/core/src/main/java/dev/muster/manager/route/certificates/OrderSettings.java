@@ -41,7 +41,7 @@ record OrderSettings(AcmeSettings acme, Optional<Secret> dnsSecret, Optional<Sec
     /** Why no order for the name can succeed with these settings; empty if one can. */
     String obstacle(String host) {
         if (url().contains(".api.letsencrypt.org/") && PRIVATE.matcher(host).matches()) {
-            return "a public authority cannot certify this name: add tls=internal to the route";
+            return "a public CA cannot issue a certificate for this name: add tls=internal to the route";
         }
         if (acme.getEmail().isEmpty()) {
             return "certificates are off: run `muster swarm update --acme-email ADDRESS`";

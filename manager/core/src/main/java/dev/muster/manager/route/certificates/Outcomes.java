@@ -106,7 +106,7 @@ final class Outcomes {
     static HostCertificate issued(
             HostCertificate certificate, List<X509Certificate> chain, String keyPem, String authority, Instant now) {
         if (chain.isEmpty() || !RouteCertificates.isForKey(chain.getFirst(), keyPem.getBytes(UTF_8))) {
-            throw new OrderFailure(OrderFailure.Kind.REFUSED, "the authority sent no certificate for the key");
+            throw new OrderFailure(OrderFailure.Kind.REFUSED, "the CA sent no certificate for the key");
         }
         var from = chain.getFirst().getNotBefore().toInstant();
         var until = chain.getFirst().getNotAfter().toInstant();

@@ -161,7 +161,8 @@ public final class AnonymousLimits {
             usage.ifPresent(one -> {
                 if (one.bytes().addAndGet(bytes) > MAX_BYTES) {
                     throw Status.RESOURCE_EXHAUSTED
-                            .withDescription("without a certificate no more than " + MAX_BYTES + " bytes are read")
+                            .withDescription(
+                                    "without a certificate a connection may send at" + " most " + MAX_BYTES + " bytes")
                             .asRuntimeException();
                 }
             });

@@ -102,14 +102,14 @@ public final class CfsslAuthority implements ExternalAuthority {
         try {
             var answer = JSON.readTree(response.body());
             if (!answer.path("success").asBoolean()) {
-                throw TrustFailure.temporary("the external CA at " + authority.getUrl() + " does not sign (HTTP "
+                throw TrustFailure.temporary("the external CA at " + authority.getUrl() + " refused to sign (HTTP "
                         + response.statusCode() + "): " + errors(answer));
             }
             return Pem.readCertificates(
                     answer.path("result").path("certificate").asText().getBytes(StandardCharsets.US_ASCII));
         } catch (JsonProcessingException | PkiFailure e) {
-            throw TrustFailure.temporary("the external CA at " + authority.getUrl() + " does not answer as cfssl does"
-                    + " (HTTP " + response.statusCode() + "): is it the URL of its sign call?");
+            throw TrustFailure.temporary("the external CA at " + authority.getUrl() + " does not respond like cfssl"
+                    + " (HTTP " + response.statusCode() + "): is this the URL of its sign endpoint?");
         }
     }
 
@@ -119,7 +119,7 @@ public final class CfsslAuthority implements ExternalAuthority {
                 .map(error -> error.path("message").asText())
                 .filter(text -> !text.isEmpty())
                 .toList();
-        return messages.isEmpty() ? "it does not say why" : String.join("; ", messages);
+        return messages.isEmpty() ? "no reason given" : String.join("; ", messages);
     }
 
     private <T> HttpResponse<T> send(

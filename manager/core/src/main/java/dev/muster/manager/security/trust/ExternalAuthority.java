@@ -12,17 +12,17 @@ public interface ExternalAuthority {
         @Override
         public List<X509Certificate> sign(
                 ExternalCa authority, X509Certificate root, byte[] request, PeerIdentity subject) {
-            throw TrustFailure.temporary("there is no way to external CAs here");
+            throw TrustFailure.temporary("this manager cannot connect to external CAs");
         }
 
         @Override
         public X509Certificate crossSign(ExternalCa authority, X509Certificate root, byte[] request, String name) {
-            throw TrustFailure.temporary("there is no way to external CAs here");
+            throw TrustFailure.temporary("this manager cannot connect to external CAs");
         }
 
         @Override
         public void reach(ExternalCa authority, X509Certificate root) {
-            throw TrustFailure.temporary("there is no way to external CAs here");
+            throw TrustFailure.temporary("this manager cannot connect to external CAs");
         }
     };
 

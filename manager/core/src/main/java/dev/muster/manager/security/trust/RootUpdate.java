@@ -171,8 +171,8 @@ public final class RootUpdate {
                 refusals.append(" (").append(e.getMessage()).append(')');
             }
         }
-        throw TrustFailure.temporary("no external CA vouches for the new root certificate. One that has the key of the"
-                + " current one must sign certificate authorities in its profile named CA" + refusals);
+        throw TrustFailure.temporary("no external CA cross-signs the new root certificate. One that has the key of the"
+                + " current one must sign CA certificates in its profile named CA" + refusals);
     }
 
     private void reachable(ClusterSpec wanted, X509Certificate root) {
@@ -239,14 +239,14 @@ public final class RootUpdate {
         }
         for (var option : authority.getOptionsMap().keySet()) {
             if (!OPTIONS.contains(option)) {
-                throw TrustFailure.refused(
-                        "unknown option " + option + " of an external CA: cfssl's are label and profile");
+                throw TrustFailure.refused("unknown option " + option
+                        + " of an external CA: valid options for cfssl are label and" + " profile");
             }
         }
     }
 
     private static String malformed(ExternalCa authority) {
-        return "the URL of an external CA is https://HOST[:PORT]/…, not " + authority.getUrl();
+        return "the URL of an external CA must be https://HOST[:PORT]/…, not " + authority.getUrl();
     }
 
     /** The certificate of a root whose key an external CA has, for a cluster that begins with it. */
@@ -255,7 +255,7 @@ public final class RootUpdate {
             checkForm(authority);
             if (authority.getCaCertificatePem().isEmpty()) {
                 throw TrustFailure.refused("the external CA at " + authority.getUrl() + " needs cacert=FILE: its"
-                        + " certificate is to be the root of the new cluster");
+                        + " certificate becomes the root of the new cluster");
             }
         }
         var roots = wanted.getExternalCasList().stream()

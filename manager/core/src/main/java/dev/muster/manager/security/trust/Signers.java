@@ -69,7 +69,7 @@ public final class Signers {
         }
         if (keyPem.isEmpty()) {
             throw TrustFailure.temporary("no external CA is known that has the key of the cluster's root certificate:"
-                    + " name one with `muster swarm update --external-ca`");
+                    + " specify one with `muster swarm update --external-ca`");
         }
         return CertificateAuthority.read(certificatePem.toByteArray(), keyPem.toByteArray(), random)
                 .issue(

@@ -99,7 +99,8 @@ public final class HostReach {
             case VOLUME ->
                 isPlain(mount)
                         ? Optional.empty()
-                        : Optional.of("mounts the volume " + mount.getSource() + ", which names a device or a driver");
+                        : Optional.of("mounts the volume " + mount.getSource() + ", which specifies a device or a"
+                                + " driver");
             case CLUSTER -> Optional.of("mounts the cluster volume " + mount.getSource());
             case BIND, NPIPE, UNRECOGNIZED -> Optional.of("mounts " + mount.getSource() + " of its host");
         };
@@ -122,7 +123,7 @@ public final class HostReach {
                         .flatMap(revision -> volumes(revision.getTask())
                                 .filter(mount -> named.contains(mount.getSource()) && !isPlain(mount))
                                 .map(mount -> "mounts the volume " + mount.getSource() + ", for which service "
-                                        + revision.getServiceName() + " has named a device or a driver"))
+                                        + revision.getServiceName() + " has specified a device or a driver"))
                         .findFirst();
     }
 

@@ -48,7 +48,7 @@ public final class Platforms {
         return platforms.stream()
                 .map(platform -> (platform.getOs().isEmpty() ? "any system" : platform.getOs()) + "/"
                         + (platform.getArchitecture().isEmpty()
-                                ? "any processor"
+                                ? "any architecture"
                                 : Architectures.canonical(platform.getArchitecture())))
                 .distinct()
                 .toList();

@@ -21,10 +21,10 @@ public final class ReplaceRule {
             return Optional.of("belongs to a job: run the job again with muster service run " + task.getServiceName());
         }
         if (TaskStates.ended(task)) {
-            return Optional.of("has ended: only a task that runs or starts can be replaced");
+            return Optional.of("has ended: only a running or starting task can be replaced");
         }
         if (TaskStates.stopRequested(task)) {
-            return Optional.of("is stopping already");
+            return Optional.of("is already stopping");
         }
         if (!TaskStates.holds(task)) {
             return Optional.of("is waiting for a node: a new task would wait for the same reason");
@@ -37,7 +37,7 @@ public final class ReplaceRule {
                         .count()
                 > 1;
         return task.getReplaceRequested() || shared
-                ? Optional.of("is in a slot whose task is being replaced already: wait until that is done")
+                ? Optional.of("is in a slot whose task is already being replaced: wait until that is done")
                 : Optional.empty();
     }
 }

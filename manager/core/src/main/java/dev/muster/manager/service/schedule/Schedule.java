@@ -65,7 +65,7 @@ public final class Schedule {
             return new Schedule(read(other).orElseThrow(() -> new IllegalArgumentException(problem(other))), other);
         });
         if (schedule.after(Instant.EPOCH).isEmpty()) {
-            throw new IllegalArgumentException("this date never comes");
+            throw new IllegalArgumentException("this date never occurs");
         }
         return schedule;
     }
@@ -93,15 +93,15 @@ public final class Schedule {
 
     private static String problem(String text) {
         if (text.matches("(CRON_)?TZ=.*")) {
-            return "a zone is not part of the schedule: a job takes it as zone=NAME in the label muster.schedule.options,"
-                    + " and backups use UTC";
+            return "a time zone is not part of the schedule: for a job, set zone=NAME in the label"
+                    + " muster.schedule.options, and backups use UTC";
         }
         var fields = text.split(" ", -1);
         for (int i = 0; fields.length == FIELDS.size() && i < fields.length; i++) {
             if (read("* ".repeat(i) + fields[i] + " *".repeat(fields.length - 1 - i))
                     .isEmpty()) {
-                return "\"" + fields[i] + "\" does not fit the field for the " + FIELDS.get(i)
-                        + ": write values, rising ranges and steps within these limits, or *";
+                return "\"" + fields[i] + "\" is not valid for the " + FIELDS.get(i)
+                        + ": use values, ascending ranges and steps within these limits, or *";
             }
         }
         return "write minute, hour, day, month and weekday, such as \"30 2 * * *\", or @hourly, @daily,"

@@ -27,11 +27,11 @@ public final class OwnPorts {
         var uses = new HashMap<Port, String>();
         for (var node : nodes) {
             var manager = node.getManagerStatus();
-            put(uses, manager.getAddress(), "nodes reach their managers there");
-            put(uses, manager.getRaftAddress(), "managers agree with each other there");
+            put(uses, manager.getAddress(), "nodes use it to reach the managers");
+            put(uses, manager.getRaftAddress(), "managers use it for Raft");
         }
         int dataPath = ClusterSettings.dataPathPort(cluster.orElse(Cluster.getDefaultInstance()));
-        uses.put(new Port(PortProtocol.PROTOCOL_UDP, dataPath), "overlay networks run between nodes there");
+        uses.put(new Port(PortProtocol.PROTOCOL_UDP, dataPath), "overlay networks use it between nodes");
         return new OwnPorts(uses);
     }
 

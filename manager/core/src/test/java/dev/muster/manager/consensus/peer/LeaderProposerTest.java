@@ -324,18 +324,18 @@ class LeaderProposerTest {
 
     @Test
     void whereNobodyCanLeadItSaysSoInsteadOfWaiting() {
-        outage = Optional.of("2 of 3 managers do not answer");
+        outage = Optional.of("2 of 3 managers do not respond");
         for (int i = 0; i < 10; i++) {
             then(NOBODY);
         }
         assertThat(proposer.propose(create("c1")))
-                .isEqualTo(new ProposalResult.Refused("2 of 3 managers do not answer"));
+                .isEqualTo(new ProposalResult.Refused("2 of 3 managers do not respond"));
         assertThat(script).as("not until its patience is over").isNotEmpty();
 
         failingReads = 10;
         assertThatThrownBy(proposer::read)
                 .isInstanceOf(ReadFailedException.class)
-                .hasMessage("2 of 3 managers do not answer");
+                .hasMessage("2 of 3 managers do not respond");
         assertThat(failingReads).isPositive();
     }
 }

@@ -99,10 +99,10 @@ class LinearizableReadsTest {
 
         assertThatThrownBy(member("a").reads()::read)
                 .isInstanceOf(ReadFailedException.class)
-                .hasMessageContaining("no majority of managers says that this one still leads");
+                .hasMessageContaining("no majority of managers confirms that this one is still the leader");
         assertThatThrownBy(member("b").reads()::read)
                 .isInstanceOf(ReadFailedException.class)
-                .hasMessageContaining("no majority of managers says that this one still leads");
+                .hasMessageContaining("no majority of managers confirms that this one is still the leader");
     }
 
     @ParameterizedTest
@@ -125,6 +125,6 @@ class LinearizableReadsTest {
 
         assertThatThrownBy(member("b").reads()::read)
                 .isInstanceOf(ReadFailedException.class)
-                .hasMessageContaining("entry 10 of the log has not come");
+                .hasMessageContaining("entry 10 of the log has not arrived");
     }
 }

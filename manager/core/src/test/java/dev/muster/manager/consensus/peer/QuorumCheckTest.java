@@ -38,7 +38,7 @@ class QuorumCheckTest {
                 .isTrue();
 
         assertThat(problem().orElseThrow())
-                .startsWith("2 of 3 managers do not answer: c:2378, host-2 (10.0.0.2:2377).")
+                .startsWith("2 of 3 managers do not respond: c:2378, host-2 (10.0.0.2:2377).")
                 .contains("Bring 1 of them back", "muster swarm init --force-new-cluster");
     }
 
@@ -46,7 +46,7 @@ class QuorumCheckTest {
     void bothMajoritiesCountWhileTheMembersChange() {
         log.voters = List.of(Set.of("a", "b", "c"), Set.of("a", "d"));
         log.there = Set.of("b", "c");
-        assertThat(problem().orElseThrow()).startsWith("1 of 4 managers do not answer: d:2378.");
+        assertThat(problem().orElseThrow()).startsWith("1 of 4 managers do not respond: d:2378.");
         log.there = Set.of("b", "d");
         assertThat(problem()).isEmpty();
     }
@@ -54,6 +54,6 @@ class QuorumCheckTest {
     @Test
     void aJoiningManagerLearnsWhyThereIsNoLeader() {
         log.voters = List.of();
-        assertThat(problem().orElseThrow()).contains("have not let this one in yet");
+        assertThat(problem().orElseThrow()).contains("have not added this one yet");
     }
 }

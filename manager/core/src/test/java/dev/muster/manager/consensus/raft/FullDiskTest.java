@@ -166,7 +166,7 @@ class FullDiskTest {
         }
         assertThat(third.failures().getFirst())
                 .hasMessageContaining("the disk of this manager is full: " + managers.home("n3"))
-                .hasMessageContaining("goes on by itself")
+                .hasMessageContaining("continues automatically")
                 .isInstanceOfSatisfying(
                         RaftException.class,
                         failure -> assertThat(failure.temporary()).isTrue());

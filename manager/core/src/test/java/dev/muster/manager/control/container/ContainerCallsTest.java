@@ -85,7 +85,7 @@ class ContainerCallsTest {
         assertThat(node.calls.getFirst().getNodeId()).isEqualTo(ControlFixture.WORKER);
         assertThat(node.requests(NodeCall.RELAY)).first().isEqualTo(request);
         assertThatThrownBy(() -> cluster.control.containers().ask(task, request))
-                .hasMessageContaining("are under way");
+                .hasMessageContaining("are in progress");
         open.getFirst().close();
         open.getFirst().close();
         cluster.control.containers().ask(task, request);

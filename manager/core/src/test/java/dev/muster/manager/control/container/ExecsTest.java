@@ -181,7 +181,7 @@ class ExecsTest {
     void refusesMorePrivilegesThanTheContainerHas() {
         var order = ExecOrder.newBuilder().setTask("web").addCommand("ls").setPrivileged(true);
         assertThatThrownBy(() -> cluster.control.execs().open(order.build()))
-                .hasMessageContaining("no more privileges than its container");
+                .hasMessageContaining("cannot have more privileges than its container");
         assertThat(nodes.calls).isEmpty();
     }
 

@@ -170,7 +170,7 @@ class NodeDisksTest {
         assertThat(node.requests(NodeCall.PRUNE).getFirst().getItemsList()).containsExactly(old, busy);
         assertThat(result.getSkippedList())
                 .extracting(PruneNodeResponse.Skipped::getReason)
-                .containsExactly("service db names it now", "a rollback of db needs it now");
+                .containsExactly("service db uses it now", "a rollback of db needs it now");
         assertThat(cluster.control
                         .audit()
                         .list(ListAuditRequest.getDefaultInstance())
@@ -188,7 +188,7 @@ class NodeDisksTest {
         var request = NodeContentsRequest.newBuilder().setNode("w1").build();
         answer(CallFrames.failure(RpcCode.UNIMPLEMENTED, "no such call"));
         assertThatThrownBy(() -> disks.contents(request))
-                .hasMessageStartingWith("node w1 or the leading manager runs an earlier version");
+                .hasMessageStartingWith("node w1 or the leader runs an earlier version");
 
         var down = cluster.state().node(ControlFixture.WORKER).orElseThrow().toBuilder();
         down.getStatusBuilder().setState(NodeState.NODE_DOWN);

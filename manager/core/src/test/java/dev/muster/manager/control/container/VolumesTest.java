@@ -79,7 +79,7 @@ class VolumesTest {
     @Test
     void aNodeThatCannotBeAskedIsNamed() {
         answer(CallFrames.SUCCESS);
-        isRefused(RpcCode.UNIMPLEMENTED, "node w1 runs an earlier version, which cannot be asked for its volumes");
+        isRefused(RpcCode.UNIMPLEMENTED, "node w1 runs an earlier version, which cannot report its volumes");
         answer(CallFrames.failure(RpcCode.UNAVAILABLE, "node w1 is not available"));
         isRefused(RpcCode.UNAVAILABLE, "node w1 is not available");
     }

@@ -86,7 +86,8 @@ class SshRemoteTest {
             assertThat(fetch.apply(client + host)).isEqualTo(commit);
             assertThat(fetch.apply(("\uFEFF" + host + client.strip()).replace("\n", "\r\n")))
                     .isEqualTo(commit);
-            assertThatThrownBy(() -> fetch.apply(client + wrongHost)).hasMessageContaining("has another key");
+            assertThatThrownBy(() -> fetch.apply(client + wrongHost))
+                    .hasMessageContaining("has a host key that is not in the secret");
             assertThatThrownBy(() -> fetch.apply(other + host)).hasMessageContaining("does not accept the key");
             assertThatThrownBy(() -> fetch.apply(client)).hasMessageContaining("ssh-keyscan");
         }

@@ -63,7 +63,7 @@ class LogsTest {
         isRefused(LogOptions.newBuilder().setAround(3), "need a pattern");
         isRefused(
                 LogOptions.newBuilder().setFollow(true).setUntil(Timestamps.of(ControlFixture.NOW)),
-                "choose follow or until");
+                "follow and until cannot be used together");
     }
 
     @Test
@@ -72,6 +72,6 @@ class LogsTest {
         assertThat(read(LogOptions.newBuilder().setPattern("a"), SEARCHED, LINE))
                 .containsExactly(SEARCHED, LINE);
         assertThatThrownBy(() -> read(LogOptions.newBuilder().setPattern("a"), LINE))
-                .hasMessageContaining("the leading manager runs an earlier version");
+                .hasMessageContaining("the leader runs an earlier version");
     }
 }

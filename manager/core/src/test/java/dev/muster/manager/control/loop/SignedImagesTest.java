@@ -147,7 +147,7 @@ class SignedImagesTest {
         refused("no signature", () -> create(spec("shop/web:c"), resolve));
         refused("no signature", () -> create(spec("index.docker.io/" + pinned("c")), resolve));
         assertThat(create(spec("shop/web:a"), resolve).getWarningsList())
-                .filteredOn(note -> note.contains("all the same"))
+                .filteredOn(note -> note.contains("was still queried"))
                 .hasSize(resolve ? 0 : 1);
         assertThat(images()).containsExactly(pinned("a"));
 
@@ -163,7 +163,7 @@ class SignedImagesTest {
                         .prepare(request().setSpec(spec(pinned("c"))).build())
                         .apply(_ -> true));
         registry.local.put("shop/web:b", "sha256:1");
-        refused("tag, load or build", () -> update(spec("shop/web:b"), resolve));
+        refused("tagged, loaded or built", () -> update(spec("shop/web:b"), resolve));
         registry.down = true;
         refused("no answer", () -> update(spec("shop/web:a"), resolve));
         refused("no answer", () -> update(spec(pinned("b")), resolve));
@@ -185,7 +185,7 @@ class SignedImagesTest {
         registry.down = true;
         refused("no answer", () -> deploy(spec("shop/web:b"), resolve, false));
         registry.local.put("shop/web:b", "sha256:1");
-        refused("tag, load or build", () -> deploy(spec("shop/web:b"), resolve, false));
+        refused("tagged, loaded or built", () -> deploy(spec("shop/web:b"), resolve, false));
     }
 
     private static ServiceSpec.Builder withHook(String image) {

@@ -244,7 +244,7 @@ class PayloadVersionsTest {
         assertThatThrownBy(() -> control.configs().remove(removal))
                 .hasMessage("config 'conf' is in use by the following service: a");
         assertThatThrownBy(() -> update("conf@1", "x"))
-                .hasMessage("conf@1 is an earlier version and stays as it is: update config conf");
+                .hasMessage("conf@1 is an earlier version and cannot be changed: update config conf");
 
         fixture.change(changes -> changes.delete(config("conf")));
         fixture.config("conf");

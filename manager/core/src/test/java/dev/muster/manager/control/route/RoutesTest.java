@@ -62,7 +62,7 @@ class RoutesTest {
                 node -> node.setProxy(ProxyStatus.newBuilder().setProblem("no HAProxy")));
         expect(false, "w1: no HAProxy");
         routes.describe(ControlFixture.WORKER, node -> node.setFeatureLevel(FeatureLevel.DEV_BUILD_2_AGENT));
-        expect(false, "w1: its version of Muster serves no routes: upgrade it");
+        expect(false, "w1: its version of Muster does not support routes: upgrade it");
         routes.settings(RouteSettings.newBuilder().addConstraints("node.role==manager"));
         expect(true);
     }
@@ -72,14 +72,14 @@ class RoutesTest {
         routes.describe(ControlFixture.MANAGER, node -> node.setFeatureLevel(FeatureLevel.V0_2_0));
         routes.put("web", "a.example,tls=off,protocol=https");
         runTask(1, Listening.LISTENING_OPEN, "");
-        expect(false, "w1: its version of Muster has no TLS to tasks: upgrade it");
+        expect(false, "w1: its version of Muster does not support TLS to tasks: upgrade it");
 
         routes.put("web", "a.example,tls=off");
         expect(true);
         routes.settings(RouteSettings.newBuilder().addProxyProtocol("10.0.0.9"));
-        expect(false, "w1: its version of Muster does not know the PROXY protocol: upgrade it");
+        expect(false, "w1: its version of Muster does not support the PROXY protocol: upgrade it");
         routes.settings(RouteSettings.newBuilder().setMaxHeaderBytes(65_536));
-        expect(false, "w1: its version of Muster does not know --route-max-header-size: upgrade it");
+        expect(false, "w1: its version of Muster does not support --route-max-header-size: upgrade it");
     }
 
     @Test

@@ -99,9 +99,9 @@ class DependencyTest {
         assertThatThrownBy(() -> update(
                         "db",
                         spec -> spec.addDependencies(Dependency.newBuilder().setService("web"))))
-                .hasMessageContaining("services would wait for each other for ever: db -> web -> api -> db");
+                .hasMessageContaining("services would wait for each other forever: db -> web -> api -> db");
         assertThatThrownBy(() -> apply(waiting("a", "b"), waiting("b", "a")))
-                .hasMessageContaining("service a: services would wait for each other for ever: a -> b -> a");
+                .hasMessageContaining("service a: services would wait for each other forever: a -> b -> a");
         assertThatThrownBy(() -> create(waiting("self", "self"))).hasMessageContaining("self -> self");
     }
 

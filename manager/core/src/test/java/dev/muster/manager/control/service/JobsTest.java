@@ -72,7 +72,7 @@ class JobsTest {
     @ParameterizedTest
     @CsvSource({
         "nightly, late=1h, write minute",
-        "0 0 30 2 *, late=1h, never comes",
+        "0 0 30 2 *, late=1h, never occurs",
         "@daily, zone=Berlin, Europe/Berlin",
         "@daily, overlap=allow, skip or replace",
         "@daily, timeout=5, with its unit"

@@ -59,7 +59,7 @@ class LocalImagesTest {
         var decided = new StackImages(pins).decide(fixture.state(), request.build());
 
         assertThat(decided.services()).containsExactly(withId("sha256:1"));
-        assertThat(decided.warnings()).singleElement().asString().contains("no registry was asked");
+        assertThat(decided.warnings()).singleElement().asString().contains("no registry was queried");
     }
 
     @Test

@@ -93,13 +93,13 @@ class ServiceAdmissionTest {
     @Test
     void portsThatTheClusterNeedsAreNotPublished() {
         assertThatThrownBy(() -> fixture.service(publishing(2377)))
-                .hasMessage("port 2377/tcp cannot be published: nodes reach their managers there;"
+                .hasMessage("port 2377/tcp cannot be published: nodes use it to reach the managers;"
                         + " choose another published port");
         assertThatThrownBy(() -> fixture.service(publishing(2378, PortProtocol.PROTOCOL_TCP, PublishMode.PUBLISH_HOST)))
-                .hasMessageStartingWith("port 2378/tcp cannot be published: managers agree with each other there");
+                .hasMessageStartingWith("port 2378/tcp cannot be published: managers use it for Raft");
         assertThatThrownBy(
                         () -> fixture.service(publishing(4790, PortProtocol.PROTOCOL_UDP, PublishMode.PUBLISH_INGRESS)))
-                .hasMessageStartingWith("port 4790/udp cannot be published: overlay networks run between nodes there");
+                .hasMessageStartingWith("port 4790/udp cannot be published: overlay networks use it between nodes");
         assertThatThrownBy(() -> deploy(publishing(2377)))
                 .hasMessageStartingWith("service web: port 2377/tcp cannot be published");
 
@@ -165,7 +165,7 @@ class ServiceAdmissionTest {
 
         var message =
                 "3000000 tasks are more than this cluster can hold: at most 49052 for this service, as others have"
-                        + " 100. Manager m1 may use 512 MB of memory: a larger MUSTER_HEAP for managers gives room for"
+                        + " 100. Manager m1 may use 512 MB of memory: increase MUSTER_HEAP on the managers to allow"
                         + " more";
         assertThatThrownBy(() -> fixture.service(many)).hasMessage(message);
         assertThatThrownBy(() -> deploy(many)).hasMessage("service web: " + message);

@@ -76,7 +76,7 @@ class ServiceImagesTest {
 
         assertThatThrownBy(() ->
                         control.services().update(request.setResolveImage(true).build()))
-                .hasMessageStartingWith("image api:v2.O: not found. If the nodes have it already");
+                .hasMessageStartingWith("image api:v2.O: not found. If the nodes already have it");
         assertThatThrownBy(() -> control.services()
                         .create(CreateServiceRequest.newBuilder()
                                 .setSpec(spec("other", "api:v2.O"))

@@ -75,7 +75,7 @@ class SharedPinsTest {
 
         assertThat(pinned.spec()).isEqualTo(pinnedTo(NEW));
         assertThat(pinned.warning())
-                .contains("image app:latest was shared with the cluster 3 days ago, so no registry was asked.");
+                .contains("image app:latest was shared with the cluster 3 days ago, so no registry was queried.");
     }
 
     @ParameterizedTest

@@ -87,7 +87,7 @@ class StackOwnershipTest {
 
         assertThat(deploy(using("two", "shared", "same")))
                 .hasSize(3)
-                .contains("network shared exists and is not part of stack two, but of stack one; it is used as it is: "
+                .contains("network shared exists and is not part of stack two, but of stack one; it is used unchanged: "
                         + ADVICE);
         assertRefused(
                 using("two", "shared", "other"),
@@ -151,7 +151,7 @@ class StackOwnershipTest {
         deploy(using("db", "db_x", "k").clearNetworks().addExternalNetworks("db_x"));
 
         assertThat(deploy(using("db", "db_x", "k")))
-                .containsExactly("network db_x exists and is not part of stack db; it is used as it is: " + ADVICE);
+                .containsExactly("network db_x exists and is not part of stack db; it is used unchanged: " + ADVICE);
     }
 
     @Test

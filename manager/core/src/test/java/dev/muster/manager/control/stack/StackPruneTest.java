@@ -114,7 +114,7 @@ class StackPruneTest {
 
         assertThat(removed(response)).isEmpty();
         assertThat(response.getWarningsList())
-                .contains("secret s_key is not in the stack files any more, but stays, as it is in use by stranger")
+                .contains("secret s_key is no longer in the stack files, but is kept because it is in use by stranger")
                 .hasSize(3);
         assertThat(left()).containsExactly("s_net", "s_key", "s_conf");
     }
@@ -178,7 +178,7 @@ class StackPruneTest {
         var changed = stack(user("s_web"));
         changed.getNetworksBuilder(0).setInternal(true);
         assertThat(deploy(changed).getWarningsList())
-                .containsExactly("network s_net stays as it was made, though the stack files have another internal:"
-                        + " networks do not change. Give it another name, or remove it first");
+                .containsExactly("network s_net is not updated, although the stack files have a different internal:"
+                        + " networks cannot be changed. Give it another name, or remove it first");
     }
 }

@@ -67,8 +67,8 @@ class ClientsTest {
     @ParameterizedTest
     @CsvSource({
         "-ann, viewer, PT1H, invalid client name '-ann'",
-        "ann, root, PT1H, 'invalid role ''root'': it is viewer, responder, deployer, operator or admin'",
-        "ann, viewer, PT1S, valid for one minute at least",
+        "ann, root, PT1H, 'invalid role ''root'': valid roles are viewer, responder, deployer, operator and admin'",
+        "ann, viewer, PT1S, valid for at least one minute",
     })
     void refusesInvalidRequests(String name, String role, String lifetime, String why) {
         var request = request(name, role).setLifetime(Durations.of(Duration.parse(lifetime)));

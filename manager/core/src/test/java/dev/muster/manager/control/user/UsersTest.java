@@ -58,7 +58,7 @@ class UsersTest {
         assertThatThrownBy(() -> create("bob", "king")).hasMessageContaining("invalid role 'king'");
         assertThatThrownBy(() ->
                         update(UpdateUserRequest.newBuilder().setName("ann").setPassword("eleven char")))
-                .hasMessageContaining("12 characters at least");
+                .hasMessageContaining("must have 12 to");
     }
 
     @Test

@@ -62,7 +62,7 @@ class RegistryLoginsTest {
             })
     void refusesWhatIsNoRegistry(String name) {
         assertThatThrownBy(() -> cluster.login(password(name, "right").setNoCheck(true)))
-                .hasMessageContaining("name the registry as its images begin")
+                .hasMessageContaining("specify the registry's host")
                 .hasMessageNotContaining("s3cret");
     }
 
@@ -86,7 +86,7 @@ class RegistryLoginsTest {
         assertThatThrownBy(() -> cluster.control.registries().set(helper().build(), UserRole.OPERATOR))
                 .hasMessageContaining("needs the role admin");
         assertThatThrownBy(() -> cluster.login(helper().setHelper("x/../y"))).hasMessageContaining("a helper's name");
-        assertThatThrownBy(() -> cluster.login(helper().setUsername("ci"))).hasMessageContaining("give either");
+        assertThatThrownBy(() -> cluster.login(helper().setUsername("ci"))).hasMessageContaining("specify either");
         assertThat(registries.helperRuns).isZero();
     }
 

@@ -127,7 +127,7 @@ class ImageSharesTest {
         assertThatThrownBy(() -> first.share(request.build())).hasMessageContainingAll("does not have layer");
         request.getVariantsBuilder(0).setLayers(0, base.blob());
         assertThatThrownBy(() -> first.share(request.build()))
-                .hasMessageContainingAll("not those that its configuration lists");
+                .hasMessageContainingAll("do not match its configuration");
         assertThatThrownBy(() -> TestLayer.find(new ControlFixture(FeatureLevel.DEV_BUILD_2).control.shares(), base))
                 .hasMessageContainingAll("feature level 11");
         assertThat(cluster.images()).isEmpty();

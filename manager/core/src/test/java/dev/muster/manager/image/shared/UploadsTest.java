@@ -82,7 +82,7 @@ class UploadsTest {
                 TestLayer.of(TestLayer.random(3).bytes(), id),
                 "content has the digest " + plain.blob().getDigest(),
                 TestLayer.of(plain.bytes(), id),
-                "ends too early",
+                "is truncated",
                 TestLayer.of(top.bytes().substring(0, 5000), id),
                 "it is damaged",
                 TestLayer.of(top.bytes().concat(plain.bytes()), id),

@@ -85,7 +85,7 @@ class HealthTest {
                 .containsExactly(
                         "FAILING node2 is down", "FAILING old has 0 of 1 running", "FAILING db has 0 of 1 running");
         assertThat(health.problems().getFirst().getWhy())
-                .contains("db lacks tasks without it. db has 0 of 1 running. ");
+                .contains("db is missing tasks because of this node. db has 0 of 1 running. ");
         assertThat(health.problems()).map(HealthProblem::getLostNode).containsExactly("", "", "node2");
     }
 
@@ -134,7 +134,7 @@ class HealthTest {
         cluster.run(Duration.ofMinutes(70));
 
         assertThat(after(1)).hasSize(1);
-        assertThat(health.problems().getFirst().getFix()).endsWith("ends this: muster service run report");
+        assertThat(health.problems().getFirst().getFix()).endsWith("clears this problem: muster service run report");
     }
 
     @Test
@@ -169,8 +169,7 @@ class HealthTest {
         manager("node3", Reachability.REACHABILITY_UNREACHABLE);
         assertThat(after(1))
                 .containsExactly(
-                        "WARNING node3 does not answer as a manager",
-                        "WARNING The cluster cannot lose another manager");
+                        "WARNING node3 is unreachable as a manager", "WARNING The cluster cannot lose another manager");
         cluster.node("node3", Node.Builder::clearManagerStatus);
         assertThat(after(1)).containsExactly("WARNING The cluster cannot lose another manager");
         cluster.control()

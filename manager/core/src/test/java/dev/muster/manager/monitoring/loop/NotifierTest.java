@@ -152,7 +152,7 @@ class NotifierTest {
         assertThat(texts).hasSize(3);
         assertThat(ReceiverHealth.warning(cluster()))
                 .contains("notifications are not delivered to the URL in secret slack:"
-                        + " the receiver answers with status 302 (1 waiting)");
+                        + " the receiver responds with status 302 (1 waiting)");
         replaceSecret(url() + "2");
         passes(1);
         assertThat(texts).hasSize(4);
@@ -228,7 +228,7 @@ class NotifierTest {
         status = 0;
         lead(fixture.log, Duration.ofMillis(100));
         passes(1);
-        assertThat(cluster().getNotifications().getError()).isEqualTo("no answer in time");
+        assertThat(cluster().getNotifications().getError()).isEqualTo("the request timed out");
     }
 
     @Test

@@ -191,7 +191,7 @@ class NotifyPlanTest {
                 .singleElement()
                 .asString()
                 .startsWith("Node node2 is down")
-                .contains("and 37 more lack tasks");
+                .contains("and 37 more are missing tasks");
         cluster.nodeState("node2", NodeState.NODE_READY);
         expect("Resolved: Node node2 is ready again");
     }

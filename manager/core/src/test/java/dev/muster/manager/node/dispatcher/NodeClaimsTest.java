@@ -44,7 +44,7 @@ class NodeClaimsTest {
                         NodeDescription.newBuilder()
                                 .putEngineLabels("a", "b".repeat(70_000))
                                 .build()))
-                .hasMessageContaining("at most 65536 are taken");
+                .hasMessageContaining("at most 65536 are allowed");
     }
 
     @Test
@@ -59,7 +59,8 @@ class NodeClaimsTest {
                 .as("whose connection comes from there")
                 .isEqualTo("192.0.2.2");
         assertThatThrownBy(() -> address("a text", "192.0.2.1")).hasMessageContaining("is not an IP address");
-        assertThatThrownBy(() -> address("192.0.2.2", "192.0.2.1")).hasMessageContaining("is that of node node2");
+        assertThatThrownBy(() -> address("192.0.2.2", "192.0.2.1"))
+                .hasMessageContaining("is already used by node node2");
     }
 
     private String address(String said, String seen) {

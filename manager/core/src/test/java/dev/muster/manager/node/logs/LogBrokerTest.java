@@ -119,7 +119,7 @@ class LogBrokerTest {
         fixture.nanos.addAndGet(LogReading.SILENCE_BOUND.toNanos());
         reader.awaitEnd();
 
-        assertThat(reader.warnings).singleElement().asString().contains("node host2 does not answer");
+        assertThat(reader.warnings).singleElement().asString().contains("node host2 does not respond");
         assertThat(mute.told).hasSize(1);
     }
 
@@ -205,7 +205,7 @@ class LogBrokerTest {
         }
         reader.awaitEnd();
 
-        assertThat(reader.warnings).singleElement().asString().contains("node host1 broke off");
+        assertThat(reader.warnings).singleElement().asString().contains("node host1 stopped responding");
     }
 
     @Test

@@ -91,7 +91,7 @@ class CertificatePlanTest {
         cluster.routes("a.test");
         cluster.put(next(cluster.state(), "acme:a.test").orElseThrow().certificate());
         var route = Route.newBuilder().setHost("a.test").setTls(Route.Tls.AUTO).build();
-        assertThat(HostCertificates.of(cluster.state(), route).getProblem()).contains("a public authority");
+        assertThat(HostCertificates.of(cluster.state(), route).getProblem()).contains("a public CA");
         cluster.settings(acme -> acme.setUrl("ca").setEmail("ops@a.org"));
         assertThat(HostCertificates.of(cluster.state(), route).getProblem()).isEmpty();
     }

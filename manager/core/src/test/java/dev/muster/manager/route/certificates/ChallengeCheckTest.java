@@ -28,7 +28,7 @@ class ChallengeCheckTest {
     @Test
     void givesUpOnASilentServer() throws Exception {
         try (var silent = new ServerSocket(0, 1, Pebble.LOOPBACK)) {
-            assertThat(problem(silent.getLocalPort(), Duration.ofMillis(100))).endsWith("does not answer");
+            assertThat(problem(silent.getLocalPort(), Duration.ofMillis(100))).endsWith("does not respond");
         }
     }
 

@@ -149,7 +149,7 @@ class OrdersTest {
         cluster.settle();
         var failed = cluster.acme(SHOP);
         assertThat(failed.getProblem())
-                .isEqualTo("another server answers on port %d of 127.0.0.1, with status 404", pebble.webPort());
+                .isEqualTo("another server responds on port %d of 127.0.0.1, with status 404", pebble.webPort());
 
         cluster.close();
         cluster.settleAfter(ofMinutes(59));
@@ -267,7 +267,7 @@ class OrdersTest {
         cluster.close();
         cluster.settleAfter(ofHours(6));
         assertThat(requests).singleElement().asString().contains("\"replaces\"");
-        assertThat(cluster.acme(SHOP).getProblem()).isEqualTo("the authority says: too many orders");
+        assertThat(cluster.acme(SHOP).getProblem()).isEqualTo("the CA reports: too many orders");
         assertThat(leaf(cluster.acme(SHOP))).isEqualTo(first);
 
         useDirectory(pebble.url("order-plz"), window);
@@ -284,7 +284,7 @@ class OrdersTest {
 
         cluster.settings(acme -> acme.setUrl(pebble.url("dir")).clearRootPem());
         cluster.settle();
-        assertThat(cluster.acme(SHOP).getProblem()).endsWith("give that root with --acme-root");
+        assertThat(cluster.acme(SHOP).getProblem()).endsWith("specify that root with --acme-root");
         assertThat(leaf(cluster.acme(SHOP))).isEqualTo(first);
 
         cluster.settings(acme -> acme.mergeFrom(pebble.settings()).setEmail("new@example.com"));

@@ -39,7 +39,7 @@ class HostReachTest {
             networks { target: 'bridge' }                                             |
             networks { target: 'host000000000000000000000' }                          | is in the network of its host
             container { mounts { source: '/srv' read_only: true } }                   | mounts /srv of its host
-            container { mounts { type: VOLUME source: 'v' volume { driver { options { key: 'device' value: '/' } } } } } | mounts the volume v, which names a device or a driver
+            container { mounts { type: VOLUME source: 'v' volume { driver { options { key: 'device' value: '/' } } } } } | mounts the volume v, which specifies a device or a driver
             container { capability_add: 'NET_ADMIN' }                                 | has added capabilities
             container { privileged: true }                                            | is privileged
             container { devices { source: '/dev/fuse' } }                             | uses devices of its host

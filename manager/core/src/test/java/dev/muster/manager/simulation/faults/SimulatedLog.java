@@ -139,7 +139,7 @@ final class SimulatedLog implements RaftMember.Machine {
 
         @Override
         public List<ProposalResult> propose(List<ChangeSet> changeSets) {
-            ProposalResult late = new ProposalResult.Unknown("the log did not answer in time");
+            ProposalResult late = new ProposalResult.Unknown("the log did not respond in time");
             var promises = new ArrayList<Fibers.Promise<ProposalResult>>();
             for (var changeSet : changeSets) {
                 var promise = host.fibers().<ProposalResult>promise(TIMEOUT, late);
@@ -195,8 +195,8 @@ final class SimulatedLog implements RaftMember.Machine {
                 @Override
                 public void abandoned() {
                     batch.forEach(one -> one.promise()
-                            .complete(
-                                    new ProposalResult.Unknown("this manager ceased to lead before it was committed")));
+                            .complete(new ProposalResult.Unknown(
+                                    "this manager lost leadership before it was" + " committed")));
                     landed();
                 }
             });

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The notice above the pages when managers fail. */
 class FreshnessTest {
-    private static final String OUTAGE = "2 of 3 managers do not answer: b, c. Bring 1 of them back";
+    private static final String OUTAGE = "2 of 3 managers do not respond: b, c. Bring 1 of them back";
     private static final Instant SINCE = Simulation.START;
 
     private final Simulation cluster = new Simulation(1);

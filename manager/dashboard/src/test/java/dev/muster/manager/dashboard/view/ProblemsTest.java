@@ -175,7 +175,7 @@ class ProblemsTest {
         cluster.run(MINUTE);
         assertThat(problem("node2").reason())
                 .startsWith("No heartbeat since ")
-                .contains(". db lacks tasks without it.");
+                .contains(". db is missing tasks because of this node.");
         assertThat(problem("node2").fixes()).extracting(Fix::label).containsExactly("Drain…", "Remove…");
 
         cluster.remove("db");

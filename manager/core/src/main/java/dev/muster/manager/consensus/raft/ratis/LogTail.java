@@ -59,13 +59,13 @@ public final class LogTail {
         if (next > 0 && endOfEntry(bytes, next, true) > 0) {
             throw new DamagedLogException(
                     "the log " + segment + " is damaged at byte " + end
-                            + ", between intact entries; if other managers are healthy, let this one leave and join"
-                            + " again, else restore a backup",
+                            + ", between intact entries; if other managers are healthy, make this one leave and join"
+                            + " again, otherwise restore a backup",
                     null);
         }
         LOG.log(
                 WARNING,
-                "cut {0} bytes off {1}: they were being written, and not acknowledged, when this manager ended",
+                "cut {0} bytes off {1}: they were being written, and not acknowledged, when this manager stopped",
                 Integer.toString(bytes.limit() - end),
                 segment);
         try (var channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {

@@ -49,7 +49,11 @@ public final class RaftMeta {
         if (Files.exists(vote) && !isWholeVote(vote)) {
             long term = Math.max(lastTerm(group), snapshotTerm) + TERMS_ABOVE;
             AtomicFiles.replace(vote, ("term=" + term + "\nvotedFor=" + self + "\n").getBytes(StandardCharsets.UTF_8));
-            LOG.log(WARNING, "{0} was lost on a full disk; this member goes on in term {1}", vote, Long.toString(term));
+            LOG.log(
+                    WARNING,
+                    "{0} was lost on a full disk; this member continues in term" + " {1}",
+                    vote,
+                    Long.toString(term));
         }
         var members = log.resolve(MEMBERS);
         var kept = new KeptMembers(group).read();

@@ -48,7 +48,7 @@ public final class RatisMeters extends MetricRegistries {
     /** The timer for syncing the log to the disk. */
     static Timer syncTimer(MeterRegistry meters) {
         return Histograms.QUICK.of(
-                meters, "muster.raft.fsync.duration", "Time that the disk takes to keep an entry of the log");
+                meters, "muster.raft.fsync.duration", "Time that the disk takes to store an entry of the log");
     }
 
     @Override

@@ -64,7 +64,7 @@ class OverviewTest {
 
         var overview = Overview.of(model(), NO_QUERY);
 
-        assertThat(overview.summary().sentence()).isEqualTo("node2 cannot apply what it was given.");
+        assertThat(overview.summary().sentence()).isEqualTo("node2 cannot apply its configuration.");
         assertThat(overview.problems()).extracting(Problem::reason).containsExactly("Network back: no tunnel.");
         assertThat(NodeView.of(model(), "node2", false, _ -> List.of())
                         .orElseThrow()

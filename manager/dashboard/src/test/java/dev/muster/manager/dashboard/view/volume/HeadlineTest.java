@@ -114,7 +114,7 @@ class HeadlineTest {
         assertThat(web().health().reason())
                 .matches(
                         end == TaskState.TASK_COMPLETE
-                                ? "Slot 1 ends by itself after [23] s, [0-9]{2} times since 00:00\\."
+                                ? "Slot 1 exits without an error after [23] s, [0-9]{2} times since 00:00\\."
                                 : "Slot 1 fails: .*");
 
         cluster.agents().image("usage", new Behaviour.Runs());
@@ -206,7 +206,7 @@ class HeadlineTest {
             node.getManagerStatusBuilder().setReachability(Reachability.REACHABILITY_UNREACHABLE);
             return node;
         });
-        assertThat(overview().summary().sentence()).isEqualTo("node2 does not answer as a manager.");
+        assertThat(overview().summary().sentence()).isEqualTo("node2 is unreachable as a manager.");
     }
 
     @Test
