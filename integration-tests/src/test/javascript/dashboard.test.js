@@ -81,7 +81,7 @@ test("a service is scaled by keyboard alone, and the page follows", async () => 
   await page.keyboard.press("Control+a");
   await page.keyboard.type("3");
   await page.keyboard.press("Enter");
-  await page.getByText("web is to have 3 tasks.").waitFor();
+  await page.getByText("web is scaled to 3 tasks.").waitFor();
   await open("/services");
   await page.getByRole("row", { name: /web/ }).getByText("3 / 3").waitFor();
 });
@@ -90,10 +90,10 @@ test("a stack file is deployed after a look at what it changes", async () => {
   await open("/deploy");
   await page.getByLabel("Name of the stack").fill("shop");
   await page.getByLabel("File", { exact: true }).fill("services:\n  cart:\n    imag: busybox");
-  await page.getByRole("button", { name: "Show what it changes" }).click();
+  await page.getByRole("button", { name: "Show the changes" }).click();
   await page.getByText("Line 3").waitFor();
   await page.getByLabel("File", { exact: true }).fill("services:\n  cart:\n    image: busybox\n    command: sleep 1h");
-  await page.getByRole("button", { name: "Show what it changes" }).click();
+  await page.getByRole("button", { name: "Show the changes" }).click();
   await page.getByText("shop_cart").waitFor();
   await page.getByRole("button", { name: "Deploy", exact: true }).click();
   await page.waitForURL(/stacks\/shop$/);
@@ -111,7 +111,7 @@ test("a variable keeps its value, and a preview that is out of date is renewed",
   await password.fill("first");
   await deploy.click();
   await page.getByRole("link", { name: "Change and deploy…" }).click();
-  await page.getByRole("button", { name: "Show what it changes" }).click();
+  await page.getByRole("button", { name: "Show the changes" }).click();
   await page.getByRole("heading", { name: "This changes nothing." }).waitFor();
   await password.fill("second");
   await page.getByRole("heading", { name: "This changes 1 object" }).waitFor();
@@ -138,7 +138,7 @@ test("an update is paused, and goes on", async () => {
   await page.getByRole("button", { name: "Pause the update" }).click();
   await page.getByRole("button", { name: "Resume the update…" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Resume" }).click();
-  await page.getByText("The update of slow goes on.").waitFor();
+  await page.getByText("The update of slow is resumed.").waitFor();
 });
 
 test("a value of the environment is shown when it is asked for", async () => {
@@ -153,7 +153,7 @@ test("a value of the environment is shown when it is asked for", async () => {
   await page.getByText("web is changed.").waitFor();
   await page.getByRole("button", { name: "Show the value" }).click();
   await page.getByText("debug", { exact: true }).waitFor();
-  await page.getByRole("button", { name: "Back to 1…" }).waitFor();
+  await page.getByRole("button", { name: "Roll back to 1…" }).waitFor();
 });
 
 test("scaling to 0 asks first, and the label of the rollback follows while it has the focus", async () => {

@@ -44,18 +44,18 @@ test("a change of leader is over by itself, and then changes work", async () => 
   // Until another one leads, the button may wait too.
   await page.getByRole("button", { name: "Scale", exact: true }).click();
   await page.locator(".toast:not([hidden]), dialog .error:not([hidden])").first().waitFor();
-  assert.match(await page.locator("body").innerText(), /web is to have 2 tasks\./);
+  assert.match(await page.locator("body").innerText(), /web is scaled to 2 tasks\./);
 });
 
 test("without a majority it says since when, where else to look, and that nothing can be changed", async () => {
   next("kill the other one");
-  await bannerShows("This manager hears no other one since");
+  await bannerShows("This manager has had no contact with other managers since");
   await bannerShows("2 of 3 managers do not respond");
   assert.ok(await page.getByRole("button", { name: "Scale…" }).isDisabled());
   await page.locator("body.stale #live", { hasText: "as of" }).waitFor();
   await page.getByRole("link", { name: "Health", exact: true }).click();
-  await page.getByRole("heading", { name: "1 of 3 managers answers." }).waitFor();
-  assert.equal(await page.getByRole("row", { name: /does not answer/ }).count(), 2);
+  await page.getByRole("heading", { name: "1 of 3 managers responds." }).waitFor();
+  assert.equal(await page.getByRole("row", { name: /does not respond/ }).count(), 2);
   await page.goBack();
   const other = page.locator("#banner a").first();
   assert.match((await other.getAttribute("href")) ?? "", /^https:\/\/.*:9377$/);
@@ -66,7 +66,7 @@ test("without a majority it says since when, where else to look, and that nothin
 
 test("when its own manager is gone the page stays, names the others, and goes on when it is back", async () => {
   next("kill this one");
-  await bannerShows("This manager has not answered since");
+  await bannerShows("This manager has not responded since");
   assert.ok(await page.getByRole("button", { name: "Scale…" }).isVisible());
   assert.ok((await page.locator("#banner a").count()) > 0);
   next("start this one");

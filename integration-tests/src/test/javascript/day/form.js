@@ -27,7 +27,7 @@ test("a service is created with a failing health check, and mended", async () =>
   await page.keyboard.type("LEVEL");
   await page.getByLabel("Value", { exact: true }).fill("debug");
   await button("Show the plan…").click();
-  await page.locator("#health").getByText("expected a time with its unit").waitFor();
+  await page.locator("#health").getByText("expected a duration with its unit").waitFor();
   await page.locator("[name=health-interval]").fill("300ms");
 
   await page.getByRole("link", { name: "services", exact: true }).click();

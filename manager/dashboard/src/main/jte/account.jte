@@ -13,8 +13,8 @@
           <button id="open-password" data-dialog="password">Change password…</button>
         @elseif(view.way() == Way.LINK)
           <p>
-            You came in by a link from <code>muster dashboard</code>, so you have no account and no password.
-            You can make an account on the page <a href="/users">Users</a>.
+            You signed in with a link from <code>muster dashboard</code>, so you have no account and no password.
+            You can create an account on the page <a href="/users">Users</a>.
           </p>
         @elseif(view.way() == Way.PROVIDER)
           <p>
@@ -24,7 +24,7 @@
         @else
           <p>
             The proxy in front of this dashboard has signed you in: change your password and sign out there. Your
-            role comes from the groups that it names. The cluster has no list of your sign-ins.
+            role comes from the groups that it sends. The cluster has no list of your sign-ins.
           </p>
         @endif
       </div>

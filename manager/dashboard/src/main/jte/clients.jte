@@ -5,14 +5,14 @@
   @template.heading(title = "Client certificates", note = "for the API over TCP")
   <div class="stack">
     @if(list.rows().isEmpty())
-      <p class="muted">None is listed. <code>muster client create --role ROLE NAME</code> makes one.</p>
+      <p class="muted">None is listed. <code>muster client create --role ROLE NAME</code> creates one.</p>
     @else
       <table class="responsive">
         <thead>
           <tr>
             <th>Name</th>
             <th>Role</th>
-            <th class="num">Made</th>
+            <th class="num">Created</th>
             <th class="num">Expires</th>
             <th><span class="sr-only">Action</span></th>
           </tr>

@@ -2,7 +2,7 @@
 @import dev.muster.manager.monitoring.health.Mark
 @param CopiesView copies
 <section class="section">
-  @template.heading(title = "Newest copies", note = "With a host, or with all hosts, you would lose what is newer.")
+  @template.heading(title = "Newest copies", note = "If a host or all hosts are lost, newer data is lost too.")
   <table class="responsive">
     <thead>
       <tr>

@@ -64,11 +64,11 @@
             <label>Name of the stack <input name="stack" value="${view.stack()}" required></label>
             <div id="inputs" class="form"></div>
             <label class="check">
-              <input type="checkbox" name="prune" value="1"> Remove what the stack has and the file does not name,
+              <input type="checkbox" name="prune" value="1"> Remove everything that is no longer in the file,
               except volumes
             </label>
             <div class="actions">
-              <button type="button" data-preview disabled="${!may}">Show what it changes</button>
+              <button type="button" data-preview disabled="${!may}">Show the changes</button>
               @if(!may)
                 <span class="muted">needs the role operator</span>
               @endif
@@ -77,7 +77,7 @@
         </div>
       </section>
       <section class="section">
-        @template.heading(title = "Command", note = "beside the files, with the variables set")
+        @template.heading(title = "Command", note = "in the directory of the files, with the variables set")
         <div>
           @template.command(
             text = "muster stack deploy",

@@ -24,7 +24,7 @@
             <td>@if(!deploy.equals(deploys.getFirst()))
               <form id="deploy${deploy.number()}" data-dialog-from="/do/plan-stack-rollback">
                 @template.fields(fields = deploy.back())
-                <button class="plain" disabled="${!may}">Back to ${deploy.number()}…</button>
+                <button class="plain" disabled="${!may}">Roll back to ${deploy.number()}…</button>
               </form>
             @endif</td>
           </tr>

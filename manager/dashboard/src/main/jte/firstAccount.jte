@@ -3,15 +3,15 @@
   @template.heading(title = "Your account")
   <div class="actions">
     <p>Nobody has an account yet. With one, you sign in on every manager without a link.</p>
-    <button data-dialog="account">Make an account…</button>
+    <button data-dialog="account">Create an account…</button>
   </div>
 </section>
 @template.dialog(
   id = "account",
   path = "/do/add-user",
-  title = "Make your account",
+  title = "Create your account",
   command = "muster user add --role admin {user}",
-  button = "Make it",
+  button = "Create",
   fields = Map.of("role", "admin", "then", "sign-in"),
   content = @`
     <label>Name <input name="user" autocomplete="username" required></label>

@@ -49,7 +49,7 @@
       @template.navLink(frame = frame, page = "audit", text = "Audit")
     @endif
   </nav>
-  <p class="clock" title="This page follows the cluster. Served by ${frame.host()}.">
+  <p class="clock" title="This page updates automatically. Served by ${frame.host()}.">
     <span id="live">${frame.freshness().readOnly() ? "as of" : "live"}</span>
     <%-- Pages.send finds the clock by this line. --%>
     <time datetime="${frame.now().exact()}">${frame.now().clock()}</time> <span>UTC</span>
@@ -88,8 +88,8 @@
   </p>
   <span>signed in as <a id="user" href="/account" title="Your account"></a>, role ${frame.role().word()}</span>
   <fieldset class="theme" data-keep>
-    <legend class="sr-only">Colours</legend>
-    <label><input type="radio" name="theme" id="theme-system" checked> as the system</label>
+    <legend class="sr-only">Theme</legend>
+    <label><input type="radio" name="theme" id="theme-system" checked> system</label>
     <label><input type="radio" name="theme" id="theme-light"> light</label>
     <label><input type="radio" name="theme" id="theme-dark"> dark</label>
   </fieldset>

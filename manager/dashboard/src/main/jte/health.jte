@@ -68,7 +68,7 @@
     </div>
   </section>
   <section class="section">
-    @template.heading(title = "Certificates", note = "Nodes renew theirs by themselves.")
+    @template.heading(title = "Certificates", note = "Nodes renew theirs automatically.")
     <div class="stack">
       <table class="responsive">
         <thead>

@@ -4,17 +4,17 @@
 @template.dialog(
   id = "worker-token",
   path = "/do/rotate-token",
-  title = "Make a new token for workers?",
+  title = "Create a new token for workers?",
   command = "muster swarm join-token --rotate worker",
-  button = "Make a new token",
+  button = "Create a new token",
   fields = view.with("role", "worker"),
   content = @`<p>Nobody can join as a worker with the old one. Nodes that have joined stay.</p>`)
 @template.dialog(
   id = "manager-token",
   path = "/do/rotate-token",
-  title = "Make a new token for managers?",
+  title = "Create a new token for managers?",
   command = "muster swarm join-token --rotate manager",
-  button = "Make a new token",
+  button = "Create a new token",
   fields = view.with("role", "manager"),
   content = @`<p>Nobody can join as a manager with the old one. Nodes that have joined stay.</p>`)
 @template.dialog(
@@ -26,8 +26,8 @@
   fields = view.fields(),
   content = @`
     <p>
-      All nodes get new certificates, and there are new join tokens. Containers run on. It ends when all nodes have
-      taken part: remove those that never come back.
+      All nodes get new certificates, and there are new join tokens. Containers keep running. The rotation ends
+      when all nodes have taken part: remove nodes that will not return.
     </p>
     @template.confirmation(label = "Type “replace the root”")
   `)
@@ -45,9 +45,9 @@
     <div class="pairs">
       <label for="cluster">Name, shown at the top of each page</label>
       <input id="cluster" name="cluster" value="${view.settings().name()}" maxlength="${ClusterName.MAX_LENGTH}">
-      <label for="history">Ended tasks to keep of each slot</label>
+      <label for="history">Ended tasks to keep per slot</label>
       <input id="history" name="history" value="${view.settings().history()}" inputmode="numeric" required>
-      <label for="heartbeat">How often nodes report</label>
+      <label for="heartbeat">Heartbeat interval of nodes</label>
       <input id="heartbeat" name="heartbeat" value="${view.settings().heartbeat()}" required>
       <label for="expiry">How long certificates of nodes are valid</label>
       <input id="expiry" name="expiry" value="${view.settings().expiry()}" required>
@@ -55,7 +55,7 @@
       <input id="interval" name="interval" value="${view.settings().interval()}" inputmode="numeric" required>
       <label for="snapshots">Old snapshots to keep</label>
       <input id="snapshots" name="snapshots" value="${view.settings().snapshots()}" inputmode="numeric" required>
-      <label for="authorities">Authorities outside that sign certificates (cfssl), a URL in each line</label>
+      <label for="authorities">External CAs (cfssl), one URL per line</label>
       <textarea id="authorities" name="authorities" rows="2">${view.settings().authorities()}</textarea>
     </div>
     <p>

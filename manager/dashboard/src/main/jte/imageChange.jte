@@ -9,5 +9,5 @@
   fields = view.fields(),
   content = @`
     <label>Image <input name="image" value="${view.definition().image()}" autocomplete="off" required></label>
-    <p class="muted">The tasks are replaced. A tag that you leave as it is is looked up again.</p>
+    <p class="muted">The tasks are replaced. An unchanged tag is resolved again.</p>
   `)

@@ -25,7 +25,7 @@
       </section>
     @else
       <section class="section">
-        @template.heading(title = "Shared images", note = "A shared name wins over registries.")
+        @template.heading(title = "Shared images", note = "A shared name takes precedence over registries.")
         <div class="stack">
           @template.filter(filter = view.images().filter(), what = "name or service")
           <table class="responsive images">
@@ -59,7 +59,7 @@
             button = "Unshare",
             fields = Map.of("image", name.text(), "digest", row.digest()),
             content = @`
-              <p>Where a stack or a command names this image, its registry is asked from now on.</p>
+              <p>From now on, stacks and commands that use this name get the image from its registry.</p>
               @if(!row.users().isNone())
                 <p>The image stays for <b>${row.users().text()}</b>. No task restarts.</p>
               @elseif(!row.keptFor().isNone())

@@ -9,7 +9,7 @@
       <kbd>r</kbd> routes, <kbd>h</kbd> health
     </dd>
     <dt><kbd>j</kbd> <kbd>k</kbd></dt>
-    <dd>next row, row before</dd>
+    <dd>next row, previous row</dd>
     <dt><kbd>Esc</kbd></dt>
     <dd>close</dd>
   </dl>

@@ -7,7 +7,7 @@
     <header>
       <h2>Lines</h2>
       @if(!view.lines().isEmpty())
-        <p>each task in its lane@if(!view.query().text().isEmpty()), with the lines around each hit@endif</p>
+        <p>one lane per task@if(!view.query().text().isEmpty()), with the lines around each match@endif</p>
       @endif
     </header>
     <div class="stack ${view.wrap() ? "" : "unwrapped"} ${view.times() ? "" : "no-times"}" id="logs"

@@ -1,7 +1,7 @@
 @import dev.muster.manager.dashboard.view.Meter
 @param Meter meter
 @if(meter.known())
-  ${meter.used()}<span class="unit"> %</span>
+  ${meter.used()}<span class="unit">%</span>
 @else
   <span title="not known">–</span>
 @endif

@@ -34,7 +34,7 @@
               <tr>
                 <th scope="row"><a href="/services/${member.service()}">${member.service()}</a></th>
                 @if(member.address().isEmpty())
-                  <td class="mono"><span class="muted">each task its own</span></td>
+                  <td class="mono"><span class="muted">one per task</span></td>
                 @else
                   <td class="mono">${member.address()}</td>
                 @endif

@@ -15,7 +15,7 @@
   `,
   content = @`
     <section class="section">
-      @template.heading(title = "Networks", note = "Services in the same one can talk to each other.")
+      @template.heading(title = "Networks", note = "Services in the same network can talk to each other.")
       <div class="stack">
         @template.filter(filter = view.networks().filter(), what = "name, subnet, service")
         @if(!view.networks().rows().isEmpty())
@@ -25,7 +25,7 @@
                 <th>Name</th>
                 <th>Services</th>
                 <th>Subnet</th>
-                <th class="num">Addresses taken</th>
+                <th class="num">Addresses in use</th>
                 <th>Kind</th>
                 <th><span class="sr-only">Action</span></th>
               </tr>
@@ -71,12 +71,12 @@
         fields = Map.of(),
         content = @`
           <label>Name <input name="name" autocomplete="off" required></label>
-          <label>Subnet <input name="subnet" placeholder="the next one that is free" autocomplete="off"></label>
+          <label>Subnet <input name="subnet" placeholder="the next free subnet" autocomplete="off"></label>
           <label class="check">
-            <input type="checkbox" name="internal" value="1"> Containers reach nothing outside of it
+            <input type="checkbox" name="internal" value="1"> Containers cannot reach anything outside it
           </label>
           <label class="check">
-            <input type="checkbox" name="attachable" value="1"> Containers outside of services may be attached
+            <input type="checkbox" name="attachable" value="1"> Stand-alone containers may be attached
           </label>
         `)
     @endif

@@ -34,7 +34,7 @@
       <header>
         <h2>Tasks</h2>
         @if(!view.tasks().isEmpty())
-          <p>trouble first</p>
+          <p>problems first</p>
         @endif
       </header>
       @if(view.tasks().isEmpty())
@@ -92,7 +92,7 @@
     </section>
     @if(!view.charts().isEmpty())
       <section class="section">
-        @template.heading(title = "Usage", note = "up to 24 hours, in steps of 5 minutes; CPU is their mean")
+        @template.heading(title = "Usage", note = "up to 24 hours, in steps of 5 minutes; CPU is the average")
         <div class="charts">
           @for(var chart : view.charts())
             @template.chart(chart = chart)
@@ -102,7 +102,7 @@
     @endif
     @template.nodeDisk(view = view, may = frame.may(UserRole.OPERATOR))
     <section class="section">
-      @template.heading(title = "Labels", note = "Placement constraints choose nodes by them.")
+      @template.heading(title = "Labels", note = "Placement constraints use them to select nodes.")
       <div class="stack">
         @if(!view.labels().isEmpty())
           <div class="toolbar">

@@ -1,7 +1,7 @@
 @param boolean may
 <dialog id="add-node" aria-labelledby="add-node-h">
   <h2 id="add-node-h">Add a node</h2>
-  <p>The new node appears in this list by itself. Both ways need the role admin.</p>
+  <p>The new node appears in this list automatically. Both methods need the role admin.</p>
   <h3>Over ssh</h3>
   <form>
     <p>Run this on a manager. It installs Muster on the host, checks the ports, and lets the host join.</p>

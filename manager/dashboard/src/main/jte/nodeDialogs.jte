@@ -37,7 +37,7 @@
 @template.dialog(
   id = "pause",
   path = "/do/availability",
-  title = "Give " + view.name() + " no new tasks?",
+  title = "Stop scheduling new tasks on " + view.name() + "?",
   command = "muster node update --availability pause " + view.reference(),
   button = "Pause",
   fields = view.actions().with("availability", "pause"),
@@ -45,7 +45,7 @@
 @template.dialog(
   id = "active",
   path = "/do/availability",
-  title = "Let " + view.name() + " take tasks?",
+  title = "Schedule tasks on " + view.name() + " again?",
   command = "muster node update --availability active " + view.reference(),
   button = "Activate",
   fields = view.actions().with("availability", "active"),
@@ -58,7 +58,7 @@
     command = "muster node demote " + view.reference(),
     button = "Demote",
     fields = view.actions().with("role", "worker"),
-    content = @`<p>${view.actions().managers()} Its containers run on.</p>`)
+    content = @`<p>${view.actions().managers()} Its containers keep running.</p>`)
 @else
   @template.dialog(
     id = "role",
@@ -77,10 +77,10 @@
   button = "Remove",
   fields = view.actions().fields(),
   content = @`
-    <p>Its tasks start elsewhere. What is in its volumes stays on its disk. To come back, it has to join again.</p>
+    <p>Its tasks start elsewhere. The data in its volumes stays on its disk. To come back, it has to join again.</p>
     <p>A task whose volume is there starts with an empty one, or waits if that volume has a recorded home.</p>
     @if(!view.actions().down())
-      <label class="check"><input type="checkbox" name="force" value="1"> Remove it although it runs</label>
+      <label class="check"><input type="checkbox" name="force" value="1"> Remove it although it is running</label>
     @endif
     @template.confirmation()
   `)

@@ -29,7 +29,7 @@
     button = "Preview",
     fields = view.actions().with("reference", view.reference()),
     content = @`
-      <p>You see each item before it is removed. What a container uses or a service names always stays.</p>
+      <p>You see each item before it is removed. Anything that a container or service uses is always kept.</p>
       <div class="choices">
         <label class="check"><input type="checkbox" name="containers" checked> Stopped stand-alone containers</label>
         <label class="check"><input type="checkbox" name="images" checked> Unused images</label>

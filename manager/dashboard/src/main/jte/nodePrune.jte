@@ -9,7 +9,7 @@
   <form data-path="/do/prune-node" data-changes-contents>
     @template.fields(fields = fields)
     @if(losesData)
-      @template.confirmation(label = "The data of named volumes is lost for good. Type the node's name")
+      @template.confirmation(label = "The data of named volumes is lost permanently. Type the node's name")
     @endif
     @template.command(text = command)
     <p class="error" role="alert" hidden></p>

@@ -15,7 +15,7 @@
   @if(view.moreProblems() > 0)
     <section class="section">
       <header></header>
-      <p>And ${view.moreProblems()} more. <a href="/services?state=failing">See all services in trouble</a></p>
+      <p>And ${view.moreProblems()} more. <a href="/services?state=failing">See all services with problems</a></p>
     </section>
   @endif
   @if(!view.updates().isEmpty())
@@ -56,13 +56,13 @@
         <h2>Tasks by node</h2>
         <p>${view.tasks()}.</p>
         <p>
-          A column is a node, a dot
+          Each column is a node, and each dot is
           @if(nodeColumns.tasksPerDot() > 1)
-            ${nodeColumns.tasksPerDot()} of its tasks, a problem always one.
+            ${nodeColumns.tasksPerDot()} of its tasks, or one task with a problem.
           @else
             one of its tasks.
           @endif
-          Problems stand at the left.
+          Problems are on the left.
         </p>
         @if(!view.groups().isEmpty())
           <p>
@@ -80,7 +80,7 @@
   <section class="section">
     @template.heading(title = "Managers")
     @if(frame.freshness().readOnly())
-      <p>There is no majority, and no leader. <a href="/health">See which managers answer</a></p>
+      <p>There is no majority, and no leader. <a href="/health">See which managers respond</a></p>
     @else
       <p>${view.managers()} <span class="muted">${view.tolerance()}</span></p>
     @endif

@@ -57,7 +57,7 @@
       </section>
     @endif
     <section class="section">
-      @template.heading(title = "Versions", note = "Earlier ones stay for services that go back to them.")
+      @template.heading(title = "Versions", note = "Earlier ones stay for services that roll back to them.")
       <table class="responsive">
         <thead>
           <tr>
@@ -117,7 +117,7 @@
           button = "Remove",
           fields = view.fields(),
           content = @`
-            <p>No service uses it. What is in it is lost.</p>
+            <p>No service uses it. Its content is lost.</p>
             @template.confirmation()
           `)
       @endif

@@ -19,7 +19,7 @@
         <h2>${view.title()}</h2>
         <p>
           @if(view.word().equals("secret"))
-            What is in them is never shown.
+            Their content is never shown.
           @else
             Files that services get.
           @endif

@@ -2,12 +2,12 @@
   @template.heading(title = "Roles")
   <dl class="diff">
     <dt>viewer</dt>
-    <dd>sees everything but values of environment variables and passwords in mount options, and reads logs</dd>
+    <dd>sees everything except values of environment variables and passwords in mount options, and reads logs</dd>
     <dt>responder</dt>
     <dd>also scales, stops, restarts and rolls back services, and pauses their updates</dd>
     <dt>deployer</dt>
     <dd>
-      also changes the image of a service that cannot reach its host. An image can read the secrets, variables
+      also changes the image of a service that cannot access its host. An image can read the secrets, variables
       and volumes of its service, and use its networks.
     </dd>
     <dt>operator</dt>

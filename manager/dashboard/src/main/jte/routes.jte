@@ -30,7 +30,7 @@
       @template.heading(title = "Certificates")
       <div class="stack">
         <p>
-          This turns on certificates for public names, and accepts the authority's terms.
+          This turns on certificates for public names, and accepts the CA's terms.
           <span class="muted">For other names, add <code>tls=internal</code> to the route.</span>
         </p>
         @template.command(text = "muster swarm update --acme-email admin@example.com")

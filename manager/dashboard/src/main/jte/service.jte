@@ -104,7 +104,7 @@
             <th class="num">Age</th>
             <th class="num">CPU</th>
             <th class="num">Memory</th>
-            <th>Before</th>
+            <th>Earlier tasks</th>
           </tr>
         </thead>
         <tbody>
@@ -128,7 +128,7 @@
                 <td class="num" data-label="Age">@template.age(age = current.age())</td>
                 <td class="num" data-label="CPU">${current.cpu()}</td>
                 <td class="num" data-label="Memory">${current.memory()}</td>
-                <td data-label="Before">@if(!slot.former().isEmpty())
+                <td data-label="Earlier tasks">@if(!slot.former().isEmpty())
                   <a class="${slot.isTrouble() ? null : "muted"}"
                      href="/tasks/${slot.former().getFirst().id()}">${slot.summary()}</a>
                 @endif</td>
@@ -137,7 +137,7 @@
               <tr>
                 <th scope="row" data-label="Slot">${slot.name()}</th>
                 <td class="wide" colspan="7"><i class="mark off"></i><span>nothing runs there</span></td>
-                <td data-label="Before">${slot.summary()}</td>
+                <td data-label="Earlier tasks">${slot.summary()}</td>
               </tr>
             @endif
             @if(slot.isTrouble() && !slot.former().isEmpty())
@@ -213,7 +213,7 @@
                 <form id="to${revision.number()}" data-dialog-from="/do/plan-rollback">
                   @template.fields(fields = revision.back())
                   <button class="plain"
-                          disabled="${!frame.may(UserRole.RESPONDER)}">Back to ${revision.number()}…</button>
+                          disabled="${!frame.may(UserRole.RESPONDER)}">Roll back to ${revision.number()}…</button>
                 </form>
               @endif</td>
             </tr>

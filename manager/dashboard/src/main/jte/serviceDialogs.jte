@@ -5,7 +5,7 @@
   @template.dialog(
     id = "scale",
     path = "/do/scale",
-    title = "How many tasks is " + name + " to have?",
+    title = "How many tasks should " + name + " have?",
     command = "muster service scale " + name + "={replicas}",
     button = "Scale",
     fields = view.fields(),
@@ -32,7 +32,7 @@
   content = @`
     <p>It gets new tasks, with the settings that it has now.</p>
     @if(view.canary().isPresent())
-      <p>Its new version is on trial: only the canaries get it, and the other tasks get the previous version.</p>
+      <p>Its new version is being tested: only the canaries get it, and the other tasks get the previous version.</p>
     @endif
   `)
 @if(view.canary().isPresent())
@@ -86,7 +86,8 @@
     <p>Its volumes stay.</p>
     @if(!view.automation().undone().isEmpty())
       <p>
-        Its stack follows a repository, so a later commit can create it again. Removing the last service ends following.
+        Its stack follows a repository, so a later commit can create it again.
+        Removing the last service stops following the repository.
       </p>
     @endif
     @template.confirmation()

@@ -110,7 +110,7 @@
     @template.dialog(
       id = "scale-one",
       path = "/do/scale",
-      title = "How many tasks is it to have?",
+      title = "How many tasks should it have?",
       command = "muster service scale {name}={replicas}",
       button = "Scale",
       fields = Map.of(),

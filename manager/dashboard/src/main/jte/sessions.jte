@@ -44,7 +44,7 @@
         </tbody>
       </table>
       @if(list.more() > 0)
-        <p>${list.more()} more are not shown. The filter on the page Users finds them.</p>
+        <p>${list.more()} more are not shown. The filter on the Users page finds them.</p>
       @endif
     @endif
     <p class="muted">

@@ -85,20 +85,20 @@
           <div class="diagnosis">
             <i class="mark warn"></i>
             <p>
-              <b>Changed by hand since: ${String.join(", ", view.changed())}.</b>
+              <b>Changed manually since: ${String.join(", ", view.changed())}.</b>
               <br>
-              <span class="muted">The next deploy sets that back.</span>
+              <span class="muted">The next deploy undoes that.</span>
             </p>
           </div>
         @endif
         @if(view.deployed().isEmpty())
           <p class="muted">
-            It was deployed before the cluster kept stack files. The next deploy brings its file here.
+            It was deployed before the cluster stored stack files. The next deploy stores its file.
           </p>
         @elseif(!may)
           <p class="muted">It can have values of environment variables in it: the role operator may read it.</p>
         @elseif(view.deployed().get().files().isEmpty())
-          <p class="muted">The last deploy did not bring its file.</p>
+          <p class="muted">The last deploy did not include its file.</p>
         @endif
         @if(view.deployed().isPresent())
           @for(var file : view.deployed().get().files())
@@ -106,7 +106,7 @@
             @if(file.getLeftOut().isEmpty())
               @template.numberedLines(text = file.getText())
             @else
-              <p class="muted">Not kept, as ${file.getLeftOut()}.</p>
+              <p class="muted">Not stored, because ${file.getLeftOut()}.</p>
             @endif
           @endfor
         @endif

@@ -3,7 +3,7 @@
 @param StackInputsView inputs
 <div data-inputs>
   @if(!inputs.files().isEmpty())
-    <h3 id="named-files">Files that it names</h3>
+    <h3 id="named-files">Referenced files</h3>
     @for(var file : inputs.files())
       <div class="input" id="upload.${file.id()}">
         <label><span>${file.label()}</span> <input type="file" data-upload="${file.key()}"></label>

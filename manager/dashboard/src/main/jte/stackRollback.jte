@@ -6,7 +6,7 @@
 @template.dialog(
   id = "stack-rollback",
   path = "/do/roll-back-stack",
-  title = "Take " + stack + " back to deploy " + to + "?",
+  title = "Roll " + stack + " back to deploy " + to + "?",
   command = "muster stack rollback --to " + to + " " + stack,
   button = "Roll back",
   fields = Map.of("stack", stack, "to", Long.toString(to), "plan", plan.previewed()),

@@ -1,7 +1,7 @@
 @param String worker
 @param String manager
-<h2>Run one of these on a host that is to join</h2>
-<p>Any host with a token can join. The audit records that you have seen the tokens.</p>
+<h2>Run one of these on the host that you want to add</h2>
+<p>Any host with a token can join. The audit log records that you have seen the tokens.</p>
 <h3>As a worker</h3>
 @template.command(text = worker)
 <h3>As a manager</h3>

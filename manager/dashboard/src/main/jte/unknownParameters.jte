@@ -1,5 +1,5 @@
 @import java.util.List
 @param List<String> unknown
 @if(!unknown.isEmpty())
-  <p class="muted">This page does not know ${String.join(", ", unknown)} in its address.</p>
+  <p class="muted">This page ignores ${String.join(", ", unknown)} in its URL.</p>
 @endif

@@ -7,7 +7,7 @@
 !{var total = meter.apply(grid.total());}
 <tr>
   <th scope="row">${name}</th>
-  <td class="num">@if(total.known())${total.used()}<span class="unit"> %</span>@endif</td>
+  <td class="num">@if(total.known())${total.used()}<span class="unit">%</span>@endif</td>
   @for(var node : grid.columns())
     <td>@if(node.gone().isEmpty())@template.meter(meter = meter.apply(node.use()))@endif</td>
   @endfor

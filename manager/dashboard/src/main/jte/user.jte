@@ -23,27 +23,27 @@
           <p class="muted">There are none yet.</p>
         @else
           @template.auditEntries(entries = view.done())
-          <p><a href="/audit?actor=${view.user().name()}">All of it</a></p>
+          <p><a href="/audit?actor=${view.user().name()}">Show all</a></p>
         @endif
       </div>
     </section>
     @template.dialog(
       id = "role",
       path = "/do/user-role",
-      title = "Which role is " + view.user().name() + " to have?",
+      title = "Which role should " + view.user().name() + " have?",
       command = "muster user role " + view.user().name() + " {role}",
       button = "Change",
       fields = view.fields(),
       content = @`
-        <p>Another role signs ${view.user().name()} out everywhere.</p>
+        <p>Changing the role signs ${view.user().name()} out everywhere.</p>
         @template.roles(role = view.user().role())
       `)
     @template.dialog(
       id = "link",
       path = "/do/invite",
-      title = "Have " + view.user().name() + " choose a new password?",
+      title = "Let " + view.user().name() + " choose a new password?",
       command = "muster user passwd " + view.user().name(),
-      button = "Make a link",
+      button = "Create a link",
       fields = view.fields(),
       content = @`<p>You get a link that works once within a day. Until it is used, the old password works.</p>`)
     @template.dialog(
@@ -62,7 +62,7 @@
       button = "Remove",
       fields = view.fields(),
       content = @`
-        <p>The actions of ${view.user().name()} stay in the audit.</p>
+        <p>The actions of ${view.user().name()} stay in the audit log.</p>
         @template.confirmation(label = "Type the name")
       `)
   `)

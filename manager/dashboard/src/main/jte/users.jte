@@ -68,13 +68,13 @@
       command = "muster user logout root",
       button = "Sign out",
       fields = Map.of("user", "root"),
-      content = @`<p>If you came in by a link, your session ends too.</p>`)
+      content = @`<p>If you signed in with a link, your session ends too.</p>`)
     @template.clients(list = view.clients())
     @template.roleList()
     @template.dialog(
       id = "add",
       path = "/do/add-user",
-      title = "Give somebody an account",
+      title = "Add a user",
       command = "muster user add --role {role} {user}",
       button = "Add",
       fields = Map.of(),
@@ -83,7 +83,7 @@
         @template.roles(role = "viewer")
         <label>
           Password
-          <input name="password" type="password" autocomplete="new-password" placeholder="empty: make a link instead">
+          <input name="password" type="password" autocomplete="new-password" placeholder="empty: create a link instead">
         </label>
         <p class="muted">With a link, which works once within a day, people choose their password themselves.</p>
       `)

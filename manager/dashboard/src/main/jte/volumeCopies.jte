@@ -17,7 +17,7 @@
       <p>@template.status(mark = Mark.WARN, text = gap)</p>
     @endfor
     @if(copies.schedule().isEmpty())
-      <p class="muted">No backups are scheduled. The volume's label <code>muster.backup</code> asks for them.</p>
+      <p class="muted">No backups are scheduled. The volume's label <code>muster.backup</code> schedules them.</p>
     @else
       <p>Backups are made on the schedule <code>${copies.schedule()}</code>.</p>
     @endif

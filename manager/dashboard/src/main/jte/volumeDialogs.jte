@@ -14,7 +14,7 @@
     fields = fields,
     content = @`
       @if(copies.live())
-        <p>Its containers run on. Files that they write meanwhile may not fit together in the backup.</p>
+        <p>Its containers keep running. Files that they write during that time may be inconsistent in the backup.</p>
       @else
         <p>The containers that use it are frozen while it is cloned, for at most 10 s.</p>
       @endif
@@ -44,7 +44,7 @@
     button = "Restore",
     fields = fields,
     content = @`
-      <p>${name} stays as it is, and its tasks run on.</p>
+      <p>${name} stays as it is, and its tasks keep running.</p>
       @template.backupChoice(copies = copies)
       <label>Name of the new volume <input name="as" placeholder="NAME" autocomplete="off" required></label>
     `)
@@ -60,7 +60,7 @@
     content = @`
       <p>Most of the data is copied first. ${copies.stops()} Nothing is lost.</p>
       @if(!copies.companions().isEmpty())
-        <p>With it go the volumes of the same tasks: ${copies.companions()}.</p>
+        <p>The other volumes of the same tasks move too: ${copies.companions()}.</p>
       @endif
       <label>
         To the node

@@ -9,13 +9,13 @@
   <h2>Delete the data of ${fields.get("volume")} on ${fields.get("host")}?</h2>
   <form data-path="/do/remove-volume" data-changes-contents>
     @template.fields(fields = fields)
-    <p>It goes from the disk of this node for good. Other nodes keep theirs.</p>
+    <p>It is permanently deleted from the disk of this node. Other nodes keep theirs.</p>
     <p>A volume plugin, however, may delete the data for all nodes.</p>
     @if(!needed.isEmpty())
       <p><i class="mark warn"></i> It is needed by ${needed}, which would find it empty on this node.</p>
     @endif
     @template.confirmation(label = "Type the volume's name")
-    <p>The same, on ${fields.get("host")} itself:</p>
+    <p>Or run this on ${fields.get("host")}:</p>
     @template.command(text = "muster volume rm " + fields.get("volume"))
     <p class="error" role="alert" hidden></p>
     <div class="actions"><button class="primary">Delete the data</button></div>

@@ -36,7 +36,7 @@
       @endif
       @template.pager(page = view.volumes(), what = "volumes")
       <p class="muted">
-        Listed are the volumes that services name, and other named volumes with data on a node's disk or with backups.
+        This list has the volumes that services use, and other named volumes with data on a node's disk or with backups.
         The page of each <a href="/nodes">node</a> lists all its volumes, anonymous and empty ones too, with their
         sizes.
       </p>

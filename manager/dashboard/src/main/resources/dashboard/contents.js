@@ -20,7 +20,7 @@ async function load() {
   if (!node || !(filter instanceof HTMLInputElement)) return;
   const request = new AbortController();
   inFlight = request;
-  const slow = setTimeout(() => say('The node has not answered yet. Counting many files can take up to a minute.'), SLOW_MS);
+  const slow = setTimeout(() => say('The node has not responded yet. Counting many files can take up to a minute.'), SLOW_MS);
   try {
     const answer = await fetch(`/contents/${node}?${new URLSearchParams({ q: filter.value })}`, { signal: request.signal, headers: sessionHeader() });
     const text = await answer.text();
@@ -29,7 +29,7 @@ async function load() {
     else if (answer.headers.get('Content-Type')?.startsWith('text/plain')) say(text);
     else if (place) place.innerHTML = text;
   } catch {
-    if (!request.signal.aborted) say('This manager has not answered. Press Refresh to ask again.');
+    if (!request.signal.aborted) say('This manager has not responded. Press Refresh to try again.');
   } finally {
     clearTimeout(slow);
   }

@@ -201,7 +201,7 @@ async function preview() {
       html = answer.ok ? await answer.text() : noPreview((await answer.json()).message);
     }
   } catch {
-    html = noPreview('No answer came. Press “Show what it changes” to try again.');
+    html = noPreview('There was no response. Press “Show the changes” to try again.');
   }
   if (request !== latest || form !== editor()) return;
   plan.innerHTML = html;
@@ -237,7 +237,7 @@ async function upload(path, file) {
     else bytes += chosen.file.size;
   }
   outdatePreview();
-  let error = bytes > MAX_BYTES ? `${file?.name} was not taken: the files would have more than 5 MB together.` : '';
+  let error = bytes > MAX_BYTES ? `${file?.name} was not added: the files would have more than 5 MB together.` : '';
   try {
     if (file && !error) uploads.set(path, { file, base64: await base64(file) });
   } catch {

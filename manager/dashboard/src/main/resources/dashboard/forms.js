@@ -135,7 +135,7 @@ async function openPlan(form) {
     const dialog = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('dialog');
     if (dialog) open(dialog);
   } catch {
-    reveal('<h2>The manager has not answered. Nothing was changed.</h2>');
+    reveal('<h2>The manager has not responded. Nothing was changed.</h2>');
   }
 }
 

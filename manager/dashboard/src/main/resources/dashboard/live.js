@@ -95,7 +95,7 @@ async function refresh() {
       if (answer.ok || answer.status === 404 || answer.status === 403) {
         tag = answer.headers.get('ETag') || '';
         const isPage = answer.headers.get('Content-Type')?.startsWith('text/html');
-        show(isPage ? text : errorPage('Your role may not see this page.', JSON.parse(text).message));
+        show(isPage ? text : errorPage('Your role is not allowed to see this page.', JSON.parse(text).message));
         const who = document.getElementById('user');
         if (who) who.textContent = answer.headers.get('Muster-User');
       } else {
@@ -136,7 +136,7 @@ async function act(path, fields) {
       body: JSON.stringify(fields),
     });
   } catch {
-    return 'No answer came. It is not known whether it was done: this page will show it.';
+    return 'There was no response. It is not known whether it was done: this page will show it.';
   }
   if (answer.headers.get('Content-Type')?.startsWith('text/html')) {
     reveal(await answer.text());

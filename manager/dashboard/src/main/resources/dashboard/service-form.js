@@ -270,6 +270,6 @@ document.addEventListener('submit', async event => {
   const form = formOf(event);
   if (!form || form.ariaBusy) return;
   form.ariaBusy = 'true';
-  await plan(form).catch(() => say(form, 'The manager has not answered. Nothing was changed.'));
+  await plan(form).catch(() => say(form, 'The manager has not responded. Nothing was changed.'));
   form.ariaBusy = null;
 });

@@ -67,9 +67,9 @@ async function returnFromProvider() {
   history.replaceState(null, '', sessionStorage.getItem(TARGET) || '/');
   sessionStorage.removeItem(STATE);
   sessionStorage.removeItem(TARGET);
-  if (result.get('error') === 'invalid_scope') return 'The identity provider does not give this client a scope that was asked for. Name its scopes with musterd --dashboard-oidc-scope.';
+  if (result.get('error') === 'invalid_scope') return 'The identity provider does not grant this client a requested scope. Specify its scopes with musterd --dashboard-oidc-scope.';
   if (result.get('error')) return `The login was refused: ${result.get('error_description') || result.get('error')}`;
-  if (!state || result.get('state') !== state) return 'This login was not begun in this browser. Sign in again.';
+  if (!state || result.get('state') !== state) return 'This login was not started in this browser. Sign in again.';
   return signIn({ site: location.origin, state, provided: result.get('code') || '' });
 }
 
@@ -97,7 +97,7 @@ async function signOut() {
   const answer = await fetch('/logout', { method: 'POST', headers: sessionHeader() }).catch(() => undefined);
   const result = answer?.ok ? await answer.text() : (await answer?.json())?.message;
   if (answer?.ok || answer?.status === 401) localStorage.removeItem(KEY);
-  showLogin(result || 'No answer came. It is not known whether you are signed out: sign in and out again.');
+  showLogin(result || 'There was no response. It is not known whether you are signed out: sign in and out again.');
 }
 
 /**
@@ -116,7 +116,7 @@ export function showUnreachable() {
   const text = banner?.querySelector('[role=status]');
   if (!banner || !text || !banner.hidden) return;
   const since = new Date().toISOString().slice(11, 19);
-  text.innerHTML = `<b>This manager has not answered since ${since} UTC.</b> What you see is from then. It is asked again by itself.`;
+  text.innerHTML = `<b>This manager has not responded since ${since} UTC.</b> What you see is from then. The page retries automatically.`;
   const mark = banner.querySelector('.mark');
   if (mark) mark.className = 'mark bad';
   banner.dataset.unreachable = '';
@@ -139,7 +139,7 @@ document.addEventListener('shown', () => {
     if (readOnly && !button.hasAttribute('disabled')) {
       button.setAttribute('disabled', '');
       button.setAttribute('data-blocked', '');
-      button.setAttribute('title', 'Nothing can be changed until a majority of managers answers');
+      button.setAttribute('title', 'Nothing can be changed until a majority of managers responds');
     } else if (!readOnly && button.hasAttribute('data-blocked')) {
       for (const name of ['disabled', 'data-blocked', 'title']) button.removeAttribute(name);
     }

@@ -19,7 +19,7 @@ async function get(address) {
 }
 
 /** @param {unknown} error */
-const reason = error => (error instanceof Error && !(error instanceof TypeError) ? error.message : 'the connection broke off');
+const reason = error => (error instanceof Error && !(error instanceof TypeError) ? error.message : 'the connection was lost');
 
 /**
  * @param {HTMLElement} part

@@ -42,7 +42,7 @@ class DashboardSettingsTest {
             {"--dashboard-cert", "a", "must be used together"},
             {"--dashboard-proxy", "192.0.2.1", "--dashboard-group GROUP=ROLE"},
             {"--dashboard-oidc", "https://sso.example.com", "--dashboard-group GROUP=ROLE"},
-            {"--dashboard-group", "ops=king", "a role is viewer, responder, deployer, operator or admin"}
+            {"--dashboard-group", "ops=king", "valid roles are viewer, responder, deployer, operator and admin"}
         };
         for (String[] one : incomplete) {
             assertThatThrownBy(() -> settings(one[0], one[1])).hasMessageContaining(one[2]);

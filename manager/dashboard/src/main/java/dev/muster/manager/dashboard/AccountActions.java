@@ -31,7 +31,7 @@ record AccountActions(Calls calls) {
 
     private Done changePassword(Form form) {
         if (!form.text("password").equals(form.text("again"))) {
-            throw new HttpFailure(400, "The two new passwords differ.");
+            throw new HttpFailure(400, "The two new passwords do not match.");
         }
         calls.changeOwnPassword(form.text("present"), form.text("password"), began(form));
         return new Done("Your password is changed. Your other sign-ins have ended.");

@@ -113,7 +113,9 @@ record ClusterActions(Calls calls) {
     private Done settings(Form form) {
         ClusterSpec before = cluster().getCluster().getSpec();
         if (form.has("autolock") && !before.getAutolock()) {
-            throw new HttpFailure(400, "To lock the managers, run muster swarm update --autolock: it prints the key.");
+            throw new HttpFailure(
+                    400,
+                    "To lock the managers, run `muster swarm update --autolock`, which prints the" + " unlock key.");
         }
         ClusterSpec.Builder spec = before.toBuilder()
                 .setTaskHistoryLimit(integer(form, "history"))

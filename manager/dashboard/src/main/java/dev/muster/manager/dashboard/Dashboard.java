@@ -129,7 +129,7 @@ public final class Dashboard implements Handler {
         }
         InetAddress client = InetAddress.ofLiteral(identities.address(exchange));
         if (!behindProxy.enter(client)) {
-            throw new HttpFailure(429, "too many requests from " + client.getHostAddress() + " are under way");
+            throw new HttpFailure(429, "too many requests from " + client.getHostAddress() + " are in progress");
         }
         try {
             answer(exchange);
@@ -171,7 +171,7 @@ public final class Dashboard implements Handler {
                                 "https://" + exchange.header("Host").orElse(""))))
                 .orElse(true);
         if (!own) {
-            throw new HttpFailure(403, "this comes from a page of another site: nothing was done");
+            throw new HttpFailure(403, "this request comes from another site: nothing was done");
         }
     }
 

@@ -93,14 +93,15 @@ record Deployment(Calls calls) {
         String fingerprint = fingerprint(form);
         String previewed = form.text("previewed");
         if (!previewed.startsWith(fingerprint) || previewed.equals(fingerprint)) {
-            throw new HttpFailure(409, "The file has changed since you looked at what it does. Look again first.");
+            throw new HttpFailure(409, "The file has changed since the preview. Show the changes again.");
         }
         if (form.text("stack").isBlank()) {
             throw new HttpFailure(400, "The stack needs a name.");
         }
         var edited = new EditedStack(form, kept(form));
         if (!(edited.reading().result() instanceof StackResult.Parsed parsed)) {
-            throw new HttpFailure(409, "Nothing was deployed: a kept file or variable has changed since the preview.");
+            throw new HttpFailure(
+                    409, "Nothing was deployed: a stored file or variable has changed since the" + " preview.");
         }
         try {
             apply(request(form, edited, parsed).setPlanId(previewed.substring(fingerprint.length())));

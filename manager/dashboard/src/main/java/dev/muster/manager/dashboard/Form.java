@@ -23,7 +23,7 @@ record Form(Map<String, String> fields) {
     /** The failure for an action that was refused because the object has changed since it was shown. */
     static HttpFailure changed() {
         return new HttpFailure(
-                409, "This has changed since you opened the form. Close it, look again, and repeat what you want.");
+                409, "This has changed since you opened the form. Close it, check the current state, and try again.");
     }
 
     static Form of(Exchange exchange) throws IOException {
@@ -81,7 +81,7 @@ record Form(Map<String, String> fields) {
             if (equals > 0) {
                 variables.put(line.substring(0, equals).strip(), line.substring(equals + 1));
             } else if (!line.isBlank()) {
-                throw new HttpFailure(400, what + " are lines of NAME=VALUE, not: " + line);
+                throw new HttpFailure(400, what + " must be lines of NAME=VALUE, not: " + line);
             }
         }
         return variables;

@@ -60,7 +60,7 @@ record ImageActions(Calls calls) {
         String name = after.getSpec().getAnnotations().getName();
         String warnings = String.join(" ", answer.getWarningsList());
         return after.getRevision() == before.getRevision()
-                ? new Done((name + " has this image already. " + warnings).strip())
+                ? new Done((name + " already has this image. " + warnings).strip())
                 : new Done(
                         (name + " is being updated to " + image + ". " + warnings).strip(),
                         "Undo",

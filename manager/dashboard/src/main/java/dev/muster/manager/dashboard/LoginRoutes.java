@@ -162,7 +162,7 @@ record LoginRoutes(
         }
         exchange.responseHeader("Set-Cookie", sessions.end(exchange));
         String here =
-                "You are signed out on this manager. The others hear of it as soon as a majority of managers answers.";
+                "You are signed out on this manager. The others follow as soon as a majority of managers responds.";
         respond(exchange, storeLogouts() ? "You are signed out." : here);
     }
 

@@ -52,13 +52,13 @@ record MarkedServices(Calls calls) {
             List<Marked> all = new ArrayList<>();
             for (String one : form.text("services").strip().split("\\s+", -1)) {
                 if (!one.matches("[^:]+:[0-9]{1,18}")) {
-                    throw new HttpFailure(400, "No service is marked.");
+                    throw new HttpFailure(400, "No service is selected.");
                 }
                 int colon = one.lastIndexOf(':');
                 all.add(new Marked(one.substring(0, colon), Long.parseLong(one.substring(colon + 1))));
             }
             if (all.size() > MAX) {
-                throw new HttpFailure(400, "Not more than " + MAX + " services at the same time.");
+                throw new HttpFailure(400, "Select at most " + MAX + " services at a time.");
             }
             return all;
         }
@@ -108,7 +108,7 @@ record MarkedServices(Calls calls) {
             } catch (ControlFailure failure) {
                 refused.add(
                         failure.text().equals("update out of sequence")
-                                ? "one has changed since you marked it"
+                                ? "one has changed since you selected it"
                                 : failure.text());
             }
         }

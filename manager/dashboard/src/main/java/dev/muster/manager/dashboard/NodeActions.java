@@ -62,13 +62,13 @@ record NodeActions(Calls calls) {
             case "active" -> Availability.AVAILABILITY_ACTIVE;
             case "pause" -> Availability.AVAILABILITY_PAUSE;
             case "drain" -> Availability.AVAILABILITY_DRAIN;
-            default -> throw new HttpFailure(400, "availability is active, pause or drain");
+            default -> throw new HttpFailure(400, "availability must be active, pause or drain");
         };
         Node after = update(form, before.getSpec().toBuilder().setAvailability(wanted));
         String does = switch (wanted) {
             case AVAILABILITY_DRAIN -> " is being drained.";
-            case AVAILABILITY_PAUSE -> " takes no new tasks.";
-            default -> " takes tasks again.";
+            case AVAILABILITY_PAUSE -> " gets no new tasks.";
+            default -> " gets tasks again.";
         };
         return undoable(
                 name(after) + does,
@@ -108,19 +108,23 @@ record NodeActions(Calls calls) {
         spec.getAnnotationsBuilder().removeLabels(key);
         Node after = update(form, spec);
         return undoable(
-                name(after) + " has the label " + key + " no more.", after, "node-label", "label", key + "=" + former);
+                name(after) + " no longer has the label " + key + ".",
+                after,
+                "node-label",
+                "label",
+                key + "=" + former);
     }
 
     private Done role(Form form) {
         NodeRole wanted = switch (form.text("role")) {
             case "manager" -> NodeRole.ROLE_MANAGER;
             case "worker" -> NodeRole.ROLE_WORKER;
-            default -> throw new HttpFailure(400, "role is manager or worker");
+            default -> throw new HttpFailure(400, "role must be manager or worker");
         };
         Node after = update(form, node(form).getSpec().toBuilder().setRole(wanted));
         boolean manager = wanted == NodeRole.ROLE_MANAGER;
         return undoable(
-                name(after) + (manager ? " becomes a manager." : " becomes a worker. Its containers run on."),
+                name(after) + (manager ? " becomes a manager." : " becomes a worker. Its containers keep running."),
                 after,
                 "node-role",
                 "role",

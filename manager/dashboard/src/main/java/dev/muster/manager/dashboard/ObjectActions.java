@@ -57,7 +57,7 @@ record ObjectActions(Calls calls) {
                 ControlCalls.createNetwork(),
                 CreateNetworkRequest.newBuilder().setSpec(spec).build());
         String name = answer.getNetwork().getSpec().getAnnotations().getName();
-        return new Done("The network " + name + " is there."
+        return new Done("The network " + name + " is created."
                 + (answer.getWarningsCount() == 0 ? "" : " Warning: " + String.join("; ", answer.getWarningsList())));
     }
 
@@ -113,7 +113,7 @@ record ObjectActions(Calls calls) {
                         .setNode(form.text("node"))
                         .setName(name)
                         .build());
-        return new Done("The volume " + name + " is removed from " + form.text("host") + ", with all that was in it.")
+        return new Done("The volume " + name + " is removed from " + form.text("host") + ", with all its data.")
                 .thenGoTo("/volumes");
     }
 }

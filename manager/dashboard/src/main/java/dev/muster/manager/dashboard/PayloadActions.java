@@ -67,7 +67,7 @@ record PayloadActions(Calls calls) {
                         ControlCalls.createSecret(),
                         CreateSecretRequest.newBuilder().setSpec(spec).build())
                 .getSecret();
-        return new Done("The secret " + created.getSpec().getAnnotations().getName() + " is there.");
+        return new Done("The secret " + created.getSpec().getAnnotations().getName() + " is created.");
     }
 
     private Done replaceSecret(Form form) {
@@ -109,7 +109,7 @@ record PayloadActions(Calls calls) {
                         ControlCalls.createConfig(),
                         CreateConfigRequest.newBuilder().setSpec(spec).build())
                 .getConfig();
-        return new Done("The config " + created.getSpec().getAnnotations().getName() + " is there.");
+        return new Done("The config " + created.getSpec().getAnnotations().getName() + " is created.");
     }
 
     private Done replaceConfig(Form form) {

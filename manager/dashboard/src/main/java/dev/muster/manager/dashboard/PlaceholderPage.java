@@ -27,12 +27,12 @@ public record PlaceholderPage(Reason reason, String more, List<Freshness.Peer> o
         /** After a restart, until the unlock key is entered. */
         LOCKED(
                 "This manager is locked.",
-                "Run this on it, and enter the unlock key. Its containers run on meanwhile.",
+                "Run this on it, and enter the unlock key. Its containers keep running.",
                 "muster swarm unlock"),
         /** Until the manager has loaded its cluster. */
         STARTING(
                 "This manager is starting.",
-                "This page opens as soon as it knows its cluster. Its containers run on meanwhile.",
+                "This page opens as soon as it has loaded the cluster's state. Its containers keep running.",
                 "muster info"),
         /** The node was a manager when the dashboard was opened, but no longer is. */
         DEMOTED(

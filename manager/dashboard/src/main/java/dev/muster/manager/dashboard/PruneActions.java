@@ -70,7 +70,7 @@ record PruneActions(Calls calls) {
                     .setNode(form.text("id"))
                     .build();
         } catch (InvalidProtocolBufferException | IllegalArgumentException _) {
-            throw new HttpFailure(400, "the items are not those of a preview");
+            throw new HttpFailure(400, "the items do not come from a preview");
         }
         String host = host(form);
         if (losesData(order)) {

@@ -46,8 +46,8 @@ record ReplacementActions(Calls calls) {
     private Done rollBack(Form form) {
         Service service = service(form);
         apply(form, rollbackOf(form));
-        return new Done(ServiceActions.name(service) + " goes back to "
-                + (revision(form) == 0 ? "what it was before." : "revision " + revision(form) + "."));
+        return new Done(ServiceActions.name(service) + " rolls back to "
+                + (revision(form) == 0 ? "its previous settings." : "revision " + revision(form) + "."));
     }
 
     private Service service(Form form) {

@@ -91,7 +91,7 @@ record ServiceActions(Calls calls) {
         long replicas = form.number("replicas");
         if (!Replicas.isReplicated(before.getSpec())) {
             throw new HttpFailure(
-                    400, name(before) + " has no number of replicas: its mode says how many tasks it has");
+                    400, name(before) + " has no number of replicas: its mode determines how many tasks it has");
         }
         if (AutoscaleSpec.LABEL.of(before.getSpec()).isPresent()) {
             throw new HttpFailure(400, name(before) + " is autoscaled: set min and max in its label muster.autoscale");
@@ -102,14 +102,14 @@ record ServiceActions(Calls calls) {
             return Done.NO_CHANGE;
         }
         if (replicas == 0 && !form.has(STOP)) {
-            throw new HttpFailure(400, "0 tasks stop " + name(before) + ". Confirm that you want this.");
+            throw new HttpFailure(400, "Scaling to 0 stops " + name(before) + ". Confirm that you want this.");
         }
         ServiceSpec.Builder spec = before.getSpec().toBuilder();
         spec.getReplicatedBuilder().setReplicas(replicas);
         var answer = update(form, spec.build());
         Service after = answer.getService();
         return new Done(
-                        name(after) + " is to have " + replicas + (replicas == 1 ? " task" : " tasks")
+                        name(after) + " is scaled to " + replicas + (replicas == 1 ? " task" : " tasks")
                                 + (after.hasStopped() ? " when it is started." : "."),
                         "Back to " + former,
                         "/do/scale",
@@ -165,7 +165,7 @@ record ServiceActions(Calls calls) {
     private Done resume(Form form) {
         Service paused = service(form);
         return new Done("The " + UpdateView.noun(paused) + " of "
-                + name(update(form, paused.getSpec()).getService()) + " goes on.");
+                + name(update(form, paused.getSpec()).getService()) + " is resumed.");
     }
 
     private Done promote(Form form) {

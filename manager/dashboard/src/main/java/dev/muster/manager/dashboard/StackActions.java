@@ -60,7 +60,7 @@ record StackActions(Calls calls) {
         var done = calls.call(
                 ReleaseCalls.rollBackStack(),
                 rollback(form).setPlanId(form.text("plan")).build());
-        return new Done(form.text("stack") + " goes back to deploy " + done.getTo() + ".");
+        return new Done(form.text("stack") + " rolls back to deploy " + done.getTo() + ".");
     }
 
     Done remove(Form form) {

@@ -229,7 +229,7 @@ class AccountTest {
         assertThat(page(bob, "/account"))
                 .contains("identity provider has signed you in")
                 .doesNotContain("own-password", "<i>bob");
-        assertThat(page(root, "/account")).contains("You came in by a link").doesNotContain("own-password");
+        assertThat(page(root, "/account")).contains("You signed in with a link").doesNotContain("own-password");
     }
 
     @Test

@@ -89,7 +89,7 @@ class ActionsTest {
     @Test
     void anActionCanBeUndone() {
         JsonNode done = post("/do/scale", shown("replicas", "5"));
-        assertThat(done.get("message").textValue()).isEqualTo("web is to have 5 tasks.");
+        assertThat(done.get("message").textValue()).isEqualTo("web is scaled to 5 tasks.");
         assertThat(web().getSpec().getReplicated().getReplicas()).isEqualTo(5);
 
         post(done.get("path").textValue(), done.get("fields"));
@@ -193,7 +193,8 @@ class ActionsTest {
                 .isEqualTo("nginx:2");
 
         form.put("variables", "TAG=3");
-        assertThatThrownBy(() -> post("/do/deploy", form)).hasMessageContaining("has changed since you looked");
+        assertThatThrownBy(() -> post("/do/deploy", form))
+                .hasMessageContaining("has changed since the preview. Show the changes again");
     }
 
     @Test

@@ -44,7 +44,7 @@ class DashboardTest {
                             new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, this::now, () -> 0)),
                     Map::of,
                     () -> {
-                        throw ControlFailure.unavailable("no majority of managers answers");
+                        throw ControlFailure.unavailable("no majority of managers responds");
                     },
                     "node1",
                     () -> Contacts.withLeader("node1"),

@@ -26,7 +26,7 @@ class HealthPageTest {
 
     @Test
     void aMissingOrOldBackupComesWithTheCommand() {
-        assertThat(page()).contains("No backup is on record.", "muster swarm backup");
+        assertThat(page()).contains("No backup is recorded.", "muster swarm backup");
         CurrentActor.as(Actor.newBuilder().setName("ann").build(), () -> {
             managers.control.clusters().recordBackup("elm", managers.now);
             return true;

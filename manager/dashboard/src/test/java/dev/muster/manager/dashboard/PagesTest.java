@@ -14,10 +14,10 @@ class PagesTest {
 
     @Test
     void theOverviewAsksForAnAccountUntilThereIsOne() {
-        assertThat(Managers.getPage(manager, session).answer()).contains("Make an account");
+        assertThat(Managers.getPage(manager, session).answer()).contains("Create an account");
         Managers.ask(manager, "POST", "/do/add-user", session, """
             {"user": "ann", "role": "admin", "password": "correct horse battery"}""");
-        assertThat(Managers.getPage(manager, session).answer()).contains("<h1>").doesNotContain("Make an account");
+        assertThat(Managers.getPage(manager, session).answer()).contains("<h1>").doesNotContain("Create an account");
     }
 
     @ParameterizedTest

@@ -270,9 +270,7 @@ class ReleasePagesTest {
     @Test
     void anAutoscaledServiceShowsItsRangeAndIsRebalanced() throws IOException {
         create(Specs.replicated("web", 2), Map.of("muster.autoscale", "min=2,max=10,cpu=0.5"));
-        assertThat(web())
-                .contains("2 to 10 tasks, aiming at 0.5 cores for each")
-                .doesNotContain("Scale…", "Rebalance…");
+        assertThat(web()).contains("2 to 10 tasks, target 0.5 cores for each").doesNotContain("Scale…", "Rebalance…");
         cluster.put(Specs.node("node2").build());
         press(web(), "rebalance");
         assertThat(web()).contains("1 task moved");

@@ -193,7 +193,7 @@ class ServiceFormsTest {
 
     @Test
     void scalingToZeroNeedsAConfirmationAndCanBeUndone() {
-        assertThat(post("scale", Map.of("replicas", "0"))).contains("0 tasks stop db");
+        assertThat(post("scale", Map.of("replicas", "0"))).contains("Scaling to 0 stops db");
         assertThat(post("plan-change", Map.of("replicas", "0"))).contains("Stop all tasks of db?");
         assertThat(Replicas.of(db().getSpec())).isEqualTo(1);
         assertThat(post("scale", Map.of("replicas", "0", "stop", "1"))).contains("Back to 1");

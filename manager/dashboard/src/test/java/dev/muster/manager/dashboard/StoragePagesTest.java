@@ -133,7 +133,7 @@ class StoragePagesTest {
 
         assertThat(page("volumes"))
                 .contains("ash", "1 volume is on a node that was removed")
-                .doesNotContain("/nodes/gone", "when the node is");
+                .doesNotContain("/nodes/gone", "when the node returns");
         assertThat(page("volumes/db")).contains("lose what was written after").doesNotContain("/do/move-volume");
         assertThat(post("promote-volume", Map.of("volume", "db", "name", "bd"))).contains("is not db");
         assertThat(post("promote-volume", Map.of("volume", "db", "name", "db"))).contains("promotion of db has begun");

@@ -273,7 +273,7 @@ class WholeServiceTest {
     @Test
     void mistakesAndRefusalsAreNamedAtTheirFields() {
         assertThat(plan("bare", Map.of("limit-memory", "much", "mount.new1.source", "data")))
-                .contains("\"limit-memory\">expected a size", "\"mount.new1.target\">this is needed");
+                .contains("\"limit-memory\">expected a size", "\"mount.new1.target\">this is required");
         assertThat(plan("bare", Map.of("limit-memory", "1K", "replicas", "2"))).contains("data-field=\"limit-memory\"");
         assertThat(plan("bare", Map.of("secret.new1.source", "gone"))).contains("\"secret.new1\">secret not found");
         assertThat(post("plan-service", Map.of("name", "full", "image", "nginx")))

@@ -33,7 +33,7 @@ record Format(Function<Object, String> show, Function<String, Object> parse, Lis
     static final Format TIME = free(
                     time -> DurationText.compact(Durations.duration((Duration) time)),
                     text -> Durations.of(GoDuration.parse(text)))
-            .expecting("a time with its unit, such as 10s or 1m30s");
+            .expecting("a duration with its unit, such as 10s or 1m30s");
     static final Format WORDS = free(
             words -> ShellWords.join(
                     ((List<?>) words).stream().map(String::valueOf).toList()),

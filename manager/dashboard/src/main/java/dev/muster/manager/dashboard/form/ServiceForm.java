@@ -90,9 +90,15 @@ public record ServiceForm(Optional<ServiceSpec> stored, UnaryOperator<String> ne
                 new Group("networks", "Networks", "", List.of(Tables.networks(networkNames))),
                 new Group("placement", "Placement", "", placement),
                 new Group(
-                        "resources", "Resources", "For each task. CPUs as 0.5, memory as 512M.", Settings.resources()),
+                        "resources",
+                        "Resources",
+                        "For each task. For example, 0.5 CPUs and 512M of" + " memory.",
+                        Settings.resources()),
                 new Group(
-                        "health", "Health check", "Exit code 0 is healthy. Times as 10s or 1m30s.", Settings.health()),
+                        "health",
+                        "Health check",
+                        "Exit code 0 is healthy. Write durations like 10s or" + " 1m30s.",
+                        Settings.health()),
                 new Group("restart", "Restart policy", "", Settings.restart())));
         if (!Settings.isJob(before())) {
             groups.add(new Group("update", "Update policy", "", Settings.update()));
@@ -134,7 +140,7 @@ public record ServiceForm(Optional<ServiceSpec> stored, UnaryOperator<String> ne
         if (edit.creates) {
             Stream.of("name", "image")
                     .filter(name -> !edit.changed.containsKey(name))
-                    .forEach(name -> edit.mistakes.putIfAbsent(name, "this is needed"));
+                    .forEach(name -> edit.mistakes.putIfAbsent(name, "this is required"));
         }
         return edit;
     }

@@ -55,7 +55,7 @@ final class Settings {
 
     private static ServiceSpec withImage(ServiceSpec before, String text) {
         if (text.isBlank()) {
-            throw new SyntaxFailure("this is needed");
+            throw new SyntaxFailure("this is required");
         }
         String image;
         try {
@@ -255,7 +255,7 @@ final class Settings {
                 at(policy + "condition", conditions, "restart-condition", "Restart condition", "", "any"),
                 at(policy + "delay", Format.TIME, "restart-delay", "Restart delay", "5s", "5s"),
                 at(policy + "max_attempts", Format.COUNT, "restart-max-attempts", "Attempts", "no limit", "0"),
-                at(policy + "window", Format.TIME, "restart-window", "Attempts are counted in", "all time", "0s"));
+                at(policy + "window", Format.TIME, "restart-window", "Restart window", "all time", "0s"));
     }
 
     static List<Part> update() {
@@ -265,7 +265,7 @@ final class Settings {
                 update("order", Format.of(Vocabulary.UPDATE_ORDER), "Order", "", "stop-first"),
                 update("failure_action", Format.of(Vocabulary.FAILURE_ACTION), "After a failure", "", "pause"),
                 update("monitor", Format.TIME, "Watch new tasks for", "5s", "0s"),
-                update("max_failure_ratio", Format.RATIO, "Share that may fail", "0", "0"));
+                update("max_failure_ratio", Format.RATIO, "Max failure ratio", "0", "0"));
     }
 
     private static Setting update(String name, Format format, String label, String hint, String unset) {

@@ -146,7 +146,7 @@ record Table<T>(
             if (edit.changed.containsKey(row)
                     && column.required()
                     && column.field().read().apply(element).isEmpty()) {
-                edit.mistakes.putIfAbsent(row + "." + column.field().name(), "this is needed");
+                edit.mistakes.putIfAbsent(row + "." + column.field().name(), "this is required");
             }
         }
         return element;

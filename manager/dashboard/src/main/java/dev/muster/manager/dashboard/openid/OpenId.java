@@ -145,7 +145,7 @@ public final class OpenId {
                         .isAfter(Instant.ofEpochMilli(Long.parseLong(begun.substring(begun.indexOf('.') + 1)))
                                 .plus(TIMEOUT))) {
             throw new HttpFailure(
-                    401, "This login took longer than 10 minutes, or was begun elsewhere. Sign in again.");
+                    401, "This login took longer than 10 minutes, or was started elsewhere. Sign in again.");
         }
     }
 
@@ -160,7 +160,7 @@ public final class OpenId {
     /** The redirect address. It is registered with the provider, which redirects browsers to no other address. */
     private static String arrival(String site) {
         if (!site.matches("https://[^/?#@\\s]+")) {
-            throw new HttpFailure(400, "the dashboard's own address is https://HOST:PORT, not " + site);
+            throw new HttpFailure(400, "the dashboard's own address must be https://HOST:PORT, not " + site);
         }
         return site + CALLBACK_PATH;
     }

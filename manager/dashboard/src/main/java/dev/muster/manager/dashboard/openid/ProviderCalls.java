@@ -69,7 +69,7 @@ final class ProviderCalls {
         JsonNode document = json(get(URI.create(base + "/.well-known/openid-configuration"), Optional.empty()));
         if (!document.path("issuer").asText().equals(issuer)) {
             throw broken(
-                    "it calls itself " + document.path("issuer").asText() + ": give exactly that to --dashboard-oidc");
+                    "its issuer is " + document.path("issuer").asText() + ": use exactly that for --dashboard-oidc");
         }
         List<String> methods = texts(document.path("token_endpoint_auth_methods_supported"));
         TokenCheck.unusable(texts(document.path("id_token_signing_alg_values_supported")))
@@ -99,7 +99,7 @@ final class ProviderCalls {
     }
 
     private HttpFailure lacks(String field) {
-        return broken("its description has no " + field);
+        return broken("its discovery document has no " + field);
     }
 
     private Optional<URI> address(JsonNode document, String field) {
@@ -158,11 +158,11 @@ final class ProviderCalls {
             Map<String, Object> claims =
                     JSON.readValue(get(addresses.person().orElseThrow(), Optional.of(access)), CLAIMS);
             if (!subject.equals(claims.get("sub"))) {
-                throw broken("it was asked for one person, and tells of another");
+                throw broken("its user information is about a different user");
             }
             return claims;
         } catch (JsonProcessingException e) {
-            throw broken("its information about the person is not JSON");
+            throw broken("its user information is not JSON");
         }
     }
 
@@ -171,7 +171,7 @@ final class ProviderCalls {
         access.ifPresent(token -> request.header("Authorization", "Bearer " + token));
         HttpResponse<String> answer = send(request);
         if (answer.statusCode() != 200) {
-            throw broken(address + " answers with HTTP " + answer.statusCode());
+            throw broken(address + " responds with HTTP " + answer.statusCode());
         }
         return answer.body();
     }
@@ -186,7 +186,7 @@ final class ProviderCalls {
                     BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES));
         } catch (IOException e) {
             throw broken((e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage())
-                    + proxy.map(one -> " (through the proxy " + one + "; musterd --no-proxy names exceptions)")
+                    + proxy.map(one -> " (through the proxy " + one + "; musterd --no-proxy sets exceptions)")
                             .orElse(""));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -206,7 +206,7 @@ final class ProviderCalls {
         try {
             return JSON.readTree(text);
         } catch (JsonProcessingException e) {
-            throw broken("its answer is not JSON");
+            throw broken("its response is not JSON");
         }
     }
 

@@ -65,7 +65,7 @@ final class TokenCheck {
             var unusable = unusable(
                     List.of(JWTParser.parse(token).getHeader().getAlgorithm().getName()));
             if (unusable.isPresent()) {
-                throw new HttpFailure(502, "The identity provider's answer cannot be trusted: " + unusable.get());
+                throw new HttpFailure(502, "The identity provider's response cannot be trusted: " + unusable.get());
             }
             processor.setJWSKeySelector(
                     new JWSVerificationKeySelector<>(SIGNATURES, new ImmutableJWKSet<>(JWKSet.parse(keys.get()))));
@@ -75,7 +75,7 @@ final class TokenCheck {
             if (holder != null
                     ? !holder.equals(settings.client())
                     : claims.getAudience().size() > 1) {
-                throw refused("it was given to another client");
+                throw refused("it was issued to another client");
             }
             return claims.getClaims();
         } catch (BadJOSEException | JOSEException | ParseException e) {
@@ -95,7 +95,7 @@ final class TokenCheck {
 
     private HttpFailure refused(String why) {
         LOG.log(System.Logger.Level.WARNING, "a token of {0} was refused: {1}", settings.issuer(), why);
-        return new HttpFailure(401, "The identity provider's answer cannot be trusted. Sign in again.");
+        return new HttpFailure(401, "The identity provider's response cannot be trusted. Sign in again.");
     }
 
     private final class Verifier extends DefaultJWTClaimsVerifier<SecurityContext> {

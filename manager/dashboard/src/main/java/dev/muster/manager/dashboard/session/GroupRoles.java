@@ -30,7 +30,7 @@ public record GroupRoles(Map<String, UserRole> roles) {
             Optional<UserRole> role = UserRole.of(one.substring(equals + 1));
             if (equals <= 0 || role.isEmpty()) {
                 throw new IllegalArgumentException("--dashboard-group " + one
-                        + ": it is GROUP=ROLE, and a role is viewer, responder, deployer, operator or admin");
+                        + ": expected GROUP=ROLE; valid roles are viewer, responder, deployer, operator and admin");
             }
             roles.merge(one.substring(0, equals), role.get(), (a, b) -> a.includes(b) ? a : b);
         }

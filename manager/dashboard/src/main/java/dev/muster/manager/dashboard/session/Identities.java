@@ -40,7 +40,7 @@ public final class Identities implements Gate.Callers {
     private static HttpFailure notThroughProxy() {
         return new HttpFailure(
                 403,
-                "People come in through the proxy in front of this dashboard. A link of `muster dashboard`, run on a"
+                "Sign in through the proxy in front of this dashboard. A link from `muster dashboard`, run on a"
                         + " manager, works here too.");
     }
 

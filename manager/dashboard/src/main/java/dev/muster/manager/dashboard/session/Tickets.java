@@ -73,7 +73,7 @@ public final class Tickets {
         }
         String own = ticket.origin().orElse("https://" + exchange.header("Host").orElse(""));
         if (!exchange.header("Origin").equals(Optional.of(own))) {
-            throw new HttpFailure(403, "this comes from a page of another site: nothing was done");
+            throw new HttpFailure(403, "this request comes from another site: nothing was done");
         }
         return exchange.withHeader(Sessions.KEY_HEADER, ticket.key());
     }

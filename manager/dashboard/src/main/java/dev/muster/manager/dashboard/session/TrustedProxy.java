@@ -110,7 +110,7 @@ public record TrustedProxy(
                 .filter(this::overlaps)
                 .findFirst()
                 .map(taken -> "--dashboard-proxy: " + taken + " is in the range, and containers or other programs of a"
-                        + " node can have such an address. Name the proxy's own address, or give the proxy a secret"
+                        + " node can have such an address. Specify the proxy's own address, or give the proxy a secret"
                         + " with --dashboard-proxy-secret");
     }
 

@@ -62,15 +62,16 @@ public record Freshness(Mark mark, String sentence, String more, boolean readOnl
         }
         String sentence;
         if (contact.answering() == 1) {
-            sentence = "This manager hears no other one since " + since + ". What you see is from then.";
+            sentence = "This manager has had no contact with other managers since " + since + ". What you see is from"
+                    + " then.";
         } else if (contact.answering() > 1) {
-            sentence = "Only " + contact.answering() + " of " + contact.all() + " managers answer, since " + since
+            sentence = "Only " + contact.answering() + " of " + contact.all() + " managers respond, since " + since
                     + ". Nothing can be changed.";
         } else {
-            sentence = "This manager has no part in decisions yet. What you see may be old.";
+            sentence = "This manager is not a voting member yet. What you see may be old.";
         }
         String advice = contact.answering() == 1 && !others.isEmpty()
-                ? "Look at the other managers first. If their dashboards are as usual, only this manager is cut off. "
+                ? "Check the other managers first. If their dashboards look normal, only this manager is cut off. "
                 : "";
         return new Freshness(Mark.BAD, sentence, advice + Words.sentence(contact.outage()), true, others, contact);
     }
@@ -87,7 +88,7 @@ public record Freshness(Mark mark, String sentence, String more, boolean readOnl
                 contact.answering() == 0
                         ? "This manager is not part of a majority."
                         : contact.answering() + " of " + contact.all() + " managers "
-                                + (contact.answering() == 1 ? "answers." : "answer."),
+                                + (contact.answering() == 1 ? "responds." : "respond."),
                 "Containers keep running, but their state is not known here, and nothing can be changed.",
                 "no majority"));
     }

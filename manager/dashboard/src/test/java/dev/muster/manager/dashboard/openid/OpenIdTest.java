@@ -108,8 +108,8 @@ class OpenIdTest {
         String address = manager.begin(SITE);
         String code = provider.login(address);
         assertThatThrownBy(() -> manager.finish(SITE, code, "made.1767225600000.up"))
-                .hasMessageContaining("begun elsewhere");
-        assertThatThrownBy(() -> manager.finish(SITE, code, "")).hasMessageContaining("begun elsewhere");
+                .hasMessageContaining("started elsewhere");
+        assertThatThrownBy(() -> manager.finish(SITE, code, "")).hasMessageContaining("started elsewhere");
         now = START.plus(Duration.ofMinutes(11));
         assertThatThrownBy(() -> manager.finish(SITE, code, state(address)))
                 .hasMessageContaining("longer than 10 minutes");
@@ -153,7 +153,7 @@ class OpenIdTest {
         provider.person = Map.of("sub", "4711", "email", "ann@example.com", "groups", "ops");
         assertThat(signIn()).isEqualTo(new Person("oidc:ann@example.com", UserRole.OPERATOR));
         provider.person = Map.of("sub", "somebody else", "groups", "ops");
-        isRefused("tells of another");
+        isRefused("is about a different user");
     }
 
     @Test

@@ -62,10 +62,9 @@ class FreshnessTest {
     void aManagerThatIsCutOffSendsPeopleToTheOthers() {
         Freshness cutOff = freshness(60, 1, OUTAGE);
         assertThat(cutOff.sentence())
-                .isEqualTo("This manager hears no other one since 00:00:00 UTC. What you see is from then.");
-        assertThat(cutOff.more())
-                .startsWith("Look at the other managers first.")
-                .contains(OUTAGE);
+                .isEqualTo("This manager has had no contact with other managers since 00:00:00 UTC. What you see is"
+                        + " from then.");
+        assertThat(cutOff.more()).startsWith("Check the other managers first.").contains(OUTAGE);
         assertThat(cutOff.readOnly()).isTrue();
         assertThat(cutOff.others()).hasSize(1);
     }
@@ -74,14 +73,14 @@ class FreshnessTest {
     void withoutAMajorityItSaysHowManyAnswerAndWhatToDo() {
         Freshness minority = freshness(60, 2, OUTAGE);
         assertThat(minority.sentence())
-                .isEqualTo("Only 2 of 3 managers answer, since 00:00:00 UTC. Nothing can be changed.");
+                .isEqualTo("Only 2 of 3 managers respond, since 00:00:00 UTC. Nothing can be changed.");
         assertThat(minority.more()).isEqualTo(OUTAGE + ".");
         assertThat(minority.readOnly()).isTrue();
     }
 
     @Test
     void aManagerThatIsNotLetInYetSaysSo() {
-        assertThat(freshness(60, 0, "the others have not let it in").sentence()).contains("no part in decisions yet");
+        assertThat(freshness(60, 0, "the others have not let it in").sentence()).contains("not a voting member yet");
     }
 
     @Test
@@ -92,13 +91,13 @@ class FreshnessTest {
         assertThat(health.managers())
                 .extracting(manager -> manager.name() + " " + manager.status())
                 .containsExactlyInAnyOrder(
-                        "host-a answers, without a leader", "host-b does not answer", "host-c does not answer");
+                        "host-a responds, without a leader", "host-b does not respond", "host-c does not respond");
         var healthy = new Summary(Mark.OK, "web is healthy.", "", "web");
         for (String page : new String[] {"", "health"}) {
             assertThat(Frame.of(model, page, "a", UserRole.VIEWER, healthy, cutOff)
                             .summary()
                             .sentence())
-                    .isEqualTo("1 of 3 managers answers.");
+                    .isEqualTo("1 of 3 managers responds.");
         }
         Frame service = Frame.of(model, "services", "a", UserRole.VIEWER, healthy, cutOff);
         assertThat(service.summary().sentence()).isEqualTo("As of 00:00:00: web is healthy.");

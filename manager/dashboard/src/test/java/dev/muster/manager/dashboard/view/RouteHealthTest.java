@@ -183,6 +183,6 @@ class RouteHealthTest {
         usage = new UsageView(Map.of(), Map.of(), Map.of(cluster.service("web").getId(), traffic.build()));
         assertThat(service().routes().traffic())
                 .map(Facts.Fact::value)
-                .containsExactly("1230 a second", "0.5 % with a status of 500 or more", "12.3 ms on average");
+                .containsExactly("1230 per second", "0.5% with a status of 500 or more", "12.3 ms on average");
     }
 }

@@ -16,10 +16,10 @@ public record BackupView(Mark mark, String text) {
     static BackupView of(PageModel model, Cluster cluster) {
         Age sent = model.age(cluster.getBackupTarget().getStateSentAt());
         if (sent.at().isAfter(Timestamps.instant(cluster.getLastBackup().getAt()))) {
-            return of(sent, "went to the backup target at " + sent.clock());
+            return of(sent, "was sent to the backup target at " + sent.clock());
         }
         if (!cluster.hasLastBackup()) {
-            return new BackupView(Mark.WARN, "No backup is on record.");
+            return new BackupView(Mark.WARN, "No backup is recorded.");
         }
         LastBackup last = cluster.getLastBackup();
         Age age = model.age(last.getAt());

@@ -113,13 +113,13 @@ public record HealthView(
                                 .contains(node.getManagerStatus().getRaftMemberId())
                 : answers(node);
         String status = freshness.readOnly()
-                ? "answers, without a leader"
+                ? "responds, without a leader"
                 : node.getManagerStatus().getLeader() ? "leader" : "follower";
         return new Manager(
                 node.getId(),
                 Nodes.name(node),
                 !answers ? Mark.BAD : freshness.readOnly() ? Mark.WARN : Mark.OK,
-                answers ? status : "does not answer",
+                answers ? status : "does not respond",
                 lag(freshness.contact().lags().get(node.getManagerStatus().getRaftMemberId())),
                 node.getManagerStatus().getAddress(),
                 node.getDescription().getEngineVersion(),
@@ -134,7 +134,7 @@ public record HealthView(
     }
 
     private static Size size(ClusterState state) {
-        String takes = "The state takes " + SizeText.of(state.heapBytes());
+        String takes = "The state uses " + SizeText.of(state.heapBytes());
         var limit = StateBounds.limit(state);
         if (limit.isEmpty()) {
             return new Size(Mark.OK, takes + ".");
@@ -165,7 +165,7 @@ public record HealthView(
             return Pem.readCertificates(cluster.getRootCa().getCertificatePem().toByteArray()).stream()
                     .findFirst()
                     .map(root -> new Certificate(
-                            "root of the cluster",
+                            "root CA of the cluster",
                             cluster.getRootCa().hasRotation() ? Mark.RUN : Mark.OK,
                             new Age(root.getNotAfter().toInstant(), model.now())));
         } catch (PkiFailure _) {
@@ -182,10 +182,10 @@ public record HealthView(
         if (answering < all) {
             return new Summary(
                     mayFail < 0 ? Mark.BAD : Mark.WARN,
-                    answering + " of " + managers + (answering == 1 ? " answers." : " answer."),
+                    answering + " of " + managers + (answering == 1 ? " responds." : " respond."),
                     mayFail > 0
                             ? Words.count(mayFail, "more may fail.", "more may fail.")
-                            : "If one more fails, nothing can be changed until it is back. Containers run on.",
+                            : "If one more fails, nothing can be changed until it is back. Containers keep running.",
                     "managers");
         }
         return mayFail > 0
@@ -193,7 +193,7 @@ public record HealthView(
                 : new Summary(
                         Mark.WARN,
                         managers + ": none may fail.",
-                        "With 3 managers, one may fail. Without a manager containers run on, and nothing can be"
+                        "With 3 managers, one may fail. Without a manager, containers keep running, but nothing can be"
                                 + " changed.",
                         "health");
     }
@@ -206,7 +206,7 @@ public record HealthView(
                 new Fact(
                         "managers locked",
                         settings.autolock() ? "yes: after a restart a manager needs the unlock key" : "no"),
-                new Fact("history", settings.history() + " ended tasks of each slot"),
+                new Fact("history", settings.history() + " ended tasks per slot"),
                 new Fact(
                         "nodes report",
                         "every " + DurationText.exact(ClusterSettings.heartbeatPeriod(cluster.getSpec()))),

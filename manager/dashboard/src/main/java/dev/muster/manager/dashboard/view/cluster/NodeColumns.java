@@ -135,7 +135,7 @@ public record NodeColumns(List<Zone> zones, int tasksPerDot, int more, List<Stri
     private static String use(PageModel model, List<Node> nodes) {
         Meter.Host total = Meter.total(model.usage(), nodes);
         return total.memory().known()
-                ? ", CPU " + total.cpu().used() + " %, memory " + total.memory().used() + " %"
+                ? ", CPU " + total.cpu().used() + "%, memory " + total.memory().used() + "%"
                 : "";
     }
 

@@ -35,14 +35,14 @@ public record DeployView(
         String missing = files.stream()
                 .filter(file -> !file.getLeftOut().isEmpty())
                 .findFirst()
-                .map(file ->
-                        file.getName() + " is not kept here, as " + file.getLeftOut() + ". Paste or choose it again.")
+                .map(file -> file.getName() + " is not stored here, because " + file.getLeftOut()
+                        + ". Paste or choose it" + " again.")
                 .orElse("");
         return new DeployView(
                 new Summary(
                         Mark.NEUTRAL,
-                        name.isEmpty() ? "What do you want to deploy?" : "What is to change in " + name + "?",
-                        "Nothing changes before you have seen what will.",
+                        name.isEmpty() ? "What do you want to deploy?" : "What do you want to change in " + name + "?",
+                        "You see a preview before anything changes.",
                         "deploy"),
                 name,
                 files.isEmpty()

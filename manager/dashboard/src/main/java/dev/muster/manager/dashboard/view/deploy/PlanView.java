@@ -71,7 +71,7 @@ public record PlanView(
                 problems.stream().map(problem -> problem.at().file()).distinct().count() == 1;
         return new PlanView(
                 Mark.BAD,
-                problems.size() == 1 ? "The file has a mistake." : "The file has " + problems.size() + " mistakes.",
+                problems.size() == 1 ? "The file has an error." : "The file has " + problems.size() + " errors.",
                 List.of(),
                 problems.stream().map(problem -> note(problem, one)).toList(),
                 List.of(),

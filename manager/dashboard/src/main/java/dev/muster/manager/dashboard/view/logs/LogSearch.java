@@ -91,7 +91,7 @@ public record LogSearch(
                     ? Optional.empty()
                     : LogPattern.problem(expression()).map(Words::sentence);
         } catch (SyntaxFailure e) {
-            return Optional.of("This is no time: " + e.getMessage() + ", or a time of day such as 14:30.");
+            return Optional.of("This is not a valid time: " + e.getMessage() + ", or a time of day such as 14:30.");
         }
     }
 

@@ -108,7 +108,7 @@ public record LogsView(
 
     private static Summary summary(LogSearch query, Optional<String> unknown) {
         if (query.isEmpty()) {
-            return new Summary(Mark.NEUTRAL, "Whose lines do you want to read?", "", "logs");
+            return new Summary(Mark.NEUTRAL, "Which logs do you want to read?", "", "logs");
         }
         if (unknown.isPresent()) {
             return new Summary(Mark.OFF, "There is no " + unknown.get() + ".", "", "logs");

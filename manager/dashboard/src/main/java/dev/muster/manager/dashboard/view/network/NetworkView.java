@@ -60,7 +60,7 @@ public record NetworkView(
         }
 
         String free = row.addresses().all() == 0
-                ? "Each node gives out its own addresses."
+                ? "Each node assigns its own addresses."
                 : Words.count(row.addresses().free(), "address is", "addresses are") + " free.";
         return new Summary(
                 row.mark(),

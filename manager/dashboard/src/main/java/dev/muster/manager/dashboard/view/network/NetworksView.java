@@ -131,8 +131,8 @@ public record NetworksView(Summary summary, Page<Row> networks) implements PageV
                                 row.name() + " has "
                                         + Words.count(row.addresses().free(), "address", "addresses")
                                         + " left.",
-                                "Tasks that find none wait. A network with a larger subnet helps.",
-                                "addresses run out")
+                                "Tasks that get no address wait. Use a network with a larger subnet.",
+                                "few addresses left")
                         : new Summary(
                                 Mark.BAD, row.name() + " has no subnet.", Words.sentence(row.error()), "no subnet"))
                 .orElseGet(() -> new Summary(

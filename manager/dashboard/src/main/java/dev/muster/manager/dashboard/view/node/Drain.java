@@ -112,7 +112,7 @@ public record Drain(String title, String summary, List<Effect> effects, String b
                 .toList();
         if (!Failover.hasRoom(
                 state, service, Failover.fitting(service.getSpec().getTask(), ready), leaving.getId(), there)) {
-            return new Effect(Mark.BAD, name, there, "stops: no other node that takes tasks fits it");
+            return new Effect(Mark.BAD, name, there, "stops: no other active node can run it");
         }
         long all = Counts.of(state, service).getRunning();
         return new Effect(
@@ -120,6 +120,6 @@ public record Drain(String title, String summary, List<Effect> effects, String b
                 name,
                 there,
                 (there == 1 ? "moves" : there + " tasks move")
-                        + (all > there ? ", " + (all - there) + " of " + all + " go on" : ""));
+                        + (all > there ? ", " + (all - there) + " of " + all + " keep running" : ""));
     }
 }

@@ -177,10 +177,10 @@ public record FailureTolerance(Kind kind, String node, String service) {
     public String text(boolean again) {
         return switch (kind) {
             case NOTHING -> again ? "One more node may fail." : "If one node fails, its tasks can run on the others.";
-            case PINNED -> "If " + node + " fails, " + service + " has nowhere to go.";
+            case PINNED -> "If " + node + " fails, " + service + " cannot run on another node.";
             case VOLUME -> "If " + node + " fails, " + service + " stops: its volume is there.";
             case NO_RESTART -> "If " + node + " fails, " + service + " stops: its restart policy is none.";
-            case FULL -> "If " + node + " fails, the others have no room for its tasks.";
+            case FULL -> "If " + node + " fails, the others do not have enough resources for its tasks.";
             case MAJORITY -> again ? "If one more manager fails, nothing can be changed until it is back." : "";
             case ALONE, UNKNOWN -> "";
         };

@@ -35,7 +35,7 @@ record NodeCharts(List<Point> points, Instant now) {
                 model.usage().node(node.getId()).map(NodeUsage::getDiskSizeMib).orElse(0L) << 20;
         var charts = new NodeCharts(points, model.now());
         return List.of(
-                charts.chart("CPU", Point::cpuPercent, percent, value -> 100 * value / percent + " %"),
+                charts.chart("CPU", Point::cpuPercent, percent, value -> 100 * value / percent + "%"),
                 charts.chart("Memory", Point::memoryBytes, has.getMemoryBytes(), SizeText::of),
                 charts.chart("Disk", Point::diskBytes, disk, SizeText::of));
     }

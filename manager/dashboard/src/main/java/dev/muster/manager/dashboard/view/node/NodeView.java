@@ -161,7 +161,7 @@ public record NodeView(
                         ? "It is the only manager: promote another node first."
                         : "Then there are " + Words.count(then, "manager", "managers") + ", and "
                                 + (mayFail == 0 ? "none" : mayFail == 1 ? "one" : mayFail) + " may fail."
-                                + (then % 2 == 0 ? " An even number is no safer than one less." : ""),
+                                + (then % 2 == 0 ? " An even number is no safer than one manager fewer." : ""),
                 node.getStatus().getState() != NodeState.NODE_READY);
     }
 

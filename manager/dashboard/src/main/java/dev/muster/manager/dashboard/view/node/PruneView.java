@@ -20,13 +20,13 @@ public record PruneView(String title, String note, List<Row> rows) {
         if (plan.getItemsCount() == 0) {
             return new PruneView(
                     "There is nothing to remove from " + host + ".",
-                    "All that you chose is needed, or there is none.",
+                    "Everything of the selected kinds is in use, or there is nothing.",
                     List.of());
         }
         return new PruneView(
                 "Remove " + Words.count(plan.getItemsCount(), "item", "items") + " from " + host + "?",
                 "This frees about " + SizeText.of(plan.getBytes()) + "." + shared(plan.getItemsList())
-                        + " What comes into use meanwhile is skipped."
+                        + " Items that come into use in the meantime are skipped."
                         + (plan.getMore() > 0 ? " Clean up again for " + plan.getMore() + " more." : ""),
                 plan.getItemsList().stream()
                         .map(item -> row(item, Mark.WARN, warning(item)))
@@ -52,7 +52,7 @@ public record PruneView(String title, String note, List<Row> rows) {
 
     private static String shared(List<NodeItem> items) {
         return items.stream().anyMatch(item -> item.getKind() == NodeItem.Kind.IMAGE)
-                ? " Layers that other images have too stay on the disk."
+                ? " Layers that other images share stay on the disk."
                 : "";
     }
 

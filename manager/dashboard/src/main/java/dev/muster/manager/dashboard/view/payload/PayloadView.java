@@ -67,7 +67,7 @@ public record PayloadView(
                                 ? "No service uses " + payload.name() + "."
                                 : (users.count() <= 3 ? users.text() : users.count() + " services")
                                         + (users.count() == 1 ? " uses " : " use ") + payload.name() + ".",
-                        (lagging(state, earlier) + (word.equals("secret") ? "What is in it is never shown." : ""))
+                        (lagging(state, earlier) + (word.equals("secret") ? "Its content is never shown." : ""))
                                 .strip(),
                         payload.name()),
                 word,

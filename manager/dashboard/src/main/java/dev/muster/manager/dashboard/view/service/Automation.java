@@ -68,7 +68,7 @@ public record Automation(
     }
 
     private static String range(AutoscaleSpec range) {
-        return range.min() + " to " + range.max() + " tasks, aiming at " + each(range.cpu(), range.requests());
+        return range.min() + " to " + range.max() + " tasks, target " + each(range.cpu(), range.requests());
     }
 
     /** In the units of the aims; empty while the tasks are not measured. */
@@ -89,7 +89,7 @@ public record Automation(
     private static String each(Optional<Double> cpu, Optional<Double> requests) {
         var parts = Stream.of(
                 cpu.map(cores -> number(cores) + (cores == 1 ? " core" : " cores")),
-                requests.map(rate -> number(rate) + " requests a second"));
+                requests.map(rate -> number(rate) + " requests per second"));
         return Words.list(parts.flatMap(Optional::stream).toList()) + " for each";
     }
 

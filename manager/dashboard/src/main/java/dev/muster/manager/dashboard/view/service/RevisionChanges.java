@@ -46,7 +46,7 @@ final class RevisionChanges {
             others |= part.isEmpty() && !field.equals("forced restarts");
         }
         if (parts.isEmpty() && !others) {
-            return "Revision " + revision + " changed nothing: somebody asked for new tasks.";
+            return "Revision " + revision + " changed nothing: somebody forced a restart.";
         }
         List<String> all = new ArrayList<>(parts);
         if (others) {

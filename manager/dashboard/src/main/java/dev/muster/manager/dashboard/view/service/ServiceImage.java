@@ -43,7 +43,7 @@ public record ServiceImage(String name, String link, String text, String command
         }
         var text = pinned.isPresent()
                 ? "was shared again " + when + ". The service keeps the earlier image until its next deploy."
-                : "was shared " + when + ". The service takes the shared image at its next deploy.";
+                : "was shared " + when + ". The service uses the shared image at its next deploy.";
         return Optional.of(new ServiceImage(
                 name, link, text, "muster service update --image " + name + " " + UsedBy.name(service)));
     }

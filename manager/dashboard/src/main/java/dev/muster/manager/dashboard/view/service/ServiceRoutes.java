@@ -31,10 +31,12 @@ public record ServiceRoutes(List<RouteHealth> routes, List<Facts.Fact> traffic) 
         double requests = traffic.getRequestsPerSecond();
         double errors = traffic.getErrorsPerSecond();
         return new Facts()
-                .add("requests", requests < 1 ? rounded(requests * 60) + " a minute" : rounded(requests) + " a second")
+                .add(
+                        "requests",
+                        requests < 1 ? rounded(requests * 60) + " a minute" : rounded(requests) + " per second")
                 .add(
                         "errors",
-                        errors == 0 ? "none" : rounded(100 * errors / requests) + " % with a status of 500 or more")
+                        errors == 0 ? "none" : rounded(100 * errors / requests) + "% with a status of 500 or more")
                 .add(
                         "latency",
                         (traffic.getLatencyMs() < 1 ? "under 1" : rounded(traffic.getLatencyMs())) + " ms on average")

@@ -43,7 +43,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
             "updating",
             "are being updated",
             "below",
-            "are below their replicas",
+            "have too few replicas",
             "stopped",
             "are stopped");
 
@@ -191,7 +191,10 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
     static Summary summary(List<ServiceHealth> all) {
         if (all.isEmpty()) {
             return new Summary(
-                    Mark.NEUTRAL, "There are no services yet.", "muster service create IMAGE makes one.", "services");
+                    Mark.NEUTRAL,
+                    "There are no services yet.",
+                    "Create one with `muster service create IMAGE`.",
+                    "services");
         }
         List<ServiceHealth> troubled =
                 all.stream().filter(one -> one.mark().isTrouble()).toList();

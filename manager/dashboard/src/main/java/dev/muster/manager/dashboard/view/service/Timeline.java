@@ -125,7 +125,8 @@ public record Timeline(List<Event> events) {
         return switch (task.getStatus().getState()) {
             case TASK_ORPHANED ->
                 new Occurrence(at, Mark.OFF, who, "lost with " + node, "lost with " + node, "", false, 1);
-            case TASK_COMPLETE -> new Occurrence(at, Mark.OFF, who, "ended by itself", "ended", where, false, 1);
+            case TASK_COMPLETE ->
+                new Occurrence(at, Mark.OFF, who, "exited without an error", "ended", where, false, 1);
             case TASK_SHUTDOWN -> new Occurrence(at, Mark.OFF, who, "stopped", "stopped", where, false, 1);
             default -> new Occurrence(at, Mark.OFF, who, "", "", "", false, 1);
         };
@@ -171,7 +172,7 @@ public record Timeline(List<Event> events) {
             case "Rebalance", "RebalanceService" -> "Rebalancing";
             case "RunJob" -> "Run started";
             case "EndRun" -> "Run ended";
-            case "SkipRun" -> "Run left out";
+            case "SkipRun" -> "Run skipped";
             case "ApplyStack" -> "Deployed with its stack";
             // Earlier versions stored the name as the result.
             case "ShowValue" -> "The value of " + entry.getDetail() + entry.getResult() + " was shown";

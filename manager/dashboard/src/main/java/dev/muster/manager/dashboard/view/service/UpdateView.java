@@ -152,7 +152,7 @@ public record UpdateView(
         return pace
                 + order
                 + switch (config.getFailureAction()) {
-                    case CONTINUE -> ". Goes on whatever fails.";
+                    case CONTINUE -> ". Continues even if tasks fail.";
                     case ROLLBACK -> back ? ". Pauses when " + many + "." : ". Rolls back when " + many + ".";
                     default -> ". Pauses when " + many + ".";
                 };

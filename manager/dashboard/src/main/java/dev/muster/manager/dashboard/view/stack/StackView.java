@@ -165,7 +165,7 @@ public record StackView(
                 parts.add(Words.count(count, kind, kind + "s"));
             }
         }
-        return parts.isEmpty() ? "Nothing of it is left but its file." : Words.list(parts) + " go. Volumes stay.";
+        return parts.isEmpty() ? "Only its file is left." : Words.list(parts) + " will be removed. Volumes stay.";
     }
 
     private static long running(List<ServiceHealth> services) {

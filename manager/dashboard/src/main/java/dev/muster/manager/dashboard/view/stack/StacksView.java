@@ -101,7 +101,7 @@ public record StacksView(Summary summary, Page<Row> stacks) implements PageView 
             return new Summary(
                     Mark.NEUTRAL,
                     "There are no stacks yet.",
-                    "muster stack deploy -c FILE NAME makes the first one.",
+                    "Create one with `muster stack deploy -c FILE NAME`.",
                     "stacks");
         }
         long troubled = rows.stream().filter(row -> row.mark().isTrouble()).count();

@@ -17,7 +17,9 @@ public record MissingTaskView(Summary summary, String service) implements PageVi
         return new MissingTaskView(
                 new Summary(
                         Mark.OFF,
-                        reference.isEmpty() ? "This address names no task." : "There is no task " + reference + ".",
+                        reference.isEmpty()
+                                ? "This address does not refer to a task."
+                                : "There is no" + " task " + reference + ".",
                         "Each slot keeps only its last few tasks (muster swarm update --task-history-limit). "
                                 + "A task is also deleted, with its logs, when its service is scaled down or removed.",
                         "No such task"),

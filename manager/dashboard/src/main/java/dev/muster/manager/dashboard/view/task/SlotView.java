@@ -111,7 +111,7 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
                 Nodes.hostname(state, task.getNodeId()),
                 TaskView.ownAddress(state, task),
                 model.age(status.getTimestamp()),
-                usage.map(use -> use.cpuPercent() + " %").orElse("–"),
+                usage.map(use -> use.cpuPercent() + "%").orElse("–"),
                 usage.map(use -> SizeText.of(use.memoryBytes())).orElse("–"));
     }
 

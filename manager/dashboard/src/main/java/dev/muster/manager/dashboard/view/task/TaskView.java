@@ -147,7 +147,7 @@ public record TaskView(
         if (TaskStates.ended(task)) {
             boolean failed = ExitTexts.isFailure(state, task);
             String how = task.getReplaceRequested() && status.getState() == TaskState.TASK_SHUTDOWN
-                    ? "a user had it replaced"
+                    ? "a user replaced it"
                     : ExitTexts.how(state, task);
             return new Summary(
                     failed ? Mark.BAD : Mark.OFF,
@@ -183,7 +183,7 @@ public record TaskView(
                     name);
         }
         String waits = task.getDesiredState() == TaskState.TASK_READY
-                ? "It waits for the task before it to stop, or for the restart delay."
+                ? "It waits for the previous task to stop, or for the restart delay."
                 : "";
         return new Summary(Mark.RUN, name + " is starting" + on + ".", error.isEmpty() ? waits : error, name);
     }

@@ -66,7 +66,7 @@ public record UsageCharts(List<Chart> charts, int left) {
                                 model.now(),
                                 TaskPoint::cpuPercent,
                                 limits.getNanoCpus() / NANOS_PER_PERCENT,
-                                value -> value + " %"),
+                                value -> value + "%"),
                         chart(
                                 "Memory",
                                 drawn,

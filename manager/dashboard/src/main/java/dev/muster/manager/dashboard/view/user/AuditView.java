@@ -53,7 +53,7 @@ public record AuditView(
         try {
             since = period.isEmpty() ? Instant.MIN : model.now().minus(GoDuration.parse(period));
         } catch (SyntaxFailure failure) {
-            summary = new Summary(Mark.WARN, "“" + period + "” is no time such as 30m or 24h.", "", "audit");
+            summary = new Summary(Mark.WARN, "“" + period + "” is not a duration such as 30m or 24h.", "", "audit");
         }
         Instant from = since;
         List<Entry> found = entries(

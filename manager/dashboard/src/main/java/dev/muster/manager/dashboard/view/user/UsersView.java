@@ -30,7 +30,7 @@ public record UsersView(Summary summary, Page<Row> users, SessionList sessions, 
                 ? new Summary(
                         Mark.NEUTRAL,
                         "Nobody has an account yet.",
-                        "Until somebody has, muster dashboard on a manager is the only way in.",
+                        "Until then, you can sign in only with a link from `muster dashboard`.",
                         "users")
                 : new Summary(
                         Mark.OK,

@@ -41,8 +41,8 @@ public record VolumeSize(String sentence, List<Fact> facts) {
         }
         return found.getFirst().getTasksCount() == 0
                 ? ""
-                : "It is used by " + users(found.getFirst()) + ". Remove that first, or take the volume out of it."
-                        + " A task that has ended counts until the managers forget it.";
+                : "It is used by " + users(found.getFirst()) + ". Remove that first, or remove the volume from it."
+                        + " A task that has ended counts until it is removed from the task history.";
     }
 
     /** A node of an earlier version tells only the ids. */

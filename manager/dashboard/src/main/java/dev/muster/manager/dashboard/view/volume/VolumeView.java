@@ -146,7 +146,7 @@ public record VolumeView(
                         ? "No service uses it."
                         : row.users().text()
                                 + (row.users().count() == 1 ? " uses it." : " use it.")
-                                + (locations.size() > 1 ? " Each node has data of its own." : ""),
+                                + (locations.size() > 1 ? " Each node has its own data." : ""),
                 row.name());
     }
 }

@@ -200,7 +200,10 @@ public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolume
     private static Summary summary(List<Row> rows) {
         if (rows.isEmpty()) {
             return new Summary(
-                    Mark.NEUTRAL, "No named volume has data yet.", "A service makes those that it names.", "volumes");
+                    Mark.NEUTRAL,
+                    "No named volume has data yet.",
+                    "A service creates the volumes that it" + " mounts.",
+                    "volumes");
         }
         long removed = onlyOn(rows, Location::isRemoved);
         if (removed > 0) {
@@ -208,7 +211,7 @@ public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolume
                     Mark.WARN,
                     Words.count(removed, "volume is on a node that was", "volumes are on nodes that were")
                             + " removed.",
-                    "A volume's page shows the copies from which it can be brought back.",
+                    "A volume's page shows the copies from which it can be restored.",
                     "volumes");
         }
         long away = onlyOn(rows, location -> location.mark().isTrouble());
@@ -216,7 +219,7 @@ public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolume
             return new Summary(
                     Mark.WARN,
                     Words.count(away, "volume is on a node that is", "volumes are on nodes that are") + " down.",
-                    "The data is there again when the node is. A volume's page shows the copies that it has.",
+                    "The data is available again when the node returns. A volume's page shows the copies that it has.",
                     "volumes");
         }
         long left = rows.stream().filter(row -> row.users().isNone()).count();

@@ -62,7 +62,7 @@ class LogsViewTest {
 
     @Test
     void reportsAnInvalidQuery() {
-        assertThat(view(Map.of()).summary().sentence()).isEqualTo("Whose lines do you want to read?");
+        assertThat(view(Map.of()).summary().sentence()).isEqualTo("Which logs do you want to read?");
         assertThat(view(Map.of("task", List.of("web.9"))).summary().sentence()).isEqualTo("There is no task web.9.");
         LogsView bad = view(Map.of("service", List.of("web"), "q", List.of("/a(b/")));
         assertThat(bad.problem()).isEqualTo("Missing closing ) at character 2 of the pattern.");

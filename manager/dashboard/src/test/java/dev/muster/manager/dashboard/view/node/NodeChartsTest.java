@@ -29,7 +29,7 @@ class NodeChartsTest {
         var cpu = NodeCharts.of(PageModel.of(ClusterState.EMPTY, UsageView.NOTHING, NOW), node.build(), points)
                 .getFirst();
 
-        assertThat(cpu.now()).isEqualTo("up to 50 %");
+        assertThat(cpu.now()).isEqualTo("up to 50%");
         assertThat(cpu.lines())
                 .extracting(UsageCharts.Line::points)
                 .containsExactly("0,78 0,78", "224,78 225,40", "450,59 450,59");

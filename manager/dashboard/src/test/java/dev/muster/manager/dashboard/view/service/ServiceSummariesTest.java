@@ -44,7 +44,7 @@ class ServiceSummariesTest {
         image environment.A                  | Revision 41 changed the image and the environment.
         deploy.resources.limits.memory image | Revision 41 changed limits and the image, not the environment.
         hostname                             | Revision 41 changed settings.
-        forced restarts                      | Revision 41 changed nothing: somebody asked for new tasks.
+        forced restarts                      | Revision 41 changed nothing: somebody forced a restart.
         ''                                   | ''
         """)
     void aRevisionSaysWhatItLeftAlone(String fields, String status) {
