@@ -24,7 +24,7 @@ import javax.net.ssl.SSLException;
 public record SlackWebhook(Outbound outbound, Duration timeout) {
     private static final int MAX_URL_LENGTH = 4096;
 
-    /** @param refusesText whether the receiver objects to the text, so that it is useless to send it again */
+    /** A failed delivery. {@code refusesText}: the receiver objects to the text, so a retry is useless. */
     public record Failure(String text, boolean refusesText) {}
 
     /** Why the secret cannot be used. It quotes none of its content. */
