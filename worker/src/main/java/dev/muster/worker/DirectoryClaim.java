@@ -1,5 +1,6 @@
 package dev.muster.worker;
 
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -7,7 +8,6 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +26,7 @@ final class DirectoryClaim implements AutoCloseable {
         var file = directory.resolve("worker.lock");
         try {
             var channel = FileChannel.open(
-                    file,
-                    Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                    file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), AtomicFiles.mode("rw-------"));
             if (lock(channel) == null) {
                 channel.close();
                 throw new WorkerFailure("another worker uses " + directory + ": it holds " + file

@@ -3,6 +3,7 @@ package dev.muster.worker;
 import dev.muster.api.Architectures;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.host.AtomicFiles;
 import dev.muster.net.Overlay;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.worker.agent.Agent;
@@ -136,8 +137,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
 
     static void makeDirectory(Path directory) {
         try {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx--x--x")));
+            Files.createDirectories(directory, AtomicFiles.mode("rwx--x--x"));
         } catch (IOException e) {
             throw new UncheckedIOException("could not create " + directory, e);
         }

@@ -3,6 +3,7 @@ package dev.muster.node;
 import dev.muster.api.ShownText;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.container.DockerDirectory;
+import dev.muster.host.AtomicFiles;
 import dev.muster.node.api.DashboardSite;
 import dev.muster.node.api.LocalApi;
 import dev.muster.node.api.RemoteApi;
@@ -22,7 +23,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -141,8 +141,7 @@ public final class MusterdMain {
     /** Allows one daemon per data directory: a second one would treat the first one's containers as leftovers. */
     private static FileChannel lock(Path dataDir) {
         try {
-            Files.createDirectories(
-                    dataDir, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            AtomicFiles.createDirectories(dataDir);
             FileChannel channel =
                     FileChannel.open(dataDir.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (channel.tryLock() == null) {

@@ -1,5 +1,6 @@
 package dev.muster.net.host;
 
+import dev.muster.host.AtomicFiles;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.lb.ForwardTable;
 import dev.muster.net.lb.ForwardTable.Version;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -75,9 +75,7 @@ final class Forwarding implements AutoCloseable {
 
     private void guard(Version version) {
         try {
-            Files.createDirectories(
-                    config.runDir(),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectories(config.runDir(), AtomicFiles.mode("rwx------"));
             Files.write(marker(version), new byte[0]);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + marker(version), e);

@@ -1,11 +1,11 @@
 package dev.muster.net.link;
 
+import dev.muster.host.AtomicFiles;
 import dev.muster.host.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -31,8 +31,7 @@ public final class NamespacePins {
     /** Creates the directory and makes it a shared mount, unless that has been done. */
     public void prepare() {
         try {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            AtomicFiles.createDirectories(directory);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot create " + directory, e);
         }

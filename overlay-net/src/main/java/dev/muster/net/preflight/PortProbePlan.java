@@ -1,5 +1,6 @@
 package dev.muster.net.preflight;
 
+import dev.muster.api.Digests;
 import dev.muster.api.PortProbeSpec;
 import dev.muster.net.lb.HostTable.Target;
 import dev.muster.net.plan.Ipv4;
@@ -8,8 +9,6 @@ import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.net.Inet4Address;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -78,13 +77,8 @@ record PortProbePlan(long marker, Ipv4 own, List<Ipv4> peers, List<Integer> port
     }
 
     private static long hash(long seed) {
-        try {
-            byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(seed).array();
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(bytes))
-                    .getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(seed).array();
+        return ByteBuffer.wrap(Digests.sha256().digest(bytes)).getLong();
     }
 
     private static RpcFailure invalid(String message) {

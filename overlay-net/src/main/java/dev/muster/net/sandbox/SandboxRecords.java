@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,8 +28,7 @@ public final class SandboxRecords {
     SortedMap<String, SandboxRecord> load() {
         var records = new TreeMap<String, SandboxRecord>();
         try {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            AtomicFiles.createDirectories(directory);
             try (var files = Files.list(directory)) {
                 for (var file : files.toList()) {
                     try {

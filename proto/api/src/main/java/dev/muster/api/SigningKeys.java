@@ -3,7 +3,6 @@ package dev.muster.api;
 import com.google.protobuf.ByteString;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.interfaces.EdECPublicKey;
@@ -53,8 +52,7 @@ public final class SigningKeys {
         try {
             var der = decode(Base64.getDecoder().decode(base64)).getEncoded();
             return TrustedKey.newBuilder()
-                    .setId(HexFormat.of()
-                            .formatHex(MessageDigest.getInstance("SHA-256").digest(der)))
+                    .setId(HexFormat.of().formatHex(Digests.sha256().digest(der)))
                     .setDer(ByteString.copyFrom(der))
                     .build();
         } catch (GeneralSecurityException | IllegalArgumentException e) {

@@ -2,7 +2,6 @@ package dev.muster.rpc;
 
 /** A call's expected failure: a code and a message for the user. */
 public class RpcFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     private final RpcCode code;
 

@@ -21,13 +21,16 @@ public final class AtomicFiles {
 
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
     private static final FileAttribute<?> FILE = PosixFilePermissions.asFileAttribute(OWNER_ONLY);
-    private static final FileAttribute<?> DIRECTORY =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private AtomicFiles() {}
 
-    public static void createDirectories(Path directory) throws IOException {
-        Files.createDirectories(directory, DIRECTORY);
+    public static Path createDirectories(Path directory) throws IOException {
+        return Files.createDirectories(directory, mode("rwx------"));
+    }
+
+    /** The permissions of a new file or directory, such as {@code rw-------}. */
+    public static FileAttribute<?> mode(String permissions) {
+        return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions));
     }
 
     /** Opens a new, empty file for writing, in place of one of that name. */

@@ -2,7 +2,6 @@ package dev.muster.host;
 
 /** Why a {@link Program} gave no result. The message is for users. */
 public final class ProgramFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     /** What went wrong. */
     public enum Kind {

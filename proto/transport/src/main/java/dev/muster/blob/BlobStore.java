@@ -6,7 +6,6 @@ import dev.muster.host.SizeText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -112,7 +111,7 @@ public final class BlobStore {
     }
 
     private void createDirectories() throws IOException {
-        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+        var ownerOnly = AtomicFiles.mode("rwx------");
         Files.createDirectories(partial, ownerOnly);
         if (!exists()) {
             Files.createDirectories(complete, ownerOnly);

@@ -2,7 +2,6 @@ package dev.muster.http;
 
 /** An error response: a status and a message for the caller. */
 public final class HttpFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     private final int status;
 

@@ -83,9 +83,7 @@ public final class HttpServer implements AutoCloseable {
             }
             Files.deleteIfExists(temporary);
             Files.deleteIfExists(privateDirectory);
-            Files.createDirectory(
-                    privateDirectory,
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectory(privateDirectory, AtomicFiles.mode("rwx------"));
             bind(
                     EpollServerDomainSocketChannel::new,
                     new DomainSocketAddress(temporary.toString()),

@@ -1,5 +1,6 @@
 package dev.muster.pki;
 
+import dev.muster.api.Digests;
 import dev.muster.pki.CertificateAuthority.Purpose;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
@@ -8,7 +9,6 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.util.NetUtil;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -162,7 +162,7 @@ public final class ApiCertificates {
     /** The hash by which the cluster identifies a certificate. */
     public static byte[] fingerprint(X509Certificate certificate) {
         try {
-            return MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
+            return Digests.sha256().digest(certificate.getEncoded());
         } catch (GeneralSecurityException e) {
             throw new PkiFailure("could not hash a certificate", e);
         }

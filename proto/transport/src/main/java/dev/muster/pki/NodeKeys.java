@@ -1,12 +1,11 @@
 package dev.muster.pki;
 
+import dev.muster.api.Digests;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
@@ -44,14 +43,10 @@ public final class NodeKeys {
      * form of ids. Keys are random, so ids are too. A second request with the same key gets the same id.
      */
     public static String nodeId(PublicKey key, String clusterId) {
-        try {
-            var sha256 = MessageDigest.getInstance("SHA-256");
-            sha256.update(clusterId.getBytes(StandardCharsets.UTF_8));
-            sha256.update((byte) 0);
-            return Base36.encode(Arrays.copyOf(sha256.digest(key.getEncoded()), ID_BYTES), Base36.WIDTH_128);
-        } catch (NoSuchAlgorithmException e) {
-            throw new PkiFailure("this JVM has no SHA-256", e);
-        }
+        var sha256 = Digests.sha256();
+        sha256.update(clusterId.getBytes(StandardCharsets.UTF_8));
+        sha256.update((byte) 0);
+        return Base36.encode(Arrays.copyOf(sha256.digest(key.getEncoded()), ID_BYTES), Base36.WIDTH_128);
     }
 
     /** A public key as text: base64 of its DER. */

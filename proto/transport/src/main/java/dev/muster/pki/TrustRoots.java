@@ -1,8 +1,7 @@
 package dev.muster.pki;
 
+import dev.muster.api.Digests;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
@@ -39,12 +38,12 @@ public record TrustRoots(List<X509Certificate> certificates) {
     /** SHA-256 of the certificates' DER, as join tokens carry it: 50 digits in base 36. */
     public String digest() {
         try {
-            var sha256 = MessageDigest.getInstance("SHA-256");
+            var sha256 = Digests.sha256();
             for (var certificate : certificates) {
                 sha256.update(certificate.getEncoded());
             }
             return Base36.encode(sha256.digest(), Base36.WIDTH_256);
-        } catch (NoSuchAlgorithmException | CertificateException e) {
+        } catch (CertificateException e) {
             throw new PkiFailure("could not hash the root certificate", e);
         }
     }

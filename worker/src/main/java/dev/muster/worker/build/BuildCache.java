@@ -1,7 +1,7 @@
 package dev.muster.worker.build;
 
+import dev.muster.host.FileTrees;
 import dev.muster.host.Program;
-import dev.muster.worker.volume.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

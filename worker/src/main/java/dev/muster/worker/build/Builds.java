@@ -2,7 +2,9 @@ package dev.muster.worker.build;
 
 import dev.muster.api.Architectures;
 import dev.muster.dockerfile.Dockerfile;
+import dev.muster.host.AtomicFiles;
 import dev.muster.host.DurationText;
+import dev.muster.host.FileTrees;
 import dev.muster.host.SearchPath;
 import dev.muster.host.Tool;
 import dev.muster.worker.image.ImageFailure;
@@ -10,13 +12,11 @@ import dev.muster.worker.image.local.DiskReserve;
 import dev.muster.worker.image.local.UserImages;
 import dev.muster.worker.storage.WorkFailure;
 import dev.muster.worker.task.NodeServices;
-import dev.muster.worker.volume.FileTrees;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -123,8 +123,7 @@ public final class Builds {
     }
 
     private Path newJob() throws IOException {
-        Files.createDirectories(
-                jobs, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        AtomicFiles.createDirectories(jobs);
         return Files.createTempDirectory(jobs, "");
     }
 

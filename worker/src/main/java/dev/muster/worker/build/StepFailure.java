@@ -5,7 +5,6 @@ import java.util.regex.Pattern;
 
 /** A RUN step that has ended with an error. The message is Docker's, because scripts look for it. */
 public final class StepFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     private static final Pattern ERROR = Pattern.compile("(?s)building at STEP \"RUN (?:--\\S++ ){0,100}(.*)\": "
             + "(?:while running runtime: )?exit status (\\d{1,3})");

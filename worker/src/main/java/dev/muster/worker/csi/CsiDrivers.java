@@ -2,7 +2,8 @@ package dev.muster.worker.csi;
 
 import dev.muster.api.CsiDriver;
 import dev.muster.api.label.CsiLabel;
-import dev.muster.worker.volume.FileTrees;
+import dev.muster.host.AtomicFiles;
+import dev.muster.host.FileTrees;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -11,7 +12,6 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +44,7 @@ final class CsiDrivers {
 
     /** Returns the directory for the socket. */
     Path register(String taskId, String label) throws IOException {
-        Files.createDirectories(
-                root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        AtomicFiles.createDirectories(root);
         var sockets = Files.createDirectories(root.resolve(taskId).resolve("s"));
         Files.writeString(sockets.resolveSibling("label"), label);
         return sockets;

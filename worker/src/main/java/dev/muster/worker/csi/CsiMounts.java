@@ -2,15 +2,14 @@ package dev.muster.worker.csi;
 
 import dev.muster.api.CsiWork;
 import dev.muster.host.AtomicFiles;
+import dev.muster.host.FileTrees;
 import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.mount.Mounts;
-import dev.muster.worker.volume.FileTrees;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,8 +40,7 @@ final class CsiMounts {
 
     /** The directory in which drivers mount. Their mounts reach the host, whether or not its own mounts are shared. */
     synchronized Path shared() throws IOException {
-        Files.createDirectories(
-                root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx--x---")));
+        Files.createDirectories(root, AtomicFiles.mode("rwx--x---"));
         var shared = Files.createDirectories(root.resolve("mounts")).toRealPath();
         if (!MountTable.isMountPoint(shared)) {
             Mounts.mount(shared.toString(), shared, "none", Mounts.BIND, "");

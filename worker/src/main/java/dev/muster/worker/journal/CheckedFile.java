@@ -9,7 +9,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.CRC32C;
@@ -28,8 +27,7 @@ final class CheckedFile {
     /** The kernel writes this much in one step, even if the process is killed. */
     private static final int PAGE_BYTES = 4096;
 
-    private static final FileAttribute<?> FOR_ROOT =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+    private static final FileAttribute<?> FOR_ROOT = AtomicFiles.mode("rw-------");
 
     private final Path file;
 

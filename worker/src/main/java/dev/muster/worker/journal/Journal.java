@@ -9,6 +9,7 @@ import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.TaskStatus;
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -52,9 +53,7 @@ public final class Journal {
     public static Journal open(Path directory) {
         var journal = new Journal(directory);
         try {
-            Files.createDirectories(
-                    journal.statuses,
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            AtomicFiles.createDirectories(journal.statuses);
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         } catch (IOException e) {
             throw new JournalFailure(

@@ -1,6 +1,7 @@
 package dev.muster.worker.log;
 
 import dev.muster.api.Driver;
+import dev.muster.host.FileTrees;
 import dev.muster.worker.log.ship.LogOrigin;
 import dev.muster.worker.script.InstalledScript;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -313,13 +313,7 @@ public final class LogSpool implements ContainerLogs {
                 log.close();
                 deliveries.end(log);
             }
-            if (Files.exists(own)) {
-                try (Stream<Path> all = Files.walk(own)) {
-                    for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                        Files.deleteIfExists(each);
-                    }
-                }
-            }
+            FileTrees.delete(own);
         } catch (IOException e) {
             throw failure("cannot remove the container's log", e);
         }

@@ -1,5 +1,6 @@
 package dev.muster.worker.mount;
 
+import dev.muster.host.AtomicFiles;
 import dev.muster.host.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,8 +19,7 @@ public record UserNamespace(Path directory, IdRange ids) {
     public static UserNamespace open(Path directory, IdRange ids) {
         var users = new UserNamespace(directory, ids);
         try {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            AtomicFiles.createDirectories(directory);
             // The OCI runtime finds a container's files in the run directory as the container's root.
             var runDirectory = Objects.requireNonNull(directory.getParent());
             var permissions = Files.getPosixFilePermissions(runDirectory);

@@ -1,9 +1,8 @@
 package dev.muster.worker.secret;
 
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,8 +16,7 @@ public final class ConfigFiles {
             return List.of();
         }
         try {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            AtomicFiles.createDirectories(directory);
             var paths = new ArrayList<Path>();
             for (var file : files) {
                 var path = directory.resolve(String.valueOf(paths.size()));

@@ -1,11 +1,11 @@
 package dev.muster.worker.secret;
 
 import com.google.protobuf.ByteString;
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
@@ -38,9 +38,7 @@ public record InjectedFile(String target, ByteString content, int uid, int gid, 
     void writeTo(Path path) throws IOException {
         Files.deleteIfExists(path);
         try (var channel = Files.newByteChannel(
-                path,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+                path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), AtomicFiles.mode("rw-------"))) {
             var buffer = content.asReadOnlyByteBuffer();
             while (buffer.hasRemaining()) {
                 channel.write(buffer);

@@ -1,5 +1,6 @@
 package dev.muster.worker.secret;
 
+import dev.muster.host.AtomicFiles;
 import dev.muster.worker.mount.Mounts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,8 +35,7 @@ public final class SecretMounts {
     /** Creates the directory if it is missing, accessible only to root. */
     public static SecretMounts open(Path directory) {
         try {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            AtomicFiles.createDirectories(directory);
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
             return new SecretMounts(directory.toRealPath());
         } catch (IOException e) {
@@ -52,8 +52,7 @@ public final class SecretMounts {
         unmount(taskId);
         var root = root(taskId);
         try {
-            Files.createDirectory(
-                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectory(root, AtomicFiles.mode("rwx------"));
             mountTmpfs(root, files);
             if (!Mounts.onTmpfs(root)) {
                 throw new SecretFailure(root + " is not in memory: secrets will not be written there");

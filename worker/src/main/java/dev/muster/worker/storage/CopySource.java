@@ -11,7 +11,6 @@ import java.util.Optional;
 interface CopySource {
     /** The source is away, or not ready. Another attempt may succeed. */
     final class Unavailable extends IOException {
-        private static final long serialVersionUID = 1L;
 
         Unavailable(String reason) {
             super(reason);

@@ -3,10 +3,9 @@ package dev.muster.worker.storage;
 import dev.muster.api.ReceiveWork;
 import dev.muster.api.StorageWork;
 import dev.muster.api.WorkVolume;
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -84,8 +83,7 @@ public record StorageLayout(Path volumes) {
 
     /** Creates a directory with its parents, for root only: copies hold programs that set their user. */
     public static Path create(Path directory) throws IOException {
-        return Files.createDirectories(
-                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        return AtomicFiles.createDirectories(directory);
     }
 
     private static Path child(Path parent, String name) {

@@ -7,7 +7,6 @@ import java.io.IOException;
 
 /** Why a {@link StorageWork} has failed. The message is for users. */
 public final class WorkFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     public WorkFailure(String message) {
         super(message);

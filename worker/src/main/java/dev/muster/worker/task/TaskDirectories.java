@@ -3,12 +3,11 @@ package dev.muster.worker.task;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.muster.api.ContainerSpec;
 import dev.muster.host.AtomicFiles;
-import dev.muster.worker.volume.FileTrees;
+import dev.muster.host.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -47,9 +46,7 @@ public final class TaskDirectories {
 
     private static Path parent(Path root) {
         try {
-            return Files.createDirectories(
-                            root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")))
-                    .toRealPath();
+            return Files.createDirectories(root, AtomicFiles.mode("rwx------")).toRealPath();
         } catch (IOException e) {
             throw TaskFailure.fatal("could not create the tasks' directory " + root + ": " + e.getMessage());
         }

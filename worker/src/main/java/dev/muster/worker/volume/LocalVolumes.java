@@ -1,6 +1,7 @@
 package dev.muster.worker.volume;
 
 import dev.muster.host.AtomicFiles;
+import dev.muster.host.FileTrees;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.lock.StateLock;
 import java.io.IOException;
@@ -75,8 +76,7 @@ public final class LocalVolumes {
     /** Makes the directory if it is missing. */
     public static LocalVolumes open(Path root, InstantSource clock, HostEvents events, VolumePlugins plugins) {
         try {
-            Files.createDirectories(
-                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx--x---")));
+            Files.createDirectories(root, AtomicFiles.mode("rwx--x---"));
             return new LocalVolumes(root.toRealPath(), clock, plugins, events);
         } catch (IOException e) {
             throw io("could not create the directory for volumes " + root, e);
@@ -112,8 +112,7 @@ public final class LocalVolumes {
             external.create(volume);
         }
         try {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx-----x")));
+            Files.createDirectories(directory, AtomicFiles.mode("rwx-----x"));
             makeContent(volume.mountpoint());
             limitNew(volume);
             VolumeFile.write(directory, volume);

@@ -1,5 +1,6 @@
 package dev.muster.worker.volume;
 
+import dev.muster.host.FileTrees;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package dev.muster.worker.volume;
 
 import dev.muster.host.AtomicFiles;
+import dev.muster.host.FileTrees;
 import java.io.File;
 import java.io.IOException;
 import java.lang.System.Logger;

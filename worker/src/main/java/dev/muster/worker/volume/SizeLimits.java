@@ -1,6 +1,7 @@
 package dev.muster.worker.volume;
 
 import dev.muster.api.container.MountRules;
+import dev.muster.host.FileTrees;
 import dev.muster.host.Program;
 import dev.muster.worker.mount.MountFailure;
 import dev.muster.worker.mount.MountTable;

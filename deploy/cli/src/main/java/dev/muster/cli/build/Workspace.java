@@ -4,17 +4,16 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.progress.StackProgress;
 import dev.muster.cli.share.TemporaryFile;
+import dev.muster.host.FileTrees;
 import dev.muster.stack.load.LoadContext;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The temporary files and the programs of a command that builds. Neither outlives it, also after Ctrl-C. */
@@ -139,11 +138,9 @@ final class Workspace implements AutoCloseable {
         if (running != null && running.isAlive()) {
             stop(running);
         }
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path file : all.toList().reversed()) {
-                Files.delete(file);
-            }
-        } catch (IOException | UncheckedIOException failure) {
+        try {
+            FileTrees.delete(directory);
+        } catch (IOException failure) {
             console.warn("WARNING: cannot remove " + directory + ": " + failure);
         }
     }

@@ -2,6 +2,7 @@ package dev.muster.cli.client;
 
 import com.google.protobuf.ByteString;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -32,8 +32,7 @@ record CertificateFiles(Path directory) {
      */
     KeyPair createKey() {
         try {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            AtomicFiles.createDirectories(directory);
             for (String name : List.of(ROOT, CERTIFICATE, KEY)) {
                 if (Files.exists(directory.resolve(name))) {
                     throw new CommandFailure(
@@ -79,7 +78,7 @@ record CertificateFiles(Path directory) {
     }
 
     private void write(String name, String mode, byte[] content) throws IOException {
-        var permissions = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
+        var permissions = AtomicFiles.mode(mode);
         try (var channel = Files.newByteChannel(
                 directory.resolve(name),
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),

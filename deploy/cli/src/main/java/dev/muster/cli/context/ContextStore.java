@@ -1,20 +1,18 @@
 package dev.muster.cli.context;
 
+import dev.muster.api.Ids;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.output.NaturalOrder;
 import dev.muster.cli.settings.ClientSettings;
+import dev.muster.host.AtomicFiles;
+import dev.muster.host.FileTrees;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,10 +109,10 @@ final class ContextStore {
         Path meta = meta(name);
         Path tls = tls(name);
         try {
-            delete(tls);
+            FileTrees.delete(tls);
             if (!files.isEmpty()) {
                 Path docker = tls.resolve("docker");
-                var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+                var owner = AtomicFiles.mode("rwx------");
                 Files.createDirectories(docker, owner);
                 for (Map.Entry<String, byte[]> file : files.entrySet()) {
                     Files.write(docker.resolve(file.getKey()), file.getValue());
@@ -130,21 +128,10 @@ final class ContextStore {
     void remove(String name) {
         get(name);
         try {
-            delete(meta(name));
-            delete(tls(name));
+            FileTrees.delete(meta(name));
+            FileTrees.delete(tls(name));
         } catch (IOException failure) {
             throw new CommandFailure("cannot remove the context \"" + name + "\": " + failure);
-        }
-    }
-
-    private static void delete(Path tree) throws IOException {
-        if (!Files.exists(tree)) {
-            return;
-        }
-        try (Stream<Path> paths = Files.walk(tree)) {
-            for (Path path : paths.toList().reversed()) {
-                Files.delete(path);
-            }
         }
     }
 
@@ -160,19 +147,10 @@ final class ContextStore {
     }
 
     Path meta(String name) {
-        return directory.resolve("meta").resolve(digest(name));
+        return directory.resolve("meta").resolve(Ids.hash(name));
     }
 
     Path tls(String name) {
-        return directory.resolve("tls").resolve(digest(name));
-    }
-
-    private static String digest(String name) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
+        return directory.resolve("tls").resolve(Ids.hash(name));
     }
 }

@@ -1,16 +1,13 @@
 package dev.muster.cli.progress;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.Digests;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
-import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.output.DesiredRoot;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -37,8 +34,7 @@ public final class RotationProgress {
         Predicate<Node> renewed = root::signed;
         Predicate<Node> moved = root::isTrustedBy;
         List<View.Line> lines = new ArrayList<>();
-        lines.add(new View.Line(
-                "desired root digest", "sha256:" + sha256(root.pem().toByteArray())));
+        lines.add(new View.Line("desired root digest", Digests.of(root.pem().toByteArray(), "sha256")));
         lines.add(new View.Line("  rotated TLS certificates", count(nodes, renewed)));
         lines.add(new View.Line("  rotated CA certificates", count(nodes, moved)));
         String down = nodes.stream()
@@ -57,13 +53,5 @@ public final class RotationProgress {
 
     private static String count(List<Node> nodes, Predicate<Node> done) {
         return nodes.stream().filter(done).count() + "/" + nodes.size() + " nodes";
-    }
-
-    private static String sha256(byte[] pem) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(pem));
-        } catch (GeneralSecurityException failure) {
-            throw new CommandFailure("this JVM has no SHA-256");
-        }
     }
 }

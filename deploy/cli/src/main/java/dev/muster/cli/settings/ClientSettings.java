@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -93,11 +92,7 @@ public final class ClientSettings {
                 file = file.toRealPath();
             }
             // Two commands may write at the same time.
-            Path next = Files.createTempFile(
-                    file.getParent(),
-                    FILE,
-                    ".new",
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Path next = Files.createTempFile(file.getParent(), FILE, ".new", AtomicFiles.mode("rw-------"));
             Files.writeString(next, Json.indented(settings) + "\n");
             AtomicFiles.sync(next);
             AtomicFiles.move(next, file);

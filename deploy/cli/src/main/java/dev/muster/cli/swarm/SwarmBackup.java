@@ -19,7 +19,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -97,7 +96,7 @@ final class SwarmBackup {
     /** Writes the backup. It is on disk when this method returns. */
     private static long write(Invocation invocation, Path file) throws IOException {
         delete(file);
-        var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        var owner = AtomicFiles.mode("rw-------");
         try (FileChannel channel =
                 FileChannel.open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), owner)) {
             long bytes = receive(invocation, Channels.newOutputStream(channel));

@@ -2,6 +2,7 @@ package dev.muster.node.api;
 
 import dev.muster.api.NodeCalls;
 import dev.muster.docker.request.VersionNegotiation;
+import dev.muster.host.AtomicFiles;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpServer;
@@ -42,8 +43,7 @@ public final class LocalApi implements AutoCloseable {
         LocalApi api = new LocalApi();
         Path socket = options.socketPath();
         try {
-            Files.createDirectories(
-                    options.runDir, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx--x--x")));
+            Files.createDirectories(options.runDir, AtomicFiles.mode("rwx--x--x"));
             var group = group(options);
             if (group.isPresent()) {
                 // Systemd closes the directory at each start. What is in it has permissions of its own.

@@ -4,17 +4,17 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.RestoreRequest;
 import dev.muster.api.RestoreResponse;
 import dev.muster.api.RestoreUploadRequest;
+import dev.muster.host.AtomicFiles;
+import dev.muster.host.FileTrees;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.node.backup.ResticRepositories;
 import dev.muster.rpc.Requests;
-import dev.muster.worker.volume.FileTrees;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -67,11 +67,7 @@ final class UploadedBackup {
 
     private static Path create(Path directory) {
         try {
-            return Files.createTempFile(
-                    directory,
-                    PREFIX,
-                    SUFFIX,
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            return Files.createTempFile(directory, PREFIX, SUFFIX, AtomicFiles.mode("rw-------"));
         } catch (IOException e) {
             throw notKept(e);
         }

@@ -1,8 +1,7 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.api.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /** Short hashes of texts: equal texts have equal hashes, and different texts in practice never do. */
@@ -16,14 +15,10 @@ final class Hashes {
     }
 
     static String of(byte[]... parts) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (byte[] part : parts) {
-                digest.update(part);
-            }
-            return HexFormat.of().formatHex(digest.digest(), 0, BYTES);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+        var digest = Digests.sha256();
+        for (byte[] part : parts) {
+            digest.update(part);
         }
+        return HexFormat.of().formatHex(digest.digest(), 0, BYTES);
     }
 }

@@ -7,7 +7,6 @@ import java.util.Arrays;
 
 /** A call to a node has ended without success. */
 public final class CallFailure extends IOException {
-    private static final long serialVersionUID = 1L;
 
     private final RpcCode code;
 

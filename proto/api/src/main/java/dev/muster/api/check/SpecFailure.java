@@ -5,7 +5,6 @@ import dev.muster.rpc.RpcFailure;
 
 /** A spec that no cluster accepts. The message is for the user. */
 public final class SpecFailure extends RpcFailure {
-    private static final long serialVersionUID = 1L;
 
     SpecFailure(RpcCode code, String message) {
         super(code, message);

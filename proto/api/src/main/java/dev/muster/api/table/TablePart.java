@@ -2,9 +2,9 @@ package dev.muster.api.table;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Assignment;
+import dev.muster.api.Digests;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -94,7 +94,7 @@ public final class TablePart {
     public ByteString digest() {
         var known = digest;
         if (known == null) {
-            var sha256 = sha256();
+            var sha256 = Digests.sha256();
             for (var row : rows) {
                 var bytes = row.toByteArray();
                 sha256.update(
@@ -116,20 +116,12 @@ public final class TablePart {
 
     /** The digest of a whole table, from the digests of its parts. */
     public static ByteString digest(ByteString digests) {
-        var sha256 = sha256();
+        var sha256 = Digests.sha256();
         sha256.update(digests.asReadOnlyByteBuffer());
         return shortened(sha256);
     }
 
     private static ByteString shortened(MessageDigest sha256) {
         return ByteString.copyFrom(sha256.digest(), 0, DIGEST_BYTES);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.worker.image.archive;
 
+import dev.muster.host.AtomicFiles;
 import dev.muster.host.SizeText;
 import dev.muster.tar.Compression;
 import dev.muster.tar.TarFailure;
@@ -12,7 +13,6 @@ import java.io.OutputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** An archive that a client has sent. It is kept uncompressed on disk until it is closed. */
 public final class Upload implements AutoCloseable {
@@ -36,8 +36,7 @@ public final class Upload implements AutoCloseable {
     /** Deletes the incomplete uploads of an earlier process. */
     public static void clear(Path directory) {
         try {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            AtomicFiles.createDirectories(directory);
             try (DirectoryStream<Path> left = Files.newDirectoryStream(directory, PREFIX + "*")) {
                 for (Path each : left) {
                     Files.delete(each);

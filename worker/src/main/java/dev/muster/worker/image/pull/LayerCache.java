@@ -5,6 +5,7 @@ import dev.muster.api.LayerReport;
 import dev.muster.blob.BlobService;
 import dev.muster.blob.BlobStore;
 import dev.muster.blob.BlobTickets;
+import dev.muster.host.AtomicFiles;
 import dev.muster.worker.image.ClusterImages;
 import dev.muster.worker.image.format.ImageDocuments.Descriptor;
 import dev.muster.worker.lock.StateLock;
@@ -14,7 +15,6 @@ import java.io.InputStream;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -132,8 +132,7 @@ public final class LayerCache {
 
     private void write(Descriptor layer, Supplier<InputStream> content) throws IOException {
         var name = layer.digest().substring(layer.digest().indexOf(':') + 1);
-        Files.createDirectories(
-                files, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        AtomicFiles.createDirectories(files);
         try {
             Files.createLink(files.resolve(name), containerdBlobs.resolve(name));
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package dev.muster.manager.assembly.recovery;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Cluster;
+import dev.muster.api.Digests;
 import dev.muster.host.AtomicFiles;
 import dev.muster.host.SizeText;
 import dev.muster.manager.state.ClusterState;
@@ -12,8 +13,6 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -173,15 +172,8 @@ public final class SavedStates {
 
     private static String lock(ClusterState state) {
         var key = state.cluster().map(Cluster::getUnlockKey).orElse(ByteString.EMPTY);
-        try {
-            return key.isEmpty()
-                    ? ""
-                    : "-"
-                            + HexFormat.of()
-                                    .formatHex(
-                                            MessageDigest.getInstance("SHA-256").digest(key.toByteArray()), 0, 4);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return key.isEmpty()
+                ? ""
+                : "-" + HexFormat.of().formatHex(Digests.sha256().digest(key.toByteArray()), 0, 4);
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.manager.consensus.raft;
 
+import dev.muster.host.FileTrees;
 import dev.muster.manager.consensus.raft.disk.GroupDirectories;
 import dev.muster.manager.consensus.raft.ratis.LogTail;
 import dev.muster.manager.consensus.raft.ratis.RaftMeta;
@@ -26,7 +27,7 @@ final class LogOnDisk {
         var newest = Files.isDirectory(snapshots) ? SnapshotStorage.newestIn(snapshots) : Optional.<Path>empty();
         if (seeded && newest.isEmpty()) {
             // An earlier start ended before the seed was in place, so it wrote nothing else either.
-            GroupDirectories.delete(group);
+            FileTrees.delete(group);
             return false;
         }
         if (Files.isDirectory(snapshots)) {

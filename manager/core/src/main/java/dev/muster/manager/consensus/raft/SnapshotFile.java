@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.ExtensionRegistryLite;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.muster.api.Digests;
 import dev.muster.api.Sealed;
 import dev.muster.api.SnapshotHeader;
 import dev.muster.api.SnapshotTrailer;
@@ -30,7 +31,6 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -80,7 +80,7 @@ final class SnapshotFile {
     /** Writes the state to a stream, which stays open. */
     static void write(OutputStream to, ClusterState state, TermIndex at, Sealer sealer, BooleanSupplier cancelled)
             throws IOException {
-        var digest = sha256();
+        var digest = Digests.sha256();
         var out = new DataOutputStream(new DigestOutputStream(new BufferedOutputStream(to, STREAM_BUFFER), digest));
         var header = SnapshotHeader.newBuilder()
                 .setFormat(FORMAT)
@@ -132,7 +132,7 @@ final class SnapshotFile {
      */
     static Loaded read(InputStream from, long size, String name, Sealer sealer, ClusterStateLoader loader)
             throws IOException {
-        var digest = sha256();
+        var digest = Digests.sha256();
         try {
             var in = new DataInputStream(new DigestInputStream(from, digest));
             var headerBytes = readRecord(in);
@@ -241,14 +241,6 @@ final class SnapshotFile {
                 .put(header)
                 .putLong(number)
                 .array();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 
     /** The digest so far; the running digest can still be updated. */

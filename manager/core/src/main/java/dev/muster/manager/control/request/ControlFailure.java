@@ -8,7 +8,6 @@ import dev.muster.rpc.RpcFailure;
 
 /** A request that is refused or cannot be served now: nothing changed. The message is for the user, in swarm's words. */
 public final class ControlFailure extends RpcFailure {
-    private static final long serialVersionUID = 1L;
 
     public ControlFailure(RpcCode code, String message) {
         super(code, message);

@@ -3,6 +3,7 @@ package dev.muster.manager.control.user;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Actor;
 import dev.muster.api.CreateUserRequest;
+import dev.muster.api.Digests;
 import dev.muster.api.ListedSession;
 import dev.muster.api.Timestamps;
 import dev.muster.api.User;
@@ -13,7 +14,6 @@ import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.rpc.RpcCode;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -116,11 +116,6 @@ public final class Invitations {
 
     /** The code is too long to be guessed, so that its digest gives nothing away. */
     static ByteString digest(String code) {
-        try {
-            return ByteString.copyFrom(
-                    MessageDigest.getInstance("SHA-256").digest(code.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return ByteString.copyFrom(Digests.sha256().digest(code.getBytes(StandardCharsets.UTF_8)));
     }
 }

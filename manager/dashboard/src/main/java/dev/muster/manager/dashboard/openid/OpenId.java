@@ -1,12 +1,12 @@
 package dev.muster.manager.dashboard.openid;
 
+import dev.muster.api.Digests;
 import dev.muster.dial.Proxies;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.session.GroupRoles;
 import dev.muster.rpc.UserRole;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -104,7 +104,9 @@ public final class OpenId {
             query.put("scope", addresses.scope());
             query.put("state", state);
             query.put("nonce", nonce(state));
-            query.put("code_challenge", base64(sha256(verifier(state))));
+            query.put(
+                    "code_challenge",
+                    base64(Digests.sha256().digest(verifier(state).getBytes(StandardCharsets.US_ASCII))));
             query.put("code_challenge_method", "S256");
             String address = addresses.authorization().toString();
             return address + (address.contains("?") ? "&" : "?") + ProviderCalls.form(query);
@@ -173,14 +175,6 @@ public final class OpenId {
             return work.get();
         } finally {
             permits.release();
-        }
-    }
-
-    private static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.US_ASCII));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.muster.manager.consensus.raft.disk;
 
 import dev.muster.host.AtomicFiles;
+import dev.muster.host.FileTrees;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -64,15 +65,7 @@ public final class GroupDirectories {
                 directory,
                 path -> path.getFileName().toString().matches("log(-[0-9]+)?|rehearsal") && !path.equals(own))) {
             for (var other : found) {
-                delete(other);
-            }
-        }
-    }
-
-    public static void delete(Path tree) throws IOException {
-        try (var found = Files.walk(tree)) {
-            for (var path : found.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
+                FileTrees.delete(other);
             }
         }
     }

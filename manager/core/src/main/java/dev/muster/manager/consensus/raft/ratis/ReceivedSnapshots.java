@@ -1,6 +1,7 @@
 package dev.muster.manager.consensus.raft.ratis;
 
 import dev.muster.host.AtomicFiles;
+import dev.muster.host.FileTrees;
 import dev.muster.manager.consensus.raft.disk.GroupDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,9 +39,7 @@ public final class ReceivedSnapshots {
 
     /** Deletes what unfinished transfers have written. */
     static void discard(Path group) throws IOException {
-        if (Files.exists(transfers(group))) {
-            GroupDirectories.delete(transfers(group));
-        }
+        FileTrees.delete(transfers(group));
     }
 
     /** Undoes an installation that a crash has interrupted between its two renames, and deletes all leftovers. */
@@ -48,7 +47,7 @@ public final class ReceivedSnapshots {
         var snapshots = GroupDirectories.snapshots(group);
         for (var former : formerSnapshots(group)) {
             if (Files.exists(snapshots)) {
-                GroupDirectories.delete(former);
+                FileTrees.delete(former);
             } else {
                 AtomicFiles.move(former, snapshots);
             }

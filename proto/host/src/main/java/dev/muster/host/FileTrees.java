@@ -1,4 +1,4 @@
-package dev.muster.worker.volume;
+package dev.muster.host;
 
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
