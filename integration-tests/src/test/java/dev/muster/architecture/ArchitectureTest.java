@@ -20,7 +20,6 @@ import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.LeaderTerm;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -259,15 +258,6 @@ class ArchitectureTest {
                             || (loops.contains(from) && to.startsWith(control) && !from.startsWith(control));
                 });
         assertThat(crossings).isEmpty();
-    }
-
-    @Test
-    void noTwoClassesOfAModuleShareAName() {
-        var names = SourceTree.files().stream()
-                .map(Path::toString)
-                .filter(file -> file.contains("/src/main/") && !file.endsWith("package-info.java"))
-                .map(file -> file.replaceFirst("/src/main/.*/", ": "));
-        assertThat(names).doesNotHaveDuplicates();
     }
 
     @Test

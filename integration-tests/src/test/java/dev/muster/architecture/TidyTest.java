@@ -164,6 +164,15 @@ class TidyTest {
     }
 
     @Test
+    void noTwoClassesOfAModuleShareAName() {
+        var names = files.stream()
+                .map(Path::toString)
+                .filter(file -> file.contains("/src/main/") && !file.endsWith("package-info.java"))
+                .map(file -> file.replaceFirst("/src/main/.*/", ": "));
+        assertThat(names).doesNotHaveDuplicates();
+    }
+
+    @Test
     void namesUseTheUsualWords() {
         assertThat(offences(BANNED_WORD, f -> !f.endsWith("TidyTest.java")))
                 .as("say MAX and Metrics")
