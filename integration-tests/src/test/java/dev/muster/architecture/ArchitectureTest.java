@@ -19,6 +19,7 @@ import com.tngtech.archunit.lang.conditions.ArchConditions;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.manager.loop.ControlLoop;
+import dev.muster.manager.loop.LeaderJob;
 import dev.muster.manager.loop.LeaderTerm;
 import java.util.List;
 import java.util.Locale;
@@ -229,11 +230,12 @@ class ArchitectureTest {
                 .check(classes);
     }
 
-    /** A loop is a {@link ControlLoop}, or a class that works during a {@link LeaderTerm}. */
+    /** A loop is a {@link ControlLoop}, a {@link LeaderJob}, or a class that works during a {@link LeaderTerm}. */
     @Test
     void loopsMeetOnlyInTheState() {
         var loops = classes.stream()
                 .filter(type -> type.isAssignableTo(ControlLoop.class)
+                        || type.isAssignableTo(LeaderJob.class)
                         || type.getDirectDependenciesFromSelf().stream()
                                 .anyMatch(use -> use.getTargetClass().isEquivalentTo(LeaderTerm.class)))
                 .map(JavaClass::getPackageName)

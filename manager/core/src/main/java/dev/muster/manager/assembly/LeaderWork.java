@@ -18,12 +18,15 @@ import dev.muster.manager.control.loop.Follower;
 import dev.muster.manager.image.loop.ImageReconciler;
 import dev.muster.manager.image.loop.LoginRenewer;
 import dev.muster.manager.image.registry.LoginCheck;
+import dev.muster.manager.loop.JobRunner;
+import dev.muster.manager.loop.LeaderJob;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.monitoring.health.HealthCache;
 import dev.muster.manager.monitoring.loop.DeployReconciler;
 import dev.muster.manager.monitoring.loop.Notifier;
 import dev.muster.manager.monitoring.metrics.TaskWatch;
 import dev.muster.manager.monitoring.metrics.TimedLoop;
+import dev.muster.manager.monitoring.notify.SlackWebhook;
 import dev.muster.manager.node.dispatcher.DispatcherEndpoint;
 import dev.muster.manager.node.logs.LogBroker;
 import dev.muster.manager.node.usage.UsageStore;
@@ -36,6 +39,7 @@ import dev.muster.manager.security.ca.RootRotationLoop;
 import dev.muster.manager.storage.loop.CsiReconciler;
 import dev.muster.manager.storage.loop.StorageLoops;
 import dev.muster.pki.TlsContexts;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -86,13 +90,29 @@ record LeaderWork(
         new FullDiskHandover(term, members, members, tls, loops).begin();
         new FeatureLevelRaiser(term, nodeId, config.featureLevel(), tls, loops, clock).begin();
         new Autoscaler(usages).begin(term, clock);
-        LoginRenewer.begin(term, new LoginCheck(context.images().access(), clock));
-        CertificateRenewer.begin(term, context.outbound(), context.sources());
-        var git = new Git(context.outbound().environment(), clock);
-        Follower.begin(term, context.images(), git, context.sources().secureRandom());
-        Notifier.begin(term, health, context.outbound(), clock);
+        JobRunner.begin(term, jobs(term), context.sources(), context.meters());
         dispatcher.begin(term);
         logs.begin(term);
         firstTerm.begun();
+    }
+
+    private List<LeaderJob> jobs(LeaderTerm term) {
+        var clock = context.sources().clock();
+        var git = new Git(context.outbound().environment(), clock);
+        var webhook = new SlackWebhook(context.outbound(), Duration.ofSeconds(10));
+        return List.of(
+                new LoginRenewer(
+                        term.states(),
+                        term.proposer(),
+                        new LoginCheck(context.images().access(), clock)),
+                CertificateRenewer.of(term, context.outbound(), context.sources()),
+                new Follower(
+                        term.proposer(),
+                        term.states(),
+                        context.images(),
+                        git,
+                        clock,
+                        context.sources().secureRandom()),
+                new Notifier(term.states(), term.proposer(), health, webhook::post, clock));
     }
 }

@@ -6,6 +6,7 @@ import dev.muster.api.GitSource;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackVariables;
 import dev.muster.manager.control.git.Checkout;
+import dev.muster.manager.control.git.Repositories.Commit;
 import dev.muster.stack.StackFiles;
 import dev.muster.stack.StackResult;
 import dev.muster.stack.StackTexts;
@@ -28,7 +29,7 @@ final class CommitFiles {
     /** @param request empty if the files have problems */
     record Read(String commit, Optional<ApplyStackRequest> request, List<String> problems, List<String> warnings) {}
 
-    static Read read(String stack, GitSource source, Checkout checkout) {
+    static Read read(String stack, GitSource source, Commit checkout) {
         var sources = new ArrayList<StackLoader.Source>();
         var problems = new Problems();
         for (var name : source.getFilesList()) {
@@ -75,7 +76,7 @@ final class CommitFiles {
                         + mount.getTarget() + ", but nodes have no checkout: use a config, or an absolute path");
     }
 
-    private static Read invalid(Checkout checkout, List<?> problems) {
+    private static Read invalid(Commit checkout, List<?> problems) {
         return new Read(checkout.commit(), Optional.empty(), relative(problems), List.of());
     }
 

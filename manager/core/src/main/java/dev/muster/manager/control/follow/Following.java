@@ -41,11 +41,13 @@ public final class Following {
 
     private final Transactions transactions;
     private final CommitDeploys deploys;
+    private final Git git;
     private final SecureRandom random;
 
     public Following(Transactions transactions, Stacks stacks, Git git, SecureRandom random) {
         this.transactions = transactions;
         this.deploys = new CommitDeploys(transactions, stacks, git, git.clock());
+        this.git = git;
         this.random = random;
     }
 
@@ -110,7 +112,7 @@ public final class Following {
      */
     private FollowedStack withFullTag(FollowedStack stack) {
         var named = stack.toBuilder();
-        withGit(() -> deploys.git().tag(deploys.remote(stack))).ifPresent(named.getSourceBuilder()::setBranch);
+        withGit(() -> git.tag(deploys.remote(stack))).ifPresent(named.getSourceBuilder()::setBranch);
         return named.build();
     }
 

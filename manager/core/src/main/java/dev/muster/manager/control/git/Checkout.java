@@ -3,7 +3,6 @@ package dev.muster.manager.control.git;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.host.SizeText;
-import dev.muster.stack.load.FileReader;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -14,7 +13,7 @@ import java.util.regex.Pattern;
  * The files of one commit, as if they were below {@link #ROOT}. They are read from git's objects, and git follows links
  * within the commit, so no path or link can lead to a file of the host. One thread.
  */
-public final class Checkout implements FileReader {
+public final class Checkout implements Repositories.Commit {
     public static final Path ROOT = Path.of("/muster-checkout");
 
     private static final int MAX_FILES = 1000;
@@ -32,6 +31,7 @@ public final class Checkout implements FileReader {
         this.commit = commit;
     }
 
+    @Override
     public String commit() {
         return commit;
     }

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * @param timeout for all that is done with one commit
  * @param maxBytes of one commit, as the server packs it
  */
-public record Git(Map<String, String> environment, InstantSource clock, Duration timeout, long maxBytes) {
+public record Git(Map<String, String> environment, InstantSource clock, Duration timeout, long maxBytes)
+        implements Repositories {
     /** Short, so that a server that hangs does not keep other repositories waiting. */
     private static final Duration HEAD_TIMEOUT = Duration.ofSeconds(30);
 
@@ -29,7 +30,7 @@ public record Git(Map<String, String> environment, InstantSource clock, Duration
         this(environment, clock, Duration.ofMinutes(2), 64 << 20);
     }
 
-    /** The commit of the branch or tag. Fetches nothing. */
+    @Override
     public String head(Remote remote) {
         return find(remote).commit();
     }
@@ -61,8 +62,8 @@ public record Git(Map<String, String> environment, InstantSource clock, Duration
                         remote.url() + " has no " + remote.branchInWords() + ": specify another with --branch"));
     }
 
-    /** Fetches the commit of the branch or tag, without history or submodules. It is removed when the reader returns. */
-    public <T> T read(Remote remote, Function<Checkout, T> reader) {
+    @Override
+    public <T> T read(Remote remote, Function<Commit, T> reader) {
         try (var sandbox = new Sandbox(this, remote, timeout)) {
             var head = find(sandbox, remote);
             var format = head.commit().length() == SHA1_DIGITS ? "sha1" : "sha256";

@@ -29,7 +29,13 @@ record TagUpdates(Transactions transactions, Services services, ImageResolver re
     private static final int MAX_ERROR_LENGTH = 1000;
 
     /** Services share a request only if they have the same credentials. */
-    record Tag(String image, String auth) {}
+    record Tag(String image, String auth) {
+        /** For the log, without the credentials. */
+        @Override
+        public String toString() {
+            return image;
+        }
+    }
 
     /** @param followers as they were before the registry is asked */
     void check(Tag tag, List<Service> followers) {

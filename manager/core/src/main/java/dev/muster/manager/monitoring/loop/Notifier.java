@@ -6,40 +6,49 @@ import dev.muster.api.Notifications;
 import dev.muster.api.Secret;
 import dev.muster.api.ShownText;
 import dev.muster.api.Timestamps;
-import dev.muster.dial.Outbound;
-import dev.muster.manager.loop.LeaderTerm;
+import dev.muster.host.Backoff;
+import dev.muster.manager.loop.LeaderJob;
 import dev.muster.manager.monitoring.health.HealthCache;
 import dev.muster.manager.monitoring.notify.NotificationQueue;
 import dev.muster.manager.monitoring.notify.SlackWebhook;
 import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
  * Queues the messages that are due and delivers them in order, during one term. A message leaves the queue after the
  * receiver has taken it, so it comes twice if the answer is lost or the leader changes in between. While the queue cannot
- * be stored, as on a full disk, it is kept in memory: that is when messages matter most. One thread.
+ * be stored, as on a full disk, it is kept in memory: that is when messages matter most. Planning and runs take turns.
  */
-public final class Notifier {
+public final class Notifier implements LeaderJob {
     private static final System.Logger LOG = System.getLogger(Notifier.class.getName());
 
     /** Slack takes about one request a second. */
-    private static final Duration PASS_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
 
     /** Discord takes 2,000 characters, and escaping makes a text longer. */
     private static final int MAX_REQUEST_CHARS = 1500;
 
-    private static final int FIRST_RETRY_PASSES = 5;
-    private static final int MAX_RETRY_PASSES = 300;
+    private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(5));
+    private static final Lane QUEUE = new Lane("queue", 1);
+
+    /** A boundary: {@link SlackWebhook#post}. */
+    public interface Webhook {
+        Optional<SlackWebhook.Failure> post(Secret secret, String text);
+    }
 
     private final ClusterStates states;
     private final Proposer proposer;
     private final HealthCache health;
-    private final SlackWebhook webhook;
+    private final Webhook webhook;
     private final InstantSource clock;
     private final NotifyPlan plan = new NotifyPlan();
 
@@ -51,14 +60,14 @@ public final class Notifier {
     /** The messages before this number are sent one by one, since the receiver has refused them together. */
     private long singlyUntil;
 
-    /** The end of the dropped messages of which a request has told, so that a notice alone is sent only once. */
+    /** The dropped messages before this number have been mentioned, so that a notice alone is sent only once. */
     private long noticedUntil;
 
     private String secretId = "";
-    private int retryPasses;
-    private int passesLeft;
+    private Duration retryPause = Duration.ZERO;
+    private List<Work> work = List.of();
 
-    Notifier(ClusterStates states, Proposer proposer, HealthCache health, SlackWebhook webhook, InstantSource clock) {
+    public Notifier(ClusterStates states, Proposer proposer, HealthCache health, Webhook webhook, InstantSource clock) {
         this.states = states;
         this.proposer = proposer;
         this.health = health;
@@ -66,27 +75,20 @@ public final class Notifier {
         this.clock = clock;
     }
 
-    /** Runs until the term closes. */
-    public static void begin(LeaderTerm term, HealthCache health, Outbound outbound, InstantSource clock) {
-        var notifier = new Notifier(
-                term.states(), term.proposer(), health, new SlackWebhook(outbound, Duration.ofSeconds(10)), clock);
-        term.repeat("notifications", PASS_INTERVAL, () -> {
-            notifier.pass();
-            return true;
-        });
+    @Override
+    public String name() {
+        return "notifications";
     }
 
-    /** An error does not end the notifications: the next pass tries again. */
-    void pass() {
-        try {
-            queueAndSend();
-        } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.ERROR, "notifications have failed, and are tried again", e);
+    @Override
+    public List<Work> plan(ClusterState state, Instant now, Runs runs) {
+        if (work.stream().noneMatch(one -> runs.isRunning(one.key()))) {
+            work = queueMessages(state, now);
         }
+        return work;
     }
 
-    private void queueAndSend() {
-        var state = states.current();
+    private List<Work> queueMessages(ClusterState state, Instant now) {
         var cluster = state.cluster().orElse(Cluster.getDefaultInstance());
         if (cluster.getSpec().getNotifySecret().isEmpty()
                 || !cluster.getNotifications().equals(stored)) {
@@ -94,20 +96,23 @@ public final class Notifier {
             queue = stored.toBuilder();
         }
         if (cluster.getSpec().getNotifySecret().isEmpty()) {
-            return;
+            return List.of();
         }
         plan.queue(health.of(state), queue);
-        save();
         var secret = state.secretNamed(cluster.getSpec().getNotifySecret()).orElse(Secret.getDefaultInstance());
         if (queue.getQueueCount() == 0 || !secret.getId().equals(secretId)) {
             secretId = secret.getId();
-            retryPasses = 0;
+            retryPause = Duration.ZERO;
         }
-        boolean noticeDue = queue.getFirst() > Math.max(queue.getDelivered(), noticedUntil);
-        if ((queue.getQueueCount() > 0 || noticeDue) && (retryPasses == 0 || --passesLeft <= 0)) {
-            send(ShownText.line(ClusterName.of(cluster.getSpec())), secret);
-            save();
-        }
+        boolean unsent = queue.getQueueCount() > 0 || queue.getFirst() > Math.max(queue.getDelivered(), noticedUntil);
+        var pause = retryPause.isZero() ? MIN_PAUSE : retryPause;
+        return List.of(
+                new Work("send", QUEUE, unsent ? Instant.EPOCH : Instant.MAX, pause, () -> {
+                    save();
+                    send(ShownText.line(ClusterName.of(cluster.getSpec())), secret);
+                    save();
+                }),
+                new Work("save", QUEUE, queue.build().equals(stored) ? Instant.MAX : now, MIN_PAUSE, this::save));
     }
 
     private void send(String cluster, Secret secret) {
@@ -129,7 +134,7 @@ public final class Notifier {
         }
         var failure = webhook.post(secret, text.toString());
         if (failure.isEmpty()) {
-            retryPasses = 0;
+            retryPause = Duration.ZERO;
             NotificationQueue.delivered(queue, queue.getFirst() + count);
         } else if (!Thread.currentThread().isInterrupted()) {
             failed(failure.get(), count);
@@ -138,18 +143,19 @@ public final class Notifier {
 
     private void failed(SlackWebhook.Failure failure, int messages) {
         if (!queue.getError().equals(failure.text())) {
-            LOG.log(System.Logger.Level.WARNING, "notifications are not delivered: {0}", failure.text());
+            LOG.log(System.Logger.Level.WARNING, "cannot deliver notifications: {0}", failure.text());
             queue.setError(failure.text())
                     .setFailingSince(
                             queue.hasFailingSince() ? queue.getFailingSince() : Timestamps.of(clock.instant()));
         }
-        if (!failure.refusesText()) {
-            retryPasses = Math.clamp(2L * retryPasses, FIRST_RETRY_PASSES, MAX_RETRY_PASSES);
-            passesLeft = retryPasses;
-        } else if (messages > 1) {
+        retryPause = failure.refusesText() ? Duration.ZERO : RETRIES.next(retryPause);
+        if (failure.refusesText() && messages > 1) {
             singlyUntil = queue.getFirst() + messages;
-        } else if (messages == 1) {
-            LOG.log(System.Logger.Level.WARNING, "a notification is dropped: {0}", queue.getQueue(0));
+        } else if (failure.refusesText() && messages == 1) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "dropped a notification that the receiver refused: {0}",
+                    queue.getQueue(0));
             NotificationQueue.dropBefore(queue, queue.getFirst() + 1);
         }
     }
@@ -160,7 +166,7 @@ public final class Notifier {
         var next = queue.build();
         if (!next.equals(stored)
                 && cluster.getNotifications().equals(stored)
-                && proposer.propose(new ChangeSetBuilder(clock.instant(), "notifications")
+                && proposer.propose(new ChangeSetBuilder(clock.instant(), name())
                                 .update(cluster.toBuilder()
                                         .setNotifications(next)
                                         .build())

@@ -5,7 +5,7 @@ import dev.muster.api.ShownText;
 
 /** The replicated queue of messages. Each method changes only its argument. */
 public final class NotificationQueue {
-    public static final int MAX_MESSAGES = 200;
+    private static final int MAX_MESSAGES = 200;
     private static final int MAX_LENGTH = 600;
 
     private NotificationQueue() {}

@@ -7,9 +7,9 @@ import dev.muster.api.CertificateOrder;
 import dev.muster.api.Durations;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.SyntaxFailure;
+import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.Timestamps;
 import dev.muster.dial.Outbound;
-import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.pki.NodeKeys;
 import dev.muster.pki.Pem;
@@ -17,13 +17,13 @@ import dev.muster.pki.PkiFailure;
 import dev.muster.pki.RouteCertificates;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * One attempt to get a certificate, or advice on its renewal. It stores what a later leader needs before it relies on
@@ -40,23 +40,23 @@ final class Attempt {
 
     /** What the attempts of a term share. */
     record Context(
-            LeaderTerm term,
+            BooleanSupplier closed,
             CertificateStore store,
             ProxyWatch proxies,
             ChallengeCheck check,
             Outbound outbound,
-            SecureRandom random) {}
+            TimeAndRandomness sources) {}
 
     private final Context context;
-    private final Authority authority;
+    private final AcmeClient authority;
     private final OrderSettings settings;
     private final String host;
     private HostCertificate certificate;
 
-    Attempt(Context context, Authority authority, HostCertificate certificate) {
+    Attempt(Context context, OrderSettings settings, AcmeClient authority, HostCertificate certificate) {
         this.context = context;
         this.authority = authority;
-        this.settings = authority.settings();
+        this.settings = settings;
         this.host = HostCertificates.host(certificate.getId());
         this.certificate = certificate;
     }
@@ -66,7 +66,7 @@ final class Attempt {
         try {
             var advice = authority.advice(current().orElseThrow());
             advice.ifPresent(window -> store(Outcomes.advised(certificate, window.start(), window.end())));
-            var pause = advice.flatMap(Authority.Advice::retryAfter)
+            var pause = advice.flatMap(AcmeClient.Advice::retryAfter)
                     .map(at -> Duration.between(now(), at))
                     .orElse(ADVICE_INTERVAL);
             return Collections.max(List.of(MIN_ADVICE_INTERVAL, Durations.min(pause, MAX_ADVICE_INTERVAL)));
@@ -99,16 +99,10 @@ final class Attempt {
         boolean resumed = checked.hasOrder();
         progress(!resumed && Outcomes.mayOrder(checked, now()) ? Outcomes.begun(checked, newOrder(), now()) : checked);
         if (certificate.hasOrder()) {
-            issued(authority.call(login -> {
-                var order = new HttpOrder(
-                        login, host, context.term(), context.store().clock());
-                if (certificate.getOrder().getUrl().isEmpty()) {
-                    var found = resumed ? order.find() : Optional.<String>empty();
-                    var next = certificate.toBuilder();
-                    next.getOrderBuilder().setUrl(found.isPresent() ? found.get() : order.place(current()));
-                    progress(next.build());
-                }
-                return order.finish(certificate.getOrder());
+            issued(authority.order(certificate, resumed, current(), url -> {
+                var next = certificate.toBuilder();
+                next.getOrderBuilder().setUrl(url);
+                progress(next.build());
             }));
         }
     }
@@ -129,10 +123,11 @@ final class Attempt {
     }
 
     private CertificateOrder newOrder() {
-        var keys = NodeKeys.generate(context.random());
+        var random = context.sources().secureRandom();
+        var keys = NodeKeys.generate(random);
         return CertificateOrder.newBuilder()
                 .setKeyPem(Issuers.pem(keys))
-                .setRequest(ByteString.copyFrom(RouteCertificates.request(keys, host, context.random())))
+                .setRequest(ByteString.copyFrom(RouteCertificates.request(keys, host, random)))
                 .build();
     }
 
@@ -156,7 +151,7 @@ final class Attempt {
     private void failed(OrderFailure failure) {
         // The interrupt that ended the attempt must not end the write too.
         var _ = Thread.interrupted();
-        if (!context.term().isClosed()
+        if (!context.closed().getAsBoolean()
                 && settings.equals(OrderSettings.of(context.store().states().current()))) {
             progress(Outcomes.failed(certificate, failure, now()));
         }

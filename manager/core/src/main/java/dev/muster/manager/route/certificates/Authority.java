@@ -3,10 +3,12 @@ package dev.muster.manager.route.certificates;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.api.CertificateIssuer;
+import dev.muster.api.HostCertificate;
 import dev.muster.api.SyntaxFailure;
 import dev.muster.dial.HostAuthorities;
 import dev.muster.dial.Outbound;
 import dev.muster.manager.route.ExternalAccount;
+import dev.muster.manager.route.HostCertificates;
 import dev.muster.pki.ApiCertificates;
 import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;
@@ -18,11 +20,12 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +41,7 @@ import org.shredzone.acme4j.exception.AcmeProtocolException;
 import org.shredzone.acme4j.exception.AcmeServerException;
 
 /** The ACME authority, and the cluster's account with it. Methods block and throw {@link OrderFailure}. Any thread. */
-final class Authority {
-    /** When to renew (RFC 9773), and when to ask again. */
-    record Advice(Instant start, Instant end, Optional<Instant> retryAfter) {}
+final class Authority implements AcmeClient {
 
     interface Requests<T> {
         T send(Login login) throws AcmeException, IOException, InterruptedException;
@@ -50,34 +51,40 @@ final class Authority {
     private final CertificateIssuer account;
     private final KeyPair keys;
     private final Outbound outbound;
+    private final ProxyWatch.Sleep sleep;
+    private final InstantSource clock;
     private final ReentrantLock registering = new ReentrantLock();
     private volatile @Nullable SSLContext tls;
     private volatile @Nullable URL accountUrl;
 
-    Authority(OrderSettings settings, CertificateIssuer account, Outbound outbound) {
+    Authority(
+            OrderSettings settings,
+            CertificateIssuer account,
+            Outbound outbound,
+            ProxyWatch.Sleep sleep,
+            InstantSource clock) {
         this.settings = settings;
         this.account = account;
         this.keys = new KeyPair(
                 ApiCertificates.readKey(account.getPublicKey().toByteArray()),
                 Pem.readSigningKey(account.getKeyPem().getBytes(UTF_8)));
         this.outbound = outbound;
+        this.sleep = sleep;
+        this.clock = clock;
     }
 
-    OrderSettings settings() {
-        return settings;
-    }
-
-    String thumbprint() {
+    @Override
+    public String thumbprint() {
         return account.getThumbprint();
     }
 
-    /** The account's key, after the authority has accepted it. */
-    PrivateKey registeredKey() throws InterruptedException {
+    @Override
+    public PrivateKey registeredKey() throws InterruptedException {
         return call(_ -> keys.getPrivate());
     }
 
-    /** Empty if this authority gives none. */
-    Optional<Advice> advice(X509Certificate certificate) throws InterruptedException {
+    @Override
+    public Optional<Advice> advice(X509Certificate certificate) throws InterruptedException {
         return call(login -> {
             if (!advises(login)) {
                 return Optional.empty();
@@ -86,6 +93,22 @@ final class Authority {
             var retryAfter = advice.fetch();
             return Optional.of(
                     new Advice(advice.getSuggestedWindowStart(), advice.getSuggestedWindowEnd(), retryAfter));
+        });
+    }
+
+    @Override
+    public List<X509Certificate> order(
+            HostCertificate certificate, boolean resumed, Optional<X509Certificate> replaced, Consumer<String> placed)
+            throws InterruptedException {
+        return call(login -> {
+            var order = new HttpOrder(login, HostCertificates.host(certificate.getId()), sleep, clock);
+            var stored = certificate.getOrder().toBuilder();
+            if (stored.getUrl().isEmpty()) {
+                var found = resumed ? order.find() : Optional.<String>empty();
+                stored.setUrl(found.isPresent() ? found.get() : order.place(replaced));
+                placed.accept(stored.getUrl());
+            }
+            return order.finish(stored.build());
         });
     }
 

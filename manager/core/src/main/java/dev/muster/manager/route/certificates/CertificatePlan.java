@@ -40,10 +40,6 @@ final class CertificatePlan {
         String id() {
             return certificate.getId();
         }
-
-        Step notBefore(Instant earliest) {
-            return at.isBefore(earliest) ? new Step(action, earliest, certificate) : this;
-        }
     }
 
     private CertificatePlan() {}

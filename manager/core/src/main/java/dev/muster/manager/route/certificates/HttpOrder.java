@@ -2,7 +2,6 @@ package dev.muster.manager.route.certificates;
 
 import dev.muster.api.CertificateOrder;
 import dev.muster.host.Backoff;
-import dev.muster.manager.loop.LeaderTerm;
 import java.io.IOException;
 import java.net.URI;
 import java.security.cert.X509Certificate;
@@ -28,7 +27,7 @@ import org.shredzone.acme4j.exception.AcmeServerException;
  * An order with the challenge HTTP-01 (RFC 8555). Each step follows from the status that the authority reports, so any
  * leader can go on with it. Blocks until it is done or interrupted.
  */
-record HttpOrder(Login login, String host, LeaderTerm term, InstantSource clock) {
+record HttpOrder(Login login, String host, ProxyWatch.Sleep sleep, InstantSource clock) {
     private static final Backoff PAUSES = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(3));
     private static final int MAX_SEARCHED = 100;
     private static final Pattern NOT_ANSWERED =
@@ -94,7 +93,7 @@ record HttpOrder(Login login, String host, LeaderTerm term, InstantSource clock)
             } else if (status == Status.READY && handled.add(status)) {
                 order.execute(stored.getRequest().toByteArray());
                 pause = PAUSES.first();
-            } else if (term.awaitClosed(
+            } else if (sleep.awaitClosed(
                     Collections.max(List.of(pause, Duration.between(clock.instant(), retryAfter))))) {
                 throw new InterruptedException();
             } else {

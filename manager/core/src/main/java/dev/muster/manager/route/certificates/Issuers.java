@@ -18,7 +18,7 @@ import java.util.List;
 import org.shredzone.acme4j.toolbox.AcmeUtils;
 import org.shredzone.acme4j.toolbox.JoseUtils;
 
-/** The account's key and the private root. Each is made when it is first needed, and stored before use. One thread. */
+/** The account's key and the private root. Each is made when it is first needed, and stored before use. Any thread. */
 record Issuers(CertificateStore store, SecureRandom random) {
     /** Leaves a month in which a cluster may be without a leader. */
     private static final Duration INTERNAL_LIFETIME = Duration.ofDays(90);
@@ -27,13 +27,12 @@ record Issuers(CertificateStore store, SecureRandom random) {
         var account = store.states().current().issuers().get(HostCertificates.ACME);
         if (account == null) {
             var keys = NodeKeys.generate(random);
-            account = CertificateIssuer.newBuilder()
+            account = store.putFirst(CertificateIssuer.newBuilder()
                     .setId(HostCertificates.ACME)
                     .setKeyPem(pem(keys))
                     .setPublicKey(ByteString.copyFrom(keys.getPublic().getEncoded()))
                     .setThumbprint(AcmeUtils.base64UrlEncode(JoseUtils.thumbprint(keys.getPublic())))
-                    .build();
-            store.put(account);
+                    .build());
         }
         return account;
     }
@@ -50,20 +49,23 @@ record Issuers(CertificateStore store, SecureRandom random) {
         var state = store.states().current();
         var stored = state.issuers().getOrDefault(HostCertificates.INTERNAL, CertificateIssuer.getDefaultInstance());
         if (!stored.getRootPem().isEmpty()) {
-            var root = CertificateAuthority.read(
-                    stored.getRootPem().getBytes(UTF_8), stored.getKeyPem().getBytes(UTF_8), random);
+            var root = read(stored);
             if (root.certificate().getNotAfter().toInstant().isAfter(now.plus(INTERNAL_LIFETIME))) {
                 return root;
             }
         }
         var root = CertificateAuthority.create(
                 "Muster routes " + state.cluster().orElseThrow().getId(), random, now);
-        store.put(stored.toBuilder()
+        return read(store.putFirst(stored.toBuilder()
                 .setId(HostCertificates.INTERNAL)
                 .setRootPem(new String(root.certificatePem(), UTF_8))
                 .setKeyPem(new String(root.keyPem(), UTF_8))
-                .build());
-        return root;
+                .build()));
+    }
+
+    private CertificateAuthority read(CertificateIssuer root) {
+        return CertificateAuthority.read(
+                root.getRootPem().getBytes(UTF_8), root.getKeyPem().getBytes(UTF_8), random);
     }
 
     static String pem(KeyPair keys) {

@@ -1,7 +1,7 @@
 package dev.muster.manager.route.certificates;
 
-import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.route.RouteNodes;
+import dev.muster.manager.state.ClusterStates;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -14,14 +14,21 @@ final class ProxyWatch {
 
     private static final Duration INTERVAL = Duration.ofMillis(50);
 
-    private final LeaderTerm term;
+    /** Waits like {@code LeaderTerm.awaitClosed}. */
+    interface Sleep {
+        boolean awaitClosed(Duration atMost) throws InterruptedException;
+    }
+
+    private final ClusterStates states;
+    private final Sleep sleep;
     private final LongSupplier nanoTime;
 
     /** Nodes that let a wait run out. They do not delay each further order. */
     private volatile Set<String> silent = Set.of();
 
-    ProxyWatch(LeaderTerm term, LongSupplier nanoTime) {
-        this.term = term;
+    ProxyWatch(ClusterStates states, Sleep sleep, LongSupplier nanoTime) {
+        this.states = states;
+        this.sleep = sleep;
         this.nanoTime = nanoTime;
     }
 
@@ -31,7 +38,7 @@ final class ProxyWatch {
         do {
             boolean any = false;
             var awaited = new HashSet<String>();
-            for (var node : RouteNodes.serving(term.states().current())) {
+            for (var node : RouteNodes.serving(states.current())) {
                 var proxy = node.getDescription().getProxy();
                 if (proxy.getRunning() && proxy.getAcmeThumbprint().equals(thumbprint)) {
                     any = true;
@@ -43,7 +50,7 @@ final class ProxyWatch {
                 silent = awaited;
                 return any;
             }
-        } while (!term.awaitClosed(INTERVAL));
+        } while (!sleep.awaitClosed(INTERVAL));
         throw new InterruptedException();
     }
 }

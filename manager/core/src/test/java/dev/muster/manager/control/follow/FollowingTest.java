@@ -30,16 +30,14 @@ import dev.muster.manager.control.git.GitServer;
 import dev.muster.manager.control.loop.Follower;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.service.ImageResolver;
-import dev.muster.manager.loop.LeaderTerm;
+import dev.muster.manager.loop.SteppedJob;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +49,7 @@ class FollowingTest {
     private final ControlFixture cluster = new ControlFixture();
     private final Following following = cluster.control.following();
     private ImageResolver registry = (_, _) -> new ImageResolver.Unresolved("");
-    private Follower leader = newLeader();
+    private SteppedJob leader = newLeader();
 
     @TempDir
     private Path directory;
@@ -69,20 +67,21 @@ class FollowingTest {
         return server.commit(FILE, "services: {web: {" + service + "}}");
     }
 
-    private Follower newLeader() {
+    private SteppedJob newLeader() {
         var git = new Git(Map.of("LEVEL", "of the daemon"), () -> cluster.now);
-        return new Follower(
+        var follower = new Follower(
                 cluster.log,
                 cluster.log.states(),
                 (image, auth) -> registry.resolve(image, auth),
                 git,
-                new SecureRandom(),
-                _ -> Runnable::run);
+                git.clock(),
+                new SecureRandom());
+        return new SteppedJob(follower, cluster.log.states(), () -> cluster.now);
     }
 
     private void after(int seconds) {
         cluster.now = cluster.now.plusSeconds(seconds);
-        leader.pass(cluster.state());
+        leader.runDue();
     }
 
     private GitSource.Builder source() {
@@ -218,7 +217,7 @@ class FollowingTest {
         var commit = commit("image: 'web:2'");
         registry = (image, auth) -> {
             registry = answering("b");
-            newLeader().pass(cluster.state());
+            newLeader().runDue();
             return answering("a").resolve(image, auth);
         };
         after(60);
@@ -384,18 +383,5 @@ class FollowingTest {
 
         assertThat(cluster.state().serviceNamed("shop_web")).isEmpty();
         assertThat(following.list().getEntriesList()).isEmpty();
-    }
-
-    @Test
-    void aTermChecksByItself() throws Exception {
-        follow(source());
-        commit("image: 'web:2'");
-        var git = new Git(Map.of(), () -> cluster.now);
-        try (var term =
-                new LeaderTerm(cluster.log.elect(), cluster.log.states(), git.clock(), new SplittableRandom(1))) {
-            Follower.begin(term, (_, _) -> new ImageResolver.Unresolved(""), git, new SecureRandom());
-            assertThat(term.states().await(_ -> container().getImage().equals("web:2"), Duration.ofMinutes(2)))
-                    .isPresent();
-        }
     }
 }

@@ -46,7 +46,7 @@ class GitTest {
         return new Remote(server.url(), "main", Stream.of(login).findFirst());
     }
 
-    private static String text(Checkout checkout, String path) {
+    private static String text(Repositories.Commit checkout, String path) {
         try {
             return new String(checkout.read(Checkout.ROOT.resolve(path).toString(), 5), UTF_8);
         } catch (IOException e) {
@@ -129,7 +129,7 @@ class GitTest {
         Map.of("light", tagged, "v1.0", tagged, "main", newest, "refs/tags/main", tagged)
                 .forEach((name, commit) -> {
                     var remote = new Remote(server.url(), name, Optional.empty());
-                    assertThat(List.of(git.head(remote), git.read(remote, Checkout::commit)))
+                    assertThat(List.of(git.head(remote), git.read(remote, Repositories.Commit::commit)))
                             .as(name)
                             .containsOnly(commit);
                 });
@@ -201,7 +201,8 @@ class GitTest {
         }
         server.commit();
 
-        assertThatThrownBy(() -> new Git(Map.of(), CLOCK, git.timeout(), 1 << 20).read(remote(), Checkout::commit))
+        assertThatThrownBy(() ->
+                        new Git(Map.of(), CLOCK, git.timeout(), 1 << 20).read(remote(), Repositories.Commit::commit))
                 .hasMessageContaining("more than 1 MB");
     }
 

@@ -28,6 +28,7 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.git.Git;
 import dev.muster.manager.control.git.GitServer;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.loop.SteppedJob;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.state.TrustedImages;
 import dev.muster.manager.state.write.CurrentActor;
@@ -122,14 +123,14 @@ class SignedImagesTest {
 
     private void follow() {
         cluster.now = cluster.now.plus(Duration.ofHours(1));
-        new Follower(
-                        cluster.log,
-                        cluster.log.states(),
-                        registry,
-                        new Git(Map.of(), () -> cluster.now),
-                        new Random(2),
-                        _ -> Runnable::run)
-                .pass(cluster.state());
+        var follower = new Follower(
+                cluster.log,
+                cluster.log.states(),
+                registry,
+                new Git(Map.of(), () -> cluster.now),
+                () -> cluster.now,
+                new Random(2));
+        new SteppedJob(follower, cluster.log.states(), () -> cluster.now).runDue();
     }
 
     private void refused(String reason, Runnable change) {

@@ -18,7 +18,12 @@ import dev.muster.manager.control.git.Git;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.control.service.ImageResolver.Resolution;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
+import dev.muster.manager.loop.JobRunner;
+import dev.muster.manager.loop.LeaderTerm;
+import dev.muster.manager.loop.SteppedJob;
 import dev.muster.manager.service.revision.SpecChange;
+import dev.muster.manager.state.Proposer;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,7 +40,7 @@ class TagUpdatesTest {
     private final ControlFixture cluster = new ControlFixture();
     private final List<String> requests = new ArrayList<>();
     private Supplier<ImageResolver.Resolution> tag = () -> found('a');
-    private Follower leader = newLeader();
+    private SteppedJob leader = newLeader();
 
     private static String image(char digest) {
         return "web:1@sha256:" + String.valueOf(digest).repeat(64);
@@ -52,7 +57,7 @@ class TagUpdatesTest {
                 .build();
     }
 
-    private Follower newLeader() {
+    private Follower follower(Proposer proposer) {
         var registry = new ImageResolver() {
             @Override
             public Resolution head(String image, String auth) {
@@ -67,17 +72,21 @@ class TagUpdatesTest {
             }
         };
         return new Follower(
-                cluster.log,
+                proposer,
                 cluster.log.states(),
                 registry,
                 new Git(Map.of(), () -> cluster.now),
-                new Random(1),
-                _ -> Runnable::run);
+                () -> cluster.now,
+                new Random(1));
+    }
+
+    private SteppedJob newLeader() {
+        return new SteppedJob(follower(cluster.log), cluster.log.states(), () -> cluster.now);
     }
 
     private void after(int minutes) {
         cluster.now = cluster.now.plus(Duration.ofMinutes(minutes));
-        leader.pass(cluster.state());
+        leader.runDue();
     }
 
     private static ServiceSpec.Builder following(String name, String image, String interval) {
@@ -106,6 +115,21 @@ class TagUpdatesTest {
         cluster.change(changes -> changes.update(web().toBuilder()
                 .setUpdateStatus(UpdateStatus.newBuilder().setState(state))
                 .build()));
+    }
+
+    @Test
+    void aTermChecksByItself() throws InterruptedException {
+        cluster.service(following("web", image('a'), "5m"));
+        tag = () -> found('b');
+        var time = SteppedJob.time(() -> cluster.now);
+        try (var term = new LeaderTerm(cluster.log.elect(), cluster.log.states(), time.clock(), time.random())) {
+            JobRunner.begin(term, List.of(follower(term.proposer())), time, new SimpleMeterRegistry());
+            assertThat(term.states()
+                            .await(
+                                    _ -> task("web").getContainer().getImage().equals(image('b')),
+                                    Duration.ofMinutes(2)))
+                    .isPresent();
+        }
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.image.registry.FakeRegistries;
 import dev.muster.manager.image.registry.LoginCheck;
 import dev.muster.manager.image.registry.LoginCluster;
+import dev.muster.manager.loop.SteppedJob;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,10 @@ import org.junit.jupiter.api.Test;
 class LoginRenewerTest {
     private final LoginCluster cluster = new LoginCluster(FeatureLevel.CURRENT);
     private final FakeRegistries registries = cluster.registries;
-    private final LoginRenewer renewer = new LoginRenewer(
-            cluster.log.states(), cluster.log, new LoginCheck(registries, () -> cluster.now), Runnable::run);
+    private final SteppedJob renewer = new SteppedJob(
+            new LoginRenewer(cluster.log.states(), cluster.log, new LoginCheck(registries, () -> cluster.now)),
+            cluster.log.states(),
+            () -> cluster.now);
 
     /** The seconds from now at which the renewer writes to the state. */
     private List<Integer> writes(int seconds, Runnable eachSecond) {
@@ -32,7 +35,7 @@ class LoginRenewerTest {
             cluster.now = cluster.now.plusSeconds(1);
             eachSecond.run();
             long version = cluster.state().version();
-            renewer.pass();
+            renewer.runDue();
             if (cluster.state().version() != version) {
                 writes.add(second);
             }

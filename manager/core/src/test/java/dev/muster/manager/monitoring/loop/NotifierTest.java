@@ -14,6 +14,7 @@ import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.dial.Outbound;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.loop.SteppedJob;
 import dev.muster.manager.monitoring.health.HealthCache;
 import dev.muster.manager.monitoring.health.ReceiverHealth;
 import dev.muster.manager.monitoring.notify.NotificationQueue;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -41,7 +43,7 @@ class NotifierTest {
     private final ControlFixture fixture = new ControlFixture();
     private final List<String> texts = new CopyOnWriteArrayList<>();
     private HttpServer receiver;
-    private Notifier sender;
+    private SteppedJob sender;
 
     /** 0: no answer. */
     private volatile int status = 200;
@@ -79,16 +81,25 @@ class NotifierTest {
     }
 
     private void lead(Proposer proposer, Duration timeout) {
-        sender = new Notifier(
-                fixture.log.states(),
-                proposer,
-                new HealthCache(() -> UsageView.NOTHING, () -> fixture.now),
-                new SlackWebhook(Outbound.DIRECT, timeout),
-                () -> fixture.now);
+        lead(proposer, timeout, () -> UsageView.NOTHING);
     }
 
+    private void lead(Proposer proposer, Duration timeout, Supplier<UsageView> usage) {
+        var notifier = new Notifier(
+                fixture.log.states(),
+                proposer,
+                new HealthCache(usage, () -> fixture.now),
+                new SlackWebhook(Outbound.DIRECT, timeout)::post,
+                () -> fixture.now);
+        sender = new SteppedJob(notifier, fixture.log.states(), () -> fixture.now);
+    }
+
+    /** One each second. */
     private void passes(int count) {
-        IntStream.range(0, count).forEach(_ -> sender.pass());
+        for (int i = 0; i < count; i++) {
+            fixture.now = fixture.now.plusSeconds(1);
+            sender.runDue();
+        }
     }
 
     private Cluster cluster() {
@@ -125,19 +136,12 @@ class NotifierTest {
     @Test
     void anErrorInOnePassLosesNoMessage() {
         var failures = new AtomicInteger(1);
-        sender = new Notifier(
-                fixture.log.states(),
-                fixture.log,
-                new HealthCache(
-                        () -> {
-                            if (failures.getAndDecrement() > 0) {
-                                throw new IllegalStateException("a fault in the judgement");
-                            }
-                            return UsageView.NOTHING;
-                        },
-                        () -> fixture.now),
-                new SlackWebhook(Outbound.DIRECT, Duration.ofMinutes(1)),
-                () -> fixture.now);
+        lead(fixture.log, Duration.ofMinutes(1), () -> {
+            if (failures.getAndDecrement() > 0) {
+                throw new IllegalStateException("a fault in the judgement");
+            }
+            return UsageView.NOTHING;
+        });
 
         passes(1);
         assertThat(texts).isEmpty();
@@ -179,7 +183,7 @@ class NotifierTest {
 
     @Test
     void aFullQueueSaysHowManyItHasDropped() {
-        queue(IntStream.range(0, NotificationQueue.MAX_MESSAGES + 4).mapToObj(Integer::toString));
+        queue(IntStream.range(0, 204).mapToObj(Integer::toString));
         passes(1);
         assertThat(texts.getFirst())
                 .startsWith("Earlier messages were dropped: 5\n4\n")
@@ -216,10 +220,7 @@ class NotifierTest {
         fixture.change(changes -> changes.update(node.build()));
         lead(fixture.log.elect().proposer(), Duration.ofMinutes(1));
         fixture.log.elect();
-        for (int second = 0; second < 20; second++) {
-            fixture.now = fixture.now.plusSeconds(1);
-            passes(1);
-        }
+        passes(20);
         assertThat(texts).hasSize(2).last().asString().contains(" is down. ");
     }
 

@@ -18,6 +18,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.dial.Outbound;
+import dev.muster.manager.loop.JobRunner;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -28,6 +29,7 @@ import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.Proposer;
 import dev.muster.manager.state.StoredObjects;
 import dev.muster.pki.Pem;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -35,6 +37,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -51,7 +55,8 @@ final class CertificateCluster implements AutoCloseable {
     private final Instant start = Instant.now();
     private final AtomicLong nanos = new AtomicLong();
     private LeaderTerm term;
-    private CertificateRenewer renewer;
+    private JobRunner renewer;
+    private ExecutorService threads;
 
     CertificateCluster(AcmeSettings acme) {
         var cluster = Cluster.newBuilder().setId("c1").setFeatureLevel(FeatureLevel.V0_1_0);
@@ -123,7 +128,7 @@ final class CertificateCluster implements AutoCloseable {
     }
 
     /** Begins a term if none runs. */
-    private boolean pass() throws InterruptedException {
+    private boolean pass() {
         if (term == null) {
             var elected = log.elect();
             var sources = new TimeAndRandomness(this::now, nanos::get, new SplittableRandom(1), new SecureRandom());
@@ -132,12 +137,18 @@ final class CertificateCluster implements AutoCloseable {
                     log.states(),
                     this::now,
                     sources.random());
-            renewer = new CertificateRenewer(term, outbound, check, sources);
+            threads = Executors.newCachedThreadPool();
+            renewer = term.own(new JobRunner(
+                    CertificateRenewer.of(term, outbound, check, sources),
+                    log.states(),
+                    sources,
+                    threads,
+                    new SimpleMeterRegistry()));
         }
         if (acknowledges) {
             proxy("n1", ProxyStatus.newBuilder().setRunning(true).setAcmeThumbprint(thumbprint()));
         }
-        return renewer.pass(Duration.ZERO);
+        return renewer.pass();
     }
 
     void runUntil(BooleanSupplier condition) {
@@ -179,7 +190,7 @@ final class CertificateCluster implements AutoCloseable {
     public void close() {
         if (term != null) {
             term.close();
-            renewer.close();
+            threads.close();
             term = null;
         }
     }

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -163,6 +164,23 @@ class CertificatePlanTest {
             cluster.settleAfter(ofDays(1));
             assertThat(cluster.state().certificates()).isEmpty();
             assertThat(cluster.state().audit()).isEmpty();
+        }
+    }
+
+    @Test
+    void certificatesThatAreSignedAtTheSameTimeShareOneRoot() throws GeneralSecurityException {
+        try (var cluster = new CertificateCluster(AcmeSettings.getDefaultInstance())) {
+            cluster.routes(IntStream.range(0, 8)
+                    .mapToObj(i -> i + "a.example.com,tls=internal")
+                    .toArray(String[]::new));
+            cluster.settle();
+
+            var root = Pem.readCertificates(
+                    cluster.state().issuers().get("internal").getRootPemBytes().toByteArray());
+            assertThat(cluster.state().certificates()).hasSize(8);
+            for (var certificate : cluster.state().certificates().values()) {
+                CertificateCluster.leaf(certificate).verify(root.getFirst().getPublicKey());
+            }
         }
     }
 

@@ -293,7 +293,9 @@ class OrdersTest {
         List<URI> contacts = new Authority(
                         OrderSettings.of(cluster.state()),
                         cluster.state().issuers().get("acme"),
-                        Outbound.DIRECT)
+                        Outbound.DIRECT,
+                        _ -> true,
+                        cluster::now)
                 .call(login -> login.getAccount().getContacts());
         assertThat(contacts).containsExactly(URI.create("mailto:new@example.com"));
     }
