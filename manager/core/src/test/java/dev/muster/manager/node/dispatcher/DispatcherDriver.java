@@ -17,6 +17,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -179,7 +180,10 @@ public final class DispatcherDriver implements AutoCloseable {
 
     /** Where what an agent has differs from what it is to have; empty if nowhere. */
     public static Optional<String> difference(ClusterState state, String nodeId, Map<AssignmentKey, Assignment> has) {
-        var wanted = AssignmentSets.of(state, nodeId);
+        var wanted = new LinkedHashMap<>(AssignmentSets.of(state, nodeId));
+        for (var route : RouteTable.of(state).forNode(state, nodeId).changesSince(RouteTable.EMPTY)) {
+            wanted.put(ItemKey.of(route.getSet()), route.getSet());
+        }
         for (var entry : wanted.entrySet()) {
             var found = has.get(entry.getKey().message());
             if (found == null) {

@@ -31,6 +31,8 @@ final class Coverage implements History.Observer {
         STALE_FENCE,
         /** Two wrote the same object. */
         CONFLICT,
+        /** A term ended while one of its jobs had a run in progress. */
+        INTERRUPTED_RUN,
         /** A node's agent was away for longer than a moment. */
         NODE_DISCONNECTED,
         /** A node was written off. */

@@ -62,9 +62,9 @@ class FaultSimulationTest {
     @Test
     void aSeedIsTheSameRunEachTime() {
         try (var _ = Quiet.begin()) {
-            var first = Run.of(11, Plant.NONE);
-            var again = Run.of(11, Plant.NONE);
-            var other = Run.of(12, Plant.NONE);
+            var first = Run.of(World.WITH_JOBS, Plant.NONE);
+            var again = Run.of(World.WITH_JOBS, Plant.NONE);
+            var other = Run.of(World.WITH_JOBS + 1, Plant.NONE);
 
             assertThat(again.digest()).isEqualTo(first.digest());
             assertThat(again.entries()).isEqualTo(first.entries());

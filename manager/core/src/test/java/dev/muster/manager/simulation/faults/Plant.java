@@ -2,6 +2,8 @@ package dev.muster.manager.simulation.faults;
 
 import dev.muster.api.LogEntry;
 import dev.muster.manager.loop.ControlLoop;
+import dev.muster.manager.loop.LeaderJob;
+import dev.muster.manager.monitoring.loop.Notifier;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
@@ -15,6 +17,14 @@ interface Plant {
 
     default List<ControlLoop> loops(List<ControlLoop> loops) {
         return loops;
+    }
+
+    default LeaderJob job(LeaderJob job) {
+        return job;
+    }
+
+    default Notifier.Webhook webhook(Notifier.Webhook webhook) {
+        return webhook;
     }
 
     default ClusterReducer.Applied reduce(ClusterState state, LogEntry entry, long term) {

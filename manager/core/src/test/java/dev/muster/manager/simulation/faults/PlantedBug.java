@@ -12,6 +12,8 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateConfig;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
+import dev.muster.manager.loop.LeaderJob;
+import dev.muster.manager.monitoring.loop.Notifier;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
@@ -28,6 +30,56 @@ import java.util.stream.Stream;
 
 /** Bugs that are planted on purpose. For each rule there is at least one bug that breaks it sooner or later. */
 enum PlantedBug implements Plant {
+    /** An order that has met a problem is not resumed. */
+    NO_SECOND_ATTEMPT(Rule.CERTIFICATES) {
+        @Override
+        public LeaderJob job(LeaderJob job) {
+            return RewritingJob.without(job, "retries");
+        }
+    },
+    /** Tags are not checked. */
+    NO_TAG_CHECKS(Rule.FOLLOWING) {
+        @Override
+        public LeaderJob job(LeaderJob job) {
+            return RewritingJob.without(job, "tags");
+        }
+    },
+    /** Repositories are not checked. */
+    NO_GIT_CHECKS(Rule.FOLLOWING) {
+        @Override
+        public LeaderJob job(LeaderJob job) {
+            return RewritingJob.without(job, "repositories");
+        }
+    },
+    /** Logins are not checked. */
+    NO_LOGIN_CHECKS(Rule.LOGINS) {
+        @Override
+        public LeaderJob job(LeaderJob job) {
+            return RewritingJob.without(job, "checks");
+        }
+    },
+    /** Work starts although its key is running. */
+    FORGOTTEN_KEYS(Rule.ONE_RUN) {
+        @Override
+        public LeaderJob job(LeaderJob job) {
+            return RewritingJob.withNewKeys(job);
+        }
+    },
+    /** A request that has failed counts as delivered. */
+    IGNORED_FAILURE(Rule.NOTIFICATIONS) {
+        @Override
+        public Notifier.Webhook webhook(Notifier.Webhook webhook) {
+            return (secret, text) -> webhook.post(secret, text).filter(_ -> false);
+        }
+    },
+    /** The newest message of a request comes first. */
+    REVERSED_MESSAGES(Rule.NOTIFICATIONS) {
+        @Override
+        public Notifier.Webhook webhook(Notifier.Webhook webhook) {
+            return (secret, text) ->
+                    webhook.post(secret, String.join("\n", text.lines().toList().reversed()));
+        }
+    },
     /** One of three members, or two of five, are taken for a majority. */
     SMALL_MAJORITY(Rule.ONE_LOG) {
         @Override

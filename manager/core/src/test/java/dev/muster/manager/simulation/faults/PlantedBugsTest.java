@@ -3,7 +3,9 @@ package dev.muster.manager.simulation.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,9 @@ class PlantedBugsTest {
             PlantedBug.ENDLESS_RESOURCES,
             33);
 
+    private static final Set<Rule> OF_JOBS =
+            EnumSet.of(Rule.ONE_RUN, Rule.CERTIFICATES, Rule.FOLLOWING, Rule.LOGINS, Rule.NOTIFICATIONS);
+
     @ParameterizedTest
     @EnumSource
     void aPlantedBugBreaksItsRule(PlantedBug bug) {
@@ -36,6 +41,7 @@ class PlantedBugsTest {
             var seeds = IntStream.concat(
                             IntStream.of(LIKELY_SEEDS.getOrDefault(bug, 1)), IntStream.rangeClosed(1, MAX_SEEDS))
                     .distinct()
+                    .map(seed -> OF_JOBS.contains(bug.rule()) ? seed * World.WITH_JOBS : seed)
                     .iterator();
             var run = Run.of(seeds.nextInt(), bug);
             // In some runs, a bug breaks another rule first.

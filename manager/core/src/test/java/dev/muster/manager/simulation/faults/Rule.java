@@ -32,6 +32,16 @@ enum Rule {
     PLATFORMS("no task is assigned to a node that cannot run it"),
     /** Within a leadership, and from one to the next, workers are told in order. */
     GENERATIONS("generations of assignments grow"),
+    /** Within a term, a job never runs twice at once for a key. */
+    ONE_RUN("a key of a job has one run at a time"),
+    /** After the faults, the route has a certificate. */
+    CERTIFICATES("each route gets a certificate"),
+    /** After the faults, the newest digest and the newest commit are deployed. */
+    FOLLOWING("followed tags and branches are deployed"),
+    /** After the faults, the login has the registry's new password. */
+    LOGINS("logins are renewed"),
+    /** A message leaves the queue only after the webhook has got it, and in the end each has left it. */
+    NOTIFICATIONS("each notification is delivered at least once, and in order"),
     /** When all is well again, the cluster comes to rest as it should be. */
     CONVERGENCE("a healed cluster converges within its bound");
 

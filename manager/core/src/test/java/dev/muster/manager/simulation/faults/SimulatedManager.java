@@ -37,6 +37,7 @@ final class SimulatedManager {
     private final History history;
     private final Plant plant;
     private final Events events;
+    private final Optional<OutsideServers> servers;
     private final SecureRandom secrets = new SecureRandom();
     private ClusterStates states = new ClusterStates();
     private SimulatedLog log;
@@ -50,13 +51,15 @@ final class SimulatedManager {
             BiConsumer<String, RaftMessage> transport,
             History history,
             Plant plant,
-            Events events) {
+            Events events,
+            Optional<OutsideServers> servers) {
         this.host = host;
         this.others = others;
         this.transport = transport;
         this.history = history;
         this.plant = plant;
         this.events = events;
+        this.servers = servers;
         this.log = openLog();
         this.control = openControl();
         host.every(ASK_EVERY, this::follow);
@@ -177,7 +180,10 @@ final class SimulatedManager {
         if (term == null && leading != 0) {
             events.add(host.name() + " leads, term " + leading);
             history.coverage().count(Coverage.Seen.LEADERSHIP);
-            term = new SimulatedTerm(leading, host, states, log.open(leading), plant, this::otherLeader);
+            var queue = log.open(leading);
+            var jobs =
+                    servers.map(outside -> new SimulatedJobs(host, states, queue, outside, plant, history.coverage()));
+            term = new SimulatedTerm(leading, host, states, queue, jobs, plant, this::otherLeader);
         }
     }
 

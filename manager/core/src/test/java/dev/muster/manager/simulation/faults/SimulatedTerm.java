@@ -36,6 +36,7 @@ final class SimulatedTerm {
     private final Host host;
     private final SimulatedLog.Queue queue;
     private final List<Runner> runners;
+    private final Optional<SimulatedJobs> jobs;
     private final DispatcherDriver dispatcher;
     private final List<Stream> streams = new ArrayList<>();
     private boolean passing;
@@ -46,11 +47,13 @@ final class SimulatedTerm {
             Host host,
             ClusterStates states,
             SimulatedLog.Queue queue,
+            Optional<SimulatedJobs> jobs,
             Plant plant,
             Supplier<Optional<String>> leader) {
         this.term = term;
         this.host = host;
         this.queue = queue;
+        this.jobs = jobs;
         this.runners = plant.loops(Simulation.loops()).stream()
                 .map(loop -> new Runner(loop, states))
                 .toList();
@@ -95,6 +98,7 @@ final class SimulatedTerm {
     void close() {
         closed = true;
         queue.close();
+        jobs.ifPresent(SimulatedJobs::close);
         dispatcher.close();
         streams.forEach(stream -> stream.assignments().close());
         streams.clear();

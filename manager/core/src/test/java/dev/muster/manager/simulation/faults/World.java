@@ -11,13 +11,16 @@ import dev.muster.api.NodeSpec;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeStatus;
 import dev.muster.api.Platform;
+import dev.muster.api.ProxyStatus;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.route.certificates.FakeCa;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -42,6 +45,9 @@ final class World {
     private static final Duration CONVERGENCE_BOUND = Duration.ofMinutes(5);
 
     private static final Duration CHECK_EVERY = Duration.ofSeconds(1);
+    /** The leader's jobs run with one in this many seeds, because they make a run about 50% slower. */
+    static final int WITH_JOBS = 6;
+
     private static final int WORKERS = 5;
     private static final Set<String> ON_ARM = Set.of("worker2", "worker4");
 
@@ -58,6 +64,8 @@ final class World {
     private final List<Operator> operators = new ArrayList<>();
     private final Mishaps mishaps;
     private final Ledger ledger = new Ledger();
+    private final Optional<OutsideServers> servers;
+    private final Optional<JobRules> jobRules;
 
     World(long seed, Plant plant) {
         this.random = new SplittableRandom(seed);
@@ -70,6 +78,11 @@ final class World {
         history.observe(rule);
         history.observe(ledger);
         containers.observe(rule);
+        this.servers = seed % WITH_JOBS == 0
+                ? Optional.of(new OutsideServers(timeline, fibers, random.split()))
+                : Optional.empty();
+        this.jobRules = servers.map(JobRules::new);
+        jobRules.ifPresent(history::observe);
         // Mostly three, as users have.
         addManagers(random.nextInt(4) == 0 ? 5 : 3);
         addWorkers();
@@ -88,7 +101,7 @@ final class World {
             managers.put(
                     name,
                     new SimulatedManager(
-                            host, others, (to, message) -> post(host, to, message), history, plant, events));
+                            host, others, (to, message) -> post(host, to, message), history, plant, events, servers));
         }
     }
 
@@ -128,6 +141,7 @@ final class World {
                         .setOs("linux")
                         .setArchitecture(ON_ARM.contains(name) ? "aarch64" : "x86_64"))
                 .setResources(RandomSpecs.ofNode())
+                .setProxy(ProxyStatus.newBuilder().setRunning(true).setAcmeThumbprint(FakeCa.THUMBPRINT))
                 .setFeatureLevel(FeatureLevel.CURRENT)
                 .build();
     }
@@ -141,6 +155,7 @@ final class World {
         try {
             setUp();
             mishaps.begin();
+            servers.ifPresent(outside -> outside.beginFaults(events));
             operators.forEach(Operator::begin);
             runFor(Duration.ofNanos(random.nextLong(MIN_TROUBLE.toNanos(), MAX_TROUBLE.toNanos())));
             operators.forEach(Operator::end);
@@ -182,6 +197,10 @@ final class World {
                 SET_UP_BOUND,
                 () -> history.current().nodes().values().stream()
                         .allMatch(node -> node.getStatus().getState() == NodeState.NODE_READY));
+        jobRules.ifPresent(rules -> {
+            var done = new AtomicBoolean();
+            onLeader(leader -> done.set(rules.create(leader)), done::get);
+        });
         events.add("the cluster is set up");
     }
 
@@ -218,19 +237,26 @@ final class World {
         var convergence =
                 new Convergence(history, managers.values(), workers, containers, plant.loops(Simulation.loops()));
         long deadline = timeline.nanos() + CONVERGENCE_BOUND.toNanos();
-        var missing = convergence.missing();
+        var missing = missing(convergence);
         while (missing.isPresent()) {
             if (timeline.nanos() > deadline) {
                 throw new Violation(
-                        Rule.CONVERGENCE,
-                        "not within " + CONVERGENCE_BOUND.toSeconds() + " s of healing: " + missing.get());
+                        missing.get().rule(),
+                        "not within " + CONVERGENCE_BOUND.toSeconds() + " s of healing: "
+                                + missing.get().getMessage());
             }
             runFor(CHECK_EVERY);
             // What somebody asked for while things failed may be done only now.
             operators.stream().filter(operator -> !operator.isContent()).forEach(this::putRight);
-            missing = convergence.missing();
+            missing = missing(convergence);
         }
         events.add("all is well");
+    }
+
+    private Optional<Violation> missing(Convergence convergence) {
+        // The jobs first: it costs little to look at them, and their changes need time to settle too.
+        return jobRules.flatMap(rules -> rules.missing(history.current()))
+                .or(() -> convergence.missing().map(text -> new Violation(Rule.CONVERGENCE, text)));
     }
 
     private void putRight(Operator operator) {
