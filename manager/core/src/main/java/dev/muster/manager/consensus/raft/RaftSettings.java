@@ -195,7 +195,6 @@ final class RaftSettings {
         RaftServerConfigKeys.ThreadPool.setClientSize(properties, 4);
         GrpcConfigKeys.Server.setAsyncRequestThreadPoolCached(properties, true);
         GrpcConfigKeys.Server.setAsyncRequestThreadPoolSize(properties, 4);
-        EventLoops.configure(properties);
         RaftServerConfigKeys.DataStream.setAsyncRequestThreadPoolSize(properties, 1);
         RaftServerConfigKeys.DataStream.setAsyncWriteThreadPoolSize(properties, 1);
     }

@@ -19,6 +19,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -216,6 +217,41 @@ class FullDiskTest {
         await("one leads", () -> second.leads() || again.leads());
         write(second.leads() ? second : again, "after", acknowledged);
         assertThat(again.raft().read().configs().keySet()).containsExactlyInAnyOrderElementsOf(acknowledged);
+    }
+
+    @Test
+    void membersForWhichThereIsNoRoomAreRestoredBeforeTheNextStart() throws Exception {
+        var first = startThree(100);
+        var third = managers.running("n3");
+        var acknowledged = new ArrayList<String>();
+        assertThat(first.raft().propose(TestManagers.create("before", 10)).accepted())
+                .isTrue();
+        await("n3 has it", () -> third.states().current().configs().containsKey("before"));
+        var members = files("n3", "raft-meta.conf").getFirst();
+        // So that replacing the file frees no block.
+        Files.createLink(managers.home("n3").resolve("link"), members);
+        var filler = managers.home("n3").resolve("filler");
+        fill(filler);
+
+        managers.add("n4", first);
+        assertThat(first.raft().propose(TestManagers.create("full", 10)).accepted())
+                .isTrue();
+        await(
+                "n3 has applied the change",
+                () -> third.states().current().configs().containsKey("full"));
+        assertThat(members).as("the fault").isEmptyFile();
+        Files.delete(filler);
+        write(first, "after", acknowledged);
+        await("n3 goes on", () -> third.states().current().configs().containsKey("after"));
+        write(first, "last", acknowledged);
+        await("n3 has all", () -> third.states().current().configs().containsKey("last"));
+        managers.stop(third);
+
+        LogOnDisk.prepare(managers.config("n3"), false);
+        assertThat(LogEntryProto.parseFrom(Files.readAllBytes(members))
+                        .getConfigurationEntry()
+                        .getPeersList())
+                .hasSize(4);
     }
 
     private static void write(Manager manager, String id, List<String> acknowledged) {

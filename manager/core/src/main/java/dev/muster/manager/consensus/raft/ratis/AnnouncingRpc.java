@@ -19,7 +19,7 @@ import org.apache.ratis.server.leader.LogAppender;
  * <p>Fault of Ratis 3.3.0: it announces a commit only with the next entry, or half an election timeout later, so a read
  * on a follower waits that long.
  *
- * <p>Test: none, because the fault costs only time.
+ * <p>Test: {@code RatisFaultsTest.aFollowerLearnsOfEachCommitBeforeTheNextHeartbeat}.
  */
 public final class AnnouncingRpc implements RpcType {
     @Override

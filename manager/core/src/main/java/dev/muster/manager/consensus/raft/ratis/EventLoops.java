@@ -2,8 +2,6 @@ package dev.muster.manager.consensus.raft.ratis;
 
 import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
 import org.apache.ratis.thirdparty.io.netty.channel.ServerChannel;
@@ -16,10 +14,10 @@ import org.apache.ratis.util.NettyUtils;
 /**
  * The threads that move a member's bytes: these for its server, and gRPC's shared ones for its calls. Any thread.
  *
- * <p>Fault of Ratis 3.3.0: if it makes event loops itself, every close waits for Netty's quiet period of two seconds,
- * although all connections are closed by then.
+ * <p>Fault of Ratis 3.3.0: on 0.0.0.0 it accepts IPv6 too, past the guards and firewall rules, which cover IPv4. gRPC
+ * accepts another kind of socket only together with event loops.
  *
- * <p>Test: none, because the fault costs only time. {@code ManagerNodeCloseTest} checks that the threads end.
+ * <p>Test: {@code EventLoopsTest}. {@code ManagerNodeCloseTest} checks that the threads end.
  */
 public final class EventLoops implements AutoCloseable {
     private static final int THREADS = 2;
@@ -31,22 +29,12 @@ public final class EventLoops implements AutoCloseable {
 
     private final EventLoopGroup group = NettyUtils.newEventLoopGroup("ratis-server", THREADS, true);
 
-    /** Keeps Ratis from making event loops. */
-    public static void configure(RaftProperties properties) {
-        GrpcConfigKeys.Server.setBossGroupSize(properties, 0);
-        GrpcConfigKeys.Server.setWorkerGroupSize(properties, 0);
-        GrpcConfigKeys.Client.setWorkerGroupSize(properties, 0);
-    }
-
     /** Lets a server run on these threads. */
     public NettyServerBuilder serve(NettyServerBuilder server) {
         return server.bossEventLoopGroup(group).workerEventLoopGroup(group).channelFactory(EventLoops::ipv4Listener);
     }
 
-    /**
-     * Netty's default socket would accept IPv6 on 0.0.0.0 too, past the guards and firewall rules, which cover IPv4.
-     * The channel must fit the event loops, which are epoll's if that is available.
-     */
+    /** The channel must fit the event loops, which are epoll's if that is available. */
     private static ServerChannel ipv4Listener() {
         return Epoll.isAvailable()
                 ? new EpollServerSocketChannel(InternetProtocolFamily.IPv4)

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Fault of Ratis 3.3.0: its own file of members is empty after a change on a full disk, and it only logs an error
  * about that.
  *
- * <p>Test: {@code RaftMetaTest} shows the repair, not the fault.
+ * <p>Test: {@code FullDiskTest.membersForWhichThereIsNoRoomAreRestoredBeforeTheNextStart}.
  */
 public final class KeptMembers {
     private static final System.Logger LOG = System.getLogger(KeptMembers.class.getName());

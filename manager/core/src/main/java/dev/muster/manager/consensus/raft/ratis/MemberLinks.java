@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * handshakes, and a new leader for those of its heartbeats, which have a connection of their own. After failures its gRPC waits up to two minutes before it retries, and in that time a member that has
  * come back is not asked.
  *
- * <p>Test: {@code DeadLeaderTest} counts the connections. {@code RaftGroupTest} covers the ping.
+ * <p>Test: {@code DeadLeaderTest} counts the connections, and
+ * {@code RatisFaultsTest.pingsToAMemberThatIsAwayWaitForNoBackoff}.
  *
  * @param division this member's part of the group
  */

@@ -11,7 +11,7 @@ import org.apache.ratis.server.RaftServer;
  *
  * <p>Fault of Ratis 3.3.0: it closes a member before its port, and logs an error for each message in between.
  *
- * <p>Test: {@code NotReadyFilterTest}.
+ * <p>Test: {@code RatisLogTest.aMessageToAMemberThatIsClosedBeforeItsPortLogsNoError}.
  */
 public final class NotReadyFilter {
     /** The references are kept, because a logger that is garbage-collected loses its filter. */

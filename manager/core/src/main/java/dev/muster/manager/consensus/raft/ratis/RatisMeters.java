@@ -25,7 +25,7 @@ import org.apache.ratis.util.TimeDuration;
  *
  * <p>Fault of Ratis 3.3.0: it reports that duration only to a global registry, under internal names.
  *
- * <p>Test: {@code RatisMetersTest}.
+ * <p>Test: {@code RatisFaultsTest.theSyncsOfARealLogAreTimed}.
  */
 public final class RatisMeters extends MetricRegistries {
     private static final String LOG = "log_worker";

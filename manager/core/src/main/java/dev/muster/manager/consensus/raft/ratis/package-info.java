@@ -7,10 +7,11 @@
  *       {@link DurableAnswers}.
  *   <li>No start after a crash or a full disk: {@link LogTail}, {@link RaftMeta}, {@link KeptMembers},
  *       {@link ReceivedSnapshots}.
- *   <li>Stalls and delays: {@link RepeatingAppender}, {@link AnnouncingRpc}, {@link MemberLinks}, {@link EventLoops},
+ *   <li>Stalls and delays: {@link RepeatingAppender}, {@link AnnouncingRpc}, {@link MemberLinks},
  *       {@link DeadLeaderCheck}, {@link FollowerRole}.
  *   <li>Stops that are silent, log false errors, hang, or end the process: {@link ClosedMemberCheck},
  *       {@link NotReadyFilter}, {@link RatisClose}, {@link RatisExit}.
+ *   <li>A port that accepts IPv6 too: {@link EventLoops}.
  *   <li>Metrics that only a global registry gets: {@link RatisMeters}.
  * </ul>
  *
