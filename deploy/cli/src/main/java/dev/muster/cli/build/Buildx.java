@@ -2,7 +2,7 @@ package dev.muster.cli.build;
 
 import dev.muster.api.ImageReference;
 import dev.muster.cli.console.Console;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.json.Json;
 import dev.muster.stack.convert.ImageBuild;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ record Buildx(String docker, Workspace workspace, Console console) implements Bu
                         "--push",
                         "--tag=" + name,
                         "--metadata-file=" + metadata));
-        return JsonValue.parse(Files.readString(metadata)).text("containerimage.digest");
+        return Json.read(Files.readString(metadata)).text("containerimage.digest");
     }
 
     private void run(ImageBuild build, List<String> options) throws IOException {

@@ -2,10 +2,11 @@ package dev.muster.cli.command;
 
 import com.google.protobuf.MessageLite;
 import dev.muster.api.Filter;
+import dev.muster.api.JsonValue;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Filters;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.Route;
 import dev.muster.rpc.Call;
@@ -60,7 +61,7 @@ public record Invocation(
 
     /** The answer of a Docker-compatible route. */
     public JsonValue get(Route route) {
-        return JsonValue.parse(daemon.json(route.toString()));
+        return Json.read(daemon.json(route.toString()));
     }
 
     /** Prints the command's help. For commands that do nothing without options. */

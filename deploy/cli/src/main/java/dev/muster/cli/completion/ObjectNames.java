@@ -16,7 +16,7 @@ import dev.muster.api.ListSharedImagesRequest;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.Service;
 import dev.muster.api.User;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
@@ -92,12 +92,12 @@ final class ObjectNames {
                             .map(config -> config.getSpec().getAnnotations().getName())
                             .toList();
                 case "image" ->
-                    JsonValue.parse(daemon.json("/images/json")).items().stream()
+                    Json.read(daemon.json("/images/json")).items().stream()
                             .flatMap(image -> image.texts("RepoTags").stream())
                             .toList();
                 case "shared image" -> sharedImages();
                 case "volume" ->
-                    JsonValue.parse(daemon.json("/volumes")).items("Volumes").stream()
+                    Json.read(daemon.json("/volumes")).items("Volumes").stream()
                             .map(volume -> volume.text("Name"))
                             .toList();
                 default -> List.of();

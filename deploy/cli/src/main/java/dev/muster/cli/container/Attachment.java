@@ -1,13 +1,13 @@
 package dev.muster.cli.container;
 
 import dev.muster.api.DetachKeys;
+import dev.muster.api.JsonValue;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.exec.ExecCommand;
 import dev.muster.cli.exec.OwnSignals;
 import dev.muster.cli.exec.RawTerminal;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.DockerStreams;
 import dev.muster.cli.transport.Route;

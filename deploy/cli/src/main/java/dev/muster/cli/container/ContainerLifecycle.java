@@ -3,7 +3,7 @@ package dev.muster.cli.container;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.json.Json;
 import dev.muster.cli.output.Table;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,7 +61,7 @@ final class ContainerLifecycle {
 
     /** The exit code in the response to a wait request. */
     static int exitCode(InputStream answer) throws IOException {
-        return (int) JsonValue.parse(new String(answer.readAllBytes(), StandardCharsets.UTF_8))
+        return (int) Json.read(new String(answer.readAllBytes(), StandardCharsets.UTF_8))
                 .number("StatusCode");
     }
 

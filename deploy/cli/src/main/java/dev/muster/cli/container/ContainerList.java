@@ -1,12 +1,12 @@
 package dev.muster.cli.container;
 
 import dev.muster.api.Filter;
+import dev.muster.api.JsonValue;
 import dev.muster.api.SyntaxFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
-import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Words;

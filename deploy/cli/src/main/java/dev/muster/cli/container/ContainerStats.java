@@ -1,8 +1,8 @@
 package dev.muster.cli.container;
 
+import dev.muster.api.JsonValue;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Words;

@@ -2,11 +2,12 @@ package dev.muster.cli.container;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.muster.api.JsonValue;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.Route;
 import dev.muster.host.SizeText;
@@ -95,7 +96,7 @@ final class CopyCommand {
     private Optional<JsonValue> status(ContainerPath file) {
         try {
             var status = invocation.daemon().streams().head(file.archive().toString(), "x-docker-container-path-stat");
-            return Optional.of(JsonValue.parse(new String(Base64.getDecoder().decode(status), StandardCharsets.UTF_8)));
+            return Optional.of(Json.read(new String(Base64.getDecoder().decode(status), StandardCharsets.UTF_8)));
         } catch (DaemonFailure failure) {
             if (failure.isNotFound()) {
                 return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.muster.cli.container;
 
+import dev.muster.api.JsonValue;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;
@@ -7,7 +8,6 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
-import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Prune;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.Route;
@@ -143,7 +143,7 @@ public final class StandaloneCommands {
 
     /** Prints the removed containers, and returns the number of bytes freed. */
     public static long prune(Invocation invocation, List<String> filters) {
-        var answer = JsonValue.parse(
+        var answer = Json.read(
                 invocation.daemon().json("POST", Route.to("/containers/prune").filters(Filters.of(filters)), ""));
         Prune.print(invocation.console(), "Deleted Containers:", answer.texts("ContainersDeleted"));
         return answer.number("SpaceReclaimed");

@@ -1,11 +1,12 @@
 package dev.muster.cli.image;
 
+import dev.muster.api.JsonValue;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.json.Json;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.output.Prune;
 import dev.muster.cli.share.ShareCommands;
@@ -90,7 +91,7 @@ public final class ImageCommands {
     private static int remove(Invocation invocation) {
         return EachOf.run(invocation, name -> {
             Route route = IMAGES.name(name).with("force", invocation.is("force"));
-            lines(JsonValue.parse(invocation.daemon().json("DELETE", route, "")).items())
+            lines(Json.read(invocation.daemon().json("DELETE", route, "")).items())
                     .forEach(invocation::print);
         });
     }
@@ -130,8 +131,8 @@ public final class ImageCommands {
     public static long prune(Invocation invocation, boolean all, List<String> filterTexts) {
         var filters = new ArrayList<>(Filters.of(filterTexts));
         filters.add(Filters.filter("dangling", all ? "false" : "true"));
-        var answer = JsonValue.parse(
-                invocation.daemon().json("POST", IMAGES.part("prune").filters(filters), ""));
+        var answer =
+                Json.read(invocation.daemon().json("POST", IMAGES.part("prune").filters(filters), ""));
         Prune.print(invocation.console(), "Deleted Images:", lines(answer.items("ImagesDeleted")));
         return answer.number("SpaceReclaimed");
     }

@@ -1,10 +1,10 @@
 package dev.muster.cli.image;
 
 import com.google.protobuf.Timestamp;
+import dev.muster.api.JsonValue;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
+import dev.muster.api.JsonValue;
 import dev.muster.api.gotemplate.Nil;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -29,6 +30,11 @@ public final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
 
     private Json() {}
+
+    /** Like {@link #parse}, for reading fields. */
+    public static JsonValue read(String text) {
+        return new JsonValue(parse(text));
+    }
 
     /** Throws IllegalArgumentException if the text is not JSON. */
     public static @Nullable Object parse(String text) {

@@ -1,6 +1,6 @@
 /**
- * JSON as plain Java values, lossless: {@link dev.muster.cli.json.Json}. {@link dev.muster.cli.json.JsonValue} reads
- * the fields of an answer. Depends on Jackson only.
+ * JSON as plain Java values, lossless: {@link dev.muster.cli.json.Json}. {@link dev.muster.api.JsonValue} reads
+ * the fields of an answer. Depends on Jackson and {@code api} only.
  */
 @NullMarked
 package dev.muster.cli.json;

@@ -1,8 +1,9 @@
 package dev.muster.cli.progress;
 
+import dev.muster.api.JsonValue;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.json.Json;
 import dev.muster.host.SizeText;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -52,7 +53,7 @@ public final class TransferProgress {
 
     private static JsonValue parse(String line) throws IOException {
         try {
-            return JsonValue.parse(line);
+            return Json.read(line);
         } catch (IllegalArgumentException failure) {
             throw new IOException("a message that is " + failure.getMessage(), failure);
         }

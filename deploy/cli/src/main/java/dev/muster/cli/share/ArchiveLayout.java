@@ -4,7 +4,8 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.Architectures;
 import dev.muster.api.Digests;
 import dev.muster.api.ImageReference;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.api.JsonValue;
+import dev.muster.cli.json.Json;
 import dev.muster.host.SizeText;
 import dev.muster.tar.TarFailure;
 import dev.muster.tar.TarFile;
@@ -190,7 +191,7 @@ final class ArchiveLayout {
 
     private static JsonValue parse(String file, byte[] bytes) throws TarFailure {
         try {
-            return JsonValue.parse(new String(bytes, StandardCharsets.UTF_8));
+            return Json.read(new String(bytes, StandardCharsets.UTF_8));
         } catch (IllegalArgumentException failure) {
             throw new TarFailure("the archive is damaged: " + file + " is " + failure.getMessage());
         }

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.muster.api.Blob;
 import dev.muster.api.Digests;
 import dev.muster.cli.console.Console;
+import dev.muster.oci.MediaTypes;
 import dev.muster.tar.Compression;
 import dev.muster.tar.TarFailure;
 import java.io.IOException;
@@ -23,15 +24,14 @@ import org.jspecify.annotations.Nullable;
 record PackedLayer(
         ArchivedImage.Layer source, Blob blob, @Nullable FileChannel compressed) implements AutoCloseable {
 
-    private static final String PLAIN = "application/vnd.oci.image.layer.v1.tar";
-
     /** Compresses the layer with gzip, unless it has that or would hardly shrink. */
     static PackedLayer of(Console console, ArchivedImage.Layer layer, LongConsumer progress) throws IOException {
         var blob = Blob.newBuilder().setDiffId(layer.diffId()).setSize(layer.size());
         var compression = Compression.of(layer.open().readNBytes(Compression.MAX_MAGIC));
         if (compression == Compression.GZIP) {
             var named = ArchiveLayout.digest(layer.file());
-            blob.setMediaType(PLAIN + "+gzip").setDigest(named.isPresent() ? named.get() : Digests.of(layer.open()));
+            blob.setMediaType(MediaTypes.OCI_LAYER + "+gzip")
+                    .setDigest(named.isPresent() ? named.get() : Digests.of(layer.open()));
             return new PackedLayer(layer, blob.build(), null);
         }
         boolean zstd = compression == Compression.ZSTD;
@@ -41,7 +41,11 @@ record PackedLayer(
         }
         if (!zstd && !ParallelGzip.shrinks(layer.open(), layer.size())) {
             return new PackedLayer(
-                    layer, blob.setMediaType(PLAIN).setDigest(layer.diffId()).build(), null);
+                    layer,
+                    blob.setMediaType(MediaTypes.OCI_LAYER)
+                            .setDigest(layer.diffId())
+                            .build(),
+                    null);
         }
         var digest = Digests.sha256();
         FileChannel file = TemporaryFile.write(console, out -> {
@@ -52,7 +56,9 @@ record PackedLayer(
                 ParallelGzip.compress(layer.open(), hashed, progress);
             }
         });
-        blob.setMediaType(PLAIN + "+gzip").setDigest(Digests.of(digest)).setSize(file.size());
+        blob.setMediaType(MediaTypes.OCI_LAYER + "+gzip")
+                .setDigest(Digests.of(digest))
+                .setSize(file.size());
         return new PackedLayer(layer, blob.build(), file);
     }
 

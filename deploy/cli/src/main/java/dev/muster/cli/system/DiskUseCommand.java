@@ -1,9 +1,10 @@
 package dev.muster.cli.system;
 
+import dev.muster.api.JsonValue;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.json.Json;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Words;
@@ -46,7 +47,7 @@ final class DiskUseCommand {
     }
 
     private static int run(Invocation invocation) {
-        JsonValue use = JsonValue.parse(invocation.daemon().json("/system/df"));
+        JsonValue use = Json.read(invocation.daemon().json("/system/df"));
         if (!invocation.is("verbose")) {
             SUMMARY.print(invocation.console(), invocation.text("format"), summary(use));
             return 0;

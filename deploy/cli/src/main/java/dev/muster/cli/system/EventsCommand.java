@@ -1,11 +1,12 @@
 package dev.muster.cli.system;
 
+import dev.muster.api.JsonValue;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.TimeFlag;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.json.Json;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.transport.Route;
 import java.io.BufferedReader;
@@ -50,7 +51,7 @@ public final class EventsCommand {
         invocation.daemon().streams().get(route.toString(), body -> {
             var lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                var event = JsonValue.parse(line);
+                var event = Json.read(line);
                 invocation.print(format.isEmpty() ? inWords(event) : Inspection.render(format, "event", event.map()));
                 // checkError also flushes the line.
                 if (invocation.console().out().checkError()) {

@@ -1,5 +1,6 @@
 package dev.muster.cli.volume;
 
+import dev.muster.api.JsonValue;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.EachOf;
@@ -7,7 +8,6 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
-import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.NaturalOrder;
@@ -96,7 +96,7 @@ public final class VolumeCommands {
         volume.put("Labels", Pairs.map(flags.list("label")));
         ClusterCommands.spec(invocation).ifPresent(spec -> volume.put("ClusterVolumeSpec", spec));
         String created = invocation.daemon().json("POST", VOLUMES.part("create"), Json.compact(volume));
-        var name = JsonValue.parse(created).text("Name");
+        var name = Json.read(created).text("Name");
         LabelPlace.VOLUME
                 .warnings("volume " + name, Pairs.map(flags.list("label")).keySet())
                 .forEach(invocation.console()::warn);
@@ -166,8 +166,8 @@ public final class VolumeCommands {
         if (all) {
             filters.add(Filters.filter("all", "true"));
         }
-        var answer = JsonValue.parse(
-                invocation.daemon().json("POST", VOLUMES.part("prune").filters(filters), ""));
+        var answer =
+                Json.read(invocation.daemon().json("POST", VOLUMES.part("prune").filters(filters), ""));
         Prune.print(invocation.console(), "Deleted Volumes:", answer.texts("VolumesDeleted"));
         return answer.number("SpaceReclaimed");
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.muster.cli.FakeDaemon;
 import dev.muster.cli.Run;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.Route;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ class BuildahTest {
         assertThat(lab.shares.subList(3, 6))
                 .isEqualTo(lab.shares.subList(0, 3))
                 .allSatisfy(share -> assertThat(share.getVariantsList())
-                        .map(variant -> JsonValue.parse(variant.getConfig().toStringUtf8()))
+                        .map(variant -> Json.read(variant.getConfig().toStringUtf8()))
                         .map(config -> config.text("architecture") + config.texts("config", "Healthcheck", "Test"))
                         .containsExactly("amd64[CMD-SHELL, check]", "arm64[CMD-SHELL, check]"));
         assertThat(lab.deployedImages()).hasSize(3).allMatch(image -> image.endsWith(":latest@" + BuildLab.SHARED));

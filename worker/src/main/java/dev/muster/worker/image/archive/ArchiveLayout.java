@@ -2,6 +2,7 @@ package dev.muster.worker.image.archive;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.api.Digests;
+import dev.muster.oci.MediaTypes;
 import dev.muster.tar.Compression;
 import dev.muster.tar.TarFailure;
 import dev.muster.tar.TarFile;
@@ -10,7 +11,6 @@ import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.format.Document;
 import dev.muster.worker.image.format.ImageDocuments;
 import dev.muster.worker.image.format.ImageDocuments.Descriptor;
-import dev.muster.worker.image.format.MediaTypes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

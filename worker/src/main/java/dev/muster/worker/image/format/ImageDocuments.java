@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Duration;
 import dev.muster.api.Digests;
 import dev.muster.api.HealthConfig;
+import dev.muster.oci.MediaTypes;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.runtime.ImageConfig;
@@ -24,7 +25,6 @@ import java.util.Set;
 public final class ImageDocuments {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String OCI_CONFIGURATION = "application/vnd.oci.image.config.v1+json";
 
     /** Far more layers than builders create; overlayfs supports fewer than 500. */
     private static final int LAYER_LIMIT = 400;
@@ -116,7 +116,7 @@ public final class ImageDocuments {
     public static Document manifestOf(byte[] configuration, List<Descriptor> layers) throws IOException {
         ObjectNode manifest = JSON.createObjectNode().put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_MANIFEST);
         write(
-                new Descriptor(OCI_CONFIGURATION, Digests.of(configuration, "sha256"), configuration.length),
+                new Descriptor(MediaTypes.OCI_CONFIGURATION, Digests.of(configuration, "sha256"), configuration.length),
                 manifest.putObject("config"));
         var entries = manifest.putArray("layers");
         layers.forEach(layer -> write(layer, entries.addObject()));

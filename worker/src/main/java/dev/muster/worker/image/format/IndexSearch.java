@@ -1,5 +1,6 @@
 package dev.muster.worker.image.format;
 
+import dev.muster.oci.MediaTypes;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.format.ImageDocuments.Descriptor;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Digests;
+import dev.muster.oci.MediaTypes;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.format.ImageDocuments.Descriptor;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Digests;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Platform;
-import dev.muster.worker.image.format.MediaTypes;
+import dev.muster.oci.MediaTypes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

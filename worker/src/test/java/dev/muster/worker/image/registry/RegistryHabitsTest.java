@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ImageReference;
+import dev.muster.oci.MediaTypes;
 import dev.muster.worker.image.TestRegistry;
 import dev.muster.worker.image.format.Document;
-import dev.muster.worker.image.format.MediaTypes;
 import dev.muster.worker.image.registry.ScriptedRegistry.Answer;
 import java.io.IOException;
 import java.net.URI;

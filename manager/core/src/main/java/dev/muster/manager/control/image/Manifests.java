@@ -14,6 +14,7 @@ import dev.muster.api.ShareImageRequest;
 import dev.muster.api.SharedImage;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.image.shared.Uploads;
+import dev.muster.oci.MediaTypes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,9 +36,6 @@ record Manifests(SharedImage image, Map<Blob, ByteString> documents) {
     private static final int MAX_LAYERS = 400;
 
     private static final int MAX_CONFIG_BYTES = 1 << 20;
-    private static final String INDEX = "application/vnd.oci.image.index.v1+json";
-    private static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
-    private static final String CONFIG = "application/vnd.oci.image.config.v1+json";
     private static final Pattern PLATFORM = Pattern.compile("[\\w-]{1,32}/[\\w-]{1,32}(/[\\w.]{1,32})?");
 
     /** The fields of a configuration that say only when and how the image was built. */
@@ -57,15 +55,15 @@ record Manifests(SharedImage image, Map<Blob, ByteString> documents) {
         var documents = new LinkedHashMap<Blob, ByteString>();
         var layers = new LinkedHashSet<Blob>();
         var content = JSON.createArrayNode();
-        var index = document(INDEX);
+        var index = document(MediaTypes.OCI_INDEX);
         var entries = index.putArray("manifests");
         for (var variant : byPlatform(given)) {
-            var config = add(documents, CONFIG, variant.bytes.toByteArray());
-            var manifest = document(MANIFEST);
+            var config = add(documents, MediaTypes.OCI_CONFIGURATION, variant.bytes.toByteArray());
+            var manifest = document(MediaTypes.OCI_MANIFEST);
             manifest.set("config", descriptor(config));
             manifest.putArray("layers")
                     .addAll(variant.layers.stream().map(Manifests::descriptor).toList());
-            var entry = descriptor(add(documents, MANIFEST, JSON.writeValueAsBytes(manifest)));
+            var entry = descriptor(add(documents, MediaTypes.OCI_MANIFEST, JSON.writeValueAsBytes(manifest)));
             entry.set("platform", variant.config.deepCopy().retain("os", "architecture", "variant"));
             entries.add(entry);
             layers.addAll(variant.layers);
@@ -76,7 +74,7 @@ record Manifests(SharedImage image, Map<Blob, ByteString> documents) {
                     .setArchitecture(variant.config.path("architecture").asText());
         }
         if (given.size() > 1) {
-            add(documents, INDEX, JSON.writeValueAsBytes(index));
+            add(documents, MediaTypes.OCI_INDEX, JSON.writeValueAsBytes(index));
         }
         image.addAllBlobs(documents.sequencedKeySet().reversed())
                 .addAllBlobs(layers)

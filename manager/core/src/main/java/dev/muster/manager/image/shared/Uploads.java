@@ -7,6 +7,7 @@ import dev.muster.blob.BlobFailure;
 import dev.muster.blob.BlobStore;
 import dev.muster.blob.BlobWriter;
 import dev.muster.host.SizeText;
+import dev.muster.oci.MediaTypes;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +33,6 @@ public final class Uploads {
 
     private static final long MAX_UNPACKED_BYTES = 32L << 30;
     private static final int MAX_PART_BYTES = 4 << 20;
-    private static final String TAR = "application/vnd.oci.image.layer.v1.tar";
 
     private final BlobStore store;
     private final ImageFiles files;
@@ -62,7 +62,10 @@ public final class Uploads {
                 .setDigest(given.getDigest())
                 .setSize(given.getSize())
                 .setDiffId(given.getDiffId())
-                .setMediaType(given.getDigest().equals(given.getDiffId()) ? TAR : TAR + "+gzip")
+                .setMediaType(
+                        given.getDigest().equals(given.getDiffId())
+                                ? MediaTypes.OCI_LAYER
+                                : MediaTypes.OCI_LAYER + "+gzip")
                 .build();
     }
 

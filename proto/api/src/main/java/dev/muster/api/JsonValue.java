@@ -1,4 +1,4 @@
-package dev.muster.cli.json;
+package dev.muster.api;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -6,13 +6,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A value in a response. Methods take a path of field names; a value that is missing or null reads as empty or zero. */
+/**
+ * Parsed JSON, made of maps and lists. Methods take a path of field names; a value that is missing or null reads as
+ * empty or zero.
+ */
 public record JsonValue(@Nullable Object value) {
-
-    /** Throws IllegalArgumentException if the text is not JSON. */
-    public static JsonValue parse(String json) {
-        return new JsonValue(Json.parse(json));
-    }
 
     public JsonValue at(String... path) {
         Object part = value;

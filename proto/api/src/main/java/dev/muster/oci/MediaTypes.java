@@ -1,4 +1,4 @@
-package dev.muster.worker.image.format;
+package dev.muster.oci;
 
 import java.util.Set;
 import java.util.stream.Stream;
@@ -8,6 +8,7 @@ public final class MediaTypes {
 
     public static final String OCI_INDEX = "application/vnd.oci.image.index.v1+json";
     public static final String OCI_MANIFEST = "application/vnd.oci.image.manifest.v1+json";
+    public static final String OCI_CONFIGURATION = "application/vnd.oci.image.config.v1+json";
     public static final String OCI_LAYER = "application/vnd.oci.image.layer.v1.tar";
     public static final String DOCKER_LIST = "application/vnd.docker.distribution.manifest.list.v2+json";
     public static final String DOCKER_MANIFEST = "application/vnd.docker.distribution.manifest.v2+json";
@@ -19,7 +20,7 @@ public final class MediaTypes {
     private static final String DOCKER_RESTRICTED_LAYER = "application/vnd.docker.image.rootfs.foreign.diff.tar";
 
     private static final Set<String> CONFIGURATIONS =
-            Set.of("application/vnd.oci.image.config.v1+json", "application/vnd.docker.container.image.v1+json");
+            Set.of(OCI_CONFIGURATION, "application/vnd.docker.container.image.v1+json");
 
     private MediaTypes() {}
 
@@ -32,13 +33,13 @@ public final class MediaTypes {
     }
 
     /** A file system layer, compressed or not. */
-    static boolean isLayer(String type) {
+    public static boolean isLayer(String type) {
         return Stream.of(OCI_LAYER, DOCKER_LAYER, OCI_RESTRICTED_LAYER, DOCKER_RESTRICTED_LAYER)
                 .anyMatch(type::startsWith);
     }
 
     /** Whether this is an image's configuration. Other artifacts in registries have other configuration types. */
-    static boolean isImageConfiguration(String type) {
+    public static boolean isImageConfiguration(String type) {
         return CONFIGURATIONS.contains(type);
     }
 }
