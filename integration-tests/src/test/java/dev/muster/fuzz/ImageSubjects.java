@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.muster.api.Digests;
 import dev.muster.dockerfile.Dockerfile;
+import dev.muster.oci.ArchiveReader;
 import dev.muster.tar.TarFile;
 import dev.muster.worker.image.ImageFailure;
-import dev.muster.worker.image.archive.ArchiveLayout;
+import dev.muster.worker.image.archive.ArchiveSource;
+import dev.muster.worker.image.format.ImageDocuments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,7 +49,7 @@ final class ImageSubjects {
                     manifest.json|[{"Config":"blobs/sha256/#1","RepoTags":["a:1"],"Layers":["blobs/sha256/#0"]}]
                     """,
                                 "|layer\n" + CONFIG + """
-                    |{"schemaVersion":2,"config":{"digest":"sha256:#1","size":%1},"layers":[{"digest":"sha256:#0","size":%0}]}
+                    |{"schemaVersion":2,"config":{"mediaType":"application/vnd.oci.image.config.v1+json","digest":"sha256:#1","size":%1},"layers":[{"digest":"sha256:#0","size":%0}]}
                     index.json|{"manifests":[{"mediaType":"application/vnd.oci.image.manifest.v1+json","digest":"sha256:#2","size":%2,\
                     "annotations":{"io.containerd.image.name":"docker.io/library/a:1"}}]}
                     """)
@@ -87,7 +89,11 @@ final class ImageSubjects {
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE)) {
             var _ = channel.write(ByteBuffer.wrap(bytes.toByteArray()), 0);
-            return !ArchiveLayout.images(TarFile.open(channel, 100)).isEmpty();
+            var files = TarFile.open(channel, 100);
+            return !new ArchiveSource(files, null).images().isEmpty()
+                    && !new ArchiveReader("", files, ImageDocuments::values)
+                            .images()
+                            .isEmpty();
         } catch (IOException | ImageFailure _) {
             return false;
         }

@@ -30,6 +30,10 @@ public final class Digests {
         }
     }
 
+    public static boolean matches(byte[] bytes, String digest) {
+        return of(bytes, digest.startsWith("sha512:") ? "sha512" : "sha256").equals(digest);
+    }
+
     /** The SHA-256 of a stream's whole content. */
     public static String of(InputStream in) throws IOException {
         MessageDigest digest = sha256();

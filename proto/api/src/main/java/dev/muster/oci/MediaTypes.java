@@ -32,6 +32,11 @@ public final class MediaTypes {
         return type.equals(OCI_MANIFEST) || type.equals(DOCKER_MANIFEST);
     }
 
+    /** An index or a manifest. */
+    public static boolean isDocument(String type) {
+        return isIndex(type) || isManifest(type);
+    }
+
     /** A file system layer, compressed or not. */
     public static boolean isLayer(String type) {
         return Stream.of(OCI_LAYER, DOCKER_LAYER, OCI_RESTRICTED_LAYER, DOCKER_RESTRICTED_LAYER)

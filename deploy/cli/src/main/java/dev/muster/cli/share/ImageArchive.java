@@ -2,11 +2,15 @@ package dev.muster.cli.share;
 
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
+import dev.muster.cli.json.Json;
+import dev.muster.oci.ArchiveReader;
+import dev.muster.oci.ArchivedImage;
 import dev.muster.tar.Compression;
 import dev.muster.tar.TarFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -22,8 +26,6 @@ import java.util.zip.ZipException;
  */
 record ImageArchive(String title, TarFile files) implements AutoCloseable {
 
-    private static final int MAX_ENTRIES = 100_000;
-
     static ImageArchive open(Console console, Path file) {
         String title = file.toString();
         if (Files.isDirectory(file)) {
@@ -32,7 +34,7 @@ record ImageArchive(String title, TarFile files) implements AutoCloseable {
         }
         try {
             if (Files.isRegularFile(file) && !isCompressed(file)) {
-                return new ImageArchive(title, TarFile.open(file, MAX_ENTRIES));
+                return new ImageArchive(title, TarFile.open(file, ArchiveReader.MAX_FILES));
             }
             try (InputStream in = Files.newInputStream(file)) {
                 return read(console, title, in);
@@ -51,7 +53,8 @@ record ImageArchive(String title, TarFile files) implements AutoCloseable {
     static ImageArchive read(Console console, String title, InputStream stream) {
         try {
             InputStream in = Compression.uncompressed(stream, "muster image share -i -");
-            return new ImageArchive(title, TarFile.open(TemporaryFile.write(console, in::transferTo), MAX_ENTRIES));
+            return new ImageArchive(
+                    title, TarFile.open(TemporaryFile.write(console, in::transferTo), ArchiveReader.MAX_FILES));
         } catch (IOException failure) {
             throw unreadable(title, failure);
         }
@@ -60,7 +63,8 @@ record ImageArchive(String title, TarFile files) implements AutoCloseable {
     /** The images by their short names. Those without a name count as one, under the empty name. */
     Map<String, ArchivedImage> images() {
         try {
-            return ArchiveLayout.images(this);
+            return new ArchiveReader(title, files, bytes -> Json.read(new String(bytes, StandardCharsets.UTF_8)))
+                    .images();
         } catch (IOException failure) {
             throw unreadable(title, failure);
         }

@@ -8,6 +8,7 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
+import dev.muster.oci.ArchivedImage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,8 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.muster.api.Blob;
 import dev.muster.api.Digests;
 import dev.muster.cli.console.Console;
+import dev.muster.oci.ArchiveReader;
+import dev.muster.oci.ArchivedImage;
 import dev.muster.oci.MediaTypes;
 import dev.muster.tar.Compression;
 import dev.muster.tar.TarFailure;
@@ -29,7 +31,7 @@ record PackedLayer(
         var blob = Blob.newBuilder().setDiffId(layer.diffId()).setSize(layer.size());
         var compression = Compression.of(layer.open().readNBytes(Compression.MAX_MAGIC));
         if (compression == Compression.GZIP) {
-            var named = ArchiveLayout.digest(layer.file());
+            var named = ArchiveReader.digest(layer.file());
             blob.setMediaType(MediaTypes.OCI_LAYER + "+gzip")
                     .setDigest(named.isPresent() ? named.get() : Digests.of(layer.open()));
             return new PackedLayer(layer, blob.build(), null);

@@ -14,6 +14,7 @@ import dev.muster.cli.console.Console;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.flag.UsageFailure;
 import dev.muster.cli.output.Prune;
+import dev.muster.oci.ArchivedImage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

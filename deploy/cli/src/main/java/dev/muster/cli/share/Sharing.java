@@ -12,6 +12,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.host.DurationText;
 import dev.muster.host.SizeText;
+import dev.muster.oci.ArchivedImage;
 import dev.muster.rpc.Call;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package dev.muster.cli.share;
 
 import dev.muster.cli.console.Console;
+import dev.muster.oci.ArchivedImage;
 import dev.muster.tar.TarFailure;
 import java.io.IOException;
 import java.io.OutputStream;

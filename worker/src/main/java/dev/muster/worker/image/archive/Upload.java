@@ -2,6 +2,7 @@ package dev.muster.worker.image.archive;
 
 import dev.muster.host.AtomicFiles;
 import dev.muster.host.SizeText;
+import dev.muster.oci.ArchiveReader;
 import dev.muster.tar.Compression;
 import dev.muster.tar.TarFailure;
 import dev.muster.tar.TarFile;
@@ -24,8 +25,6 @@ public final class Upload implements AutoCloseable {
 
     /** The free space is checked each time this many bytes were written. */
     private static final long CHECK_BYTES = 16L << 20;
-
-    private static final int MAX_ENTRIES = 100_000;
 
     private final Path file;
 
@@ -56,7 +55,7 @@ public final class Upload implements AutoCloseable {
     public static Upload receive(InputStream sent, Path directory) throws IOException {
         Upload upload = new Upload(Files.createTempFile(directory, PREFIX, ".tar"));
         try (OutputStream out = Files.newOutputStream(upload.file)) {
-            InputStream in = uncompressed(sent);
+            InputStream in = Compression.uncompressed(sent, "muster image load");
             byte[] buffer = new byte[1 << 16];
             long unchecked = CHECK_BYTES;
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
@@ -68,6 +67,9 @@ public final class Upload implements AutoCloseable {
                 out.write(buffer, 0, count);
             }
             return upload;
+        } catch (TarFailure e) {
+            upload.close();
+            throw corrupt(e);
         } catch (IOException | RuntimeException e) {
             upload.close();
             throw e;
@@ -83,14 +85,6 @@ public final class Upload implements AutoCloseable {
         }
     }
 
-    private static InputStream uncompressed(InputStream sent) throws IOException {
-        try {
-            return Compression.uncompressed(sent, "muster image load");
-        } catch (TarFailure e) {
-            throw new ImageFailure(Kind.CORRUPT, String.valueOf(e.getMessage()), e);
-        }
-    }
-
     public Path file() {
         return file;
     }
@@ -102,10 +96,14 @@ public final class Upload implements AutoCloseable {
     /** The archive's entries; close them before closing this upload. */
     public TarFile entries() throws IOException {
         try {
-            return TarFile.open(file, MAX_ENTRIES);
+            return TarFile.open(file, ArchiveReader.MAX_FILES);
         } catch (TarFailure e) {
-            throw new ImageFailure(Kind.CORRUPT, String.valueOf(e.getMessage()), e);
+            throw corrupt(e);
         }
+    }
+
+    public static ImageFailure corrupt(TarFailure failure) {
+        return new ImageFailure(Kind.CORRUPT, String.valueOf(failure.getMessage()), failure);
     }
 
     @Override

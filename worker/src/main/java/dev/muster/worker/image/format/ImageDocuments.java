@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Duration;
 import dev.muster.api.Digests;
 import dev.muster.api.HealthConfig;
+import dev.muster.api.JsonValue;
 import dev.muster.oci.MediaTypes;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
@@ -48,7 +49,7 @@ public final class ImageDocuments {
         if (!inside.isEmpty()) {
             return inside;
         }
-        if (MediaTypes.isIndex(document.mediaType()) || MediaTypes.isManifest(document.mediaType())) {
+        if (MediaTypes.isDocument(document.mediaType())) {
             return document.mediaType();
         }
         // The first OCI version had no such field, so infer the type from the content.
@@ -208,6 +209,11 @@ public final class ImageDocuments {
         json.properties()
                 .forEach(each -> result.put(each.getKey(), each.getValue().asText()));
         return result;
+    }
+
+    /** Like {@link #parse}, in the form that the reader of archives takes. */
+    public static JsonValue values(byte[] bytes) {
+        return new JsonValue(JSON.convertValue(parse(bytes), Object.class));
     }
 
     public static JsonNode parse(byte[] bytes) {

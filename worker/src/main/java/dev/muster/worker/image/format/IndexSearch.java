@@ -29,9 +29,13 @@ public final class IndexSearch<E extends Exception> {
 
     /** A source of documents. Returns empty for a missing document. */
     public interface Source<E extends Exception> {
-        Optional<Document> document(Descriptor descriptor) throws E;
+        /** A small blob, such as a configuration. */
+        Optional<byte[]> blob(Descriptor descriptor) throws E;
 
-        Optional<byte[]> configuration(Descriptor descriptor) throws E;
+        /** An index or a manifest. Only registries keep these apart from other blobs. */
+        default Optional<Document> document(Descriptor descriptor) throws E {
+            return blob(descriptor).map(bytes -> new Document(descriptor.mediaType(), descriptor.digest(), bytes));
+        }
     }
 
     public IndexSearch(Source<E> source) {
@@ -117,7 +121,7 @@ public final class IndexSearch<E extends Exception> {
         Optional<Descriptor> config = ImageDocuments.imageConfiguration(manifest.bytes());
         return config.isEmpty()
                 ? Optional.empty()
-                : source.configuration(config.get())
+                : source.blob(config.get())
                         .map(bytes -> ImageDocuments.configuration(bytes).platform());
     }
 }

@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param path the documents from the top-level one, which may be an index, to the manifest for this node
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared, and handed on without copying
-public record StoredImage(List<Document> path, Manifest manifest, byte[] configurationBytes, Configuration configuration) {
+public record StoredImage(
+        List<Document> path, Manifest manifest, byte[] configurationBytes, Configuration configuration) {
 
     /** Reads a node's image from a source of documents. Empty if one is missing, or no image suits the node. */
     public static <E extends Exception> Optional<StoredImage> read(
@@ -24,7 +25,7 @@ public record StoredImage(List<Document> path, Manifest manifest, byte[] configu
         }
         Manifest manifest = ImageDocuments.manifest(path.get().getLast().bytes());
         return documents
-                .configuration(manifest.config())
+                .blob(manifest.config())
                 .map(bytes -> new StoredImage(path.get(), manifest, bytes, ImageDocuments.configuration(bytes)))
                 // An index is believed over the configuration, which cross-builds often get wrong.
                 .filter(image -> image.path().size() > 1

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ImageReference;
+import dev.muster.oci.ArchiveReader;
 import dev.muster.oci.MediaTypes;
 import dev.muster.tar.TarEntry;
 import dev.muster.tar.TarWriter;
-import dev.muster.worker.image.archive.ArchivedImage;
 import dev.muster.worker.image.format.Document;
 import dev.muster.worker.image.format.ImageDocuments;
 import dev.muster.worker.image.format.ImageDocuments.Descriptor;
@@ -81,17 +81,17 @@ public final class ImageArchive implements AutoCloseable {
     private void writeBlobs(TarWriter archive, StoredImage image, Set<String> written) throws IOException {
         for (Document document : image.path()) {
             if (written.add(document.digest())) {
-                add(archive, ArchivedImage.path(document.digest()), document.bytes());
+                add(archive, ArchiveReader.path(document.digest()), document.bytes());
             }
         }
         String configuration = image.manifest().config().digest();
         if (written.add(configuration)) {
-            add(archive, ArchivedImage.path(configuration), image.configurationBytes());
+            add(archive, ArchiveReader.path(configuration), image.configurationBytes());
         }
         for (Descriptor layer : image.manifest().layers()) {
             if (written.add(layer.digest())) {
                 try (InputStream content = parts.store().stream(layer.digest(), layer.size())) {
-                    add(archive, ArchivedImage.path(layer.digest()), layer.size(), content);
+                    add(archive, ArchiveReader.path(layer.digest()), layer.size(), content);
                 }
             }
         }
@@ -114,11 +114,11 @@ public final class ImageArchive implements AutoCloseable {
 
     private static ObjectNode listed(StoredImage image, List<String> names) {
         ObjectNode entry = JSON.createObjectNode()
-                .put("Config", ArchivedImage.path(image.manifest().config().digest()));
+                .put("Config", ArchiveReader.path(image.manifest().config().digest()));
         ArrayNode tags = entry.putArray("RepoTags");
         names.forEach(name -> tags.add(ImageReference.familiar(name)));
         ArrayNode layers = entry.putArray("Layers");
-        image.manifest().layers().forEach(layer -> layers.add(ArchivedImage.path(layer.digest())));
+        image.manifest().layers().forEach(layer -> layers.add(ArchiveReader.path(layer.digest())));
         return entry;
     }
 

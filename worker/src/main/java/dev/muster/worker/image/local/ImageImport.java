@@ -11,9 +11,7 @@ import dev.muster.worker.image.format.ConfigurationChanges;
 import dev.muster.worker.image.format.Document;
 import dev.muster.worker.image.format.ImageDocuments;
 import dev.muster.worker.image.format.ImageDocuments.Descriptor;
-import dev.muster.worker.image.format.IndexSearch;
 import dev.muster.worker.image.format.StoredImage;
-import dev.muster.worker.image.store.ContentStore;
 import dev.muster.worker.image.store.ImageIntake;
 import dev.muster.worker.image.store.KeyedLocks;
 import java.io.IOException;
@@ -101,11 +99,8 @@ final class ImageImport {
     /** Copies a layer into containerd's store. */
     void store(Path file, Descriptor layer, String lease) throws IOException, InterruptedException {
         try (var _ = writes.lock(layer.digest());
-                ContentStore.Writer writer = parts.store().open(layer.digest(), layer.size(), lease);
                 InputStream content = Files.newInputStream(file)) {
-            content.skipNBytes(writer.offset());
-            writer.append(content, _ -> {});
-            writer.commit(Map.of());
+            parts.store().write(layer, content, Map.of(), lease, _ -> {});
         }
     }
 
@@ -115,29 +110,15 @@ final class ImageImport {
         Document top = ImageDocuments.manifestOf(configuration, layers);
         var source = new StoredLayers(Map.of(Digests.of(configuration, "sha256"), configuration));
         StoredImage taken = parts.intake().take("to import", top, source, true, lease, PullProgress.ignored());
-        if (name.isPresent()) {
-            ImageLoad.name(parts, name.get(), taken);
-        } else {
-            parts.records().create(ImageLoad.UNNAMED + "@" + top.digest(), taken.target());
-        }
+        ImageLoad.name(parts, name.stream().toList(), taken);
         return top.digest();
     }
 
     /** An image whose layers are in containerd's store. */
     private record StoredLayers(Map<String, byte[]> documentBytes) implements ImageIntake.Source {
         @Override
-        public IndexSearch.Source<InterruptedException> documents() {
-            return new IndexSearch.Source<>() {
-                @Override
-                public Optional<Document> document(Descriptor descriptor) {
-                    return Optional.empty();
-                }
-
-                @Override
-                public Optional<byte[]> configuration(Descriptor descriptor) {
-                    return Optional.ofNullable(documentBytes.get(descriptor.digest()));
-                }
-            };
+        public Optional<byte[]> blob(Descriptor descriptor) {
+            return Optional.ofNullable(documentBytes.get(descriptor.digest()));
         }
 
         @Override

@@ -1,16 +1,16 @@
 package dev.muster.worker.image.local;
 
 import dev.muster.api.ImageReference;
+import dev.muster.tar.TarFailure;
 import dev.muster.tar.TarFile;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.PullProgress;
-import dev.muster.worker.image.archive.ArchiveLayout;
-import dev.muster.worker.image.archive.ArchivedImage;
+import dev.muster.worker.image.archive.ArchiveSource;
 import dev.muster.worker.image.archive.Upload;
+import dev.muster.worker.image.format.Document;
 import dev.muster.worker.image.format.StoredImage;
-import dev.muster.worker.image.store.ImageIntake;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -42,51 +42,50 @@ final class ImageLoad {
         try (Upload upload = Upload.receive(sent, directory);
                 TarFile archive = upload.entries()) {
             List<String> loaded = new ArrayList<>();
-            for (ArchivedImage image : ArchiveLayout.images(archive)) {
+            var source = new ArchiveSource(archive, parts.store());
+            for (var image : source.images()) {
                 // A digest in a name is only the archive's claim and could contradict the content.
                 List<ImageReference> names = image.names().stream()
                         .map(ImageService::reference)
                         .filter(name -> name.digest().isEmpty())
                         .toList();
-                loaded.addAll(take(image, names, image.in(archive, parts.store()), progress));
+                loaded.addAll(take(image.top(), names, source, progress));
             }
             if (loaded.isEmpty()) {
                 throw new ImageFailure(Kind.CORRUPT, "the archive has no images");
             }
             return loaded;
+        } catch (TarFailure e) {
+            throw Upload.corrupt(e);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
     }
 
-    private List<String> take(
-            ArchivedImage image, List<ImageReference> names, ImageIntake.Source source, PullProgress progress)
+    private List<String> take(Document top, List<ImageReference> names, ArchiveSource source, PullProgress progress)
             throws IOException, InterruptedException {
-        String digest = image.top().digest();
-        String shown = names.isEmpty() ? digest : names.getFirst().familiar();
+        List<String> shown = names.isEmpty()
+                ? List.of(top.digest())
+                : names.stream().map(ImageReference::familiar).toList();
         String lease = parts.records().openLease();
         try {
-            StoredImage taken = parts.intake().take(shown, image.top(), source, true, lease, progress);
-            if (names.isEmpty()) {
-                parts.records().create(UNNAMED + "@" + digest, taken.target());
-                return List.of(digest);
-            }
-            List<String> given = new ArrayList<>();
-            for (ImageReference name : names) {
-                name(parts, name, taken);
-                given.add(name.familiar());
-            }
-            return List.copyOf(given);
+            name(parts, names, parts.intake().take(shown.getFirst(), top, source, true, lease, progress));
+            return shown;
         } finally {
             parts.records().closeLease(lease);
         }
     }
 
-    /** Gives an image a user's name, and also the name with its digest, which containers use. */
-    static void name(ImageParts parts, ImageReference name, StoredImage image) {
+    /** Gives an image a user's names, if any, and also the names with its digest, which containers use. */
+    static void name(ImageParts parts, List<ImageReference> names, StoredImage image) {
         String digest = image.top().digest();
-        parts.records().create(name.name() + "@" + digest, image.target());
-        parts.records().hold(ImageFinder.name(name), image.target(), true);
-        parts.records().remove(UNNAMED + "@" + digest, false);
+        if (names.isEmpty()) {
+            parts.records().create(UNNAMED + "@" + digest, image.target());
+        }
+        for (ImageReference name : names) {
+            parts.records().create(name.name() + "@" + digest, image.target());
+            parts.records().hold(ImageFinder.name(name), image.target(), true);
+            parts.records().remove(UNNAMED + "@" + digest, false);
+        }
     }
 }

@@ -143,7 +143,7 @@ public final class UserImages {
         if (name.digest().isPresent()) {
             throw new ImageFailure(Kind.INVALID_REFERENCE, "refusing to create a tag with a digest reference");
         }
-        ImageLoad.name(parts, name, read(text));
+        ImageLoad.name(parts, List.of(name), read(text));
     }
 
     /**

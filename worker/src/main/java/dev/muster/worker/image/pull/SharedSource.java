@@ -10,7 +10,6 @@ import dev.muster.worker.image.PullProgress;
 import dev.muster.worker.image.PullProgress.Phase;
 import dev.muster.worker.image.format.Document;
 import dev.muster.worker.image.format.ImageDocuments.Descriptor;
-import dev.muster.worker.image.format.IndexSearch;
 import dev.muster.worker.image.store.ContentStore;
 import dev.muster.worker.image.store.ImageIntake;
 import java.io.IOException;
@@ -59,18 +58,8 @@ public final class SharedSource implements ImageIntake.Source, AutoCloseable {
     }
 
     @Override
-    public IndexSearch.Source<InterruptedException> documents() {
-        return new IndexSearch.Source<>() {
-            @Override
-            public Optional<Document> document(Descriptor descriptor) throws InterruptedException {
-                return Optional.of(read(descriptor));
-            }
-
-            @Override
-            public Optional<byte[]> configuration(Descriptor descriptor) throws InterruptedException {
-                return Optional.of(read(descriptor).bytes());
-            }
-        };
+    public Optional<byte[]> blob(Descriptor descriptor) throws InterruptedException {
+        return Optional.of(read(descriptor).bytes());
     }
 
     private Document read(Descriptor document) throws InterruptedException {

@@ -147,7 +147,7 @@ public final class RegistryRepository {
             }
 
             @Override
-            public Optional<byte[]> configuration(Descriptor descriptor) throws InterruptedException {
+            public Optional<byte[]> blob(Descriptor descriptor) throws InterruptedException {
                 return Optional.of(smallBlob(descriptor.digest(), descriptor.size()));
             }
         };

@@ -11,7 +11,6 @@ import dev.muster.containerd.content.WriteAction;
 import dev.muster.containerd.content.WriteContentRequest;
 import dev.muster.containerd.content.WriteContentResponse;
 import dev.muster.worker.image.ImageFailure;
-import dev.muster.worker.image.format.Document;
 import dev.muster.worker.image.format.ImageDocuments.Descriptor;
 import dev.muster.worker.image.format.IndexSearch;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -19,6 +18,7 @@ import dev.muster.worker.runtime.containerd.ContainerdClient;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -95,18 +95,7 @@ public final class ContentStore {
 
     /** A source for searching an index whose documents may not all be present. */
     public IndexSearch.Source<RuntimeException> documents() {
-        return new IndexSearch.Source<>() {
-            @Override
-            public Optional<Document> document(Descriptor descriptor) {
-                return read(descriptor.digest())
-                        .map(bytes -> new Document(descriptor.mediaType(), descriptor.digest(), bytes));
-            }
-
-            @Override
-            public Optional<byte[]> configuration(Descriptor descriptor) {
-                return read(descriptor.digest());
-            }
-        };
+        return descriptor -> read(descriptor.digest());
     }
 
     /** A small blob as a whole; empty if it is not there. */
@@ -128,10 +117,16 @@ public final class ContentStore {
 
     void write(String digest, byte[] bytes, Map<String, String> labels, String lease)
             throws IOException, InterruptedException {
-        try (Writer writer = open(digest, bytes.length, lease)) {
-            if (writer.offset() < bytes.length) {
-                writer.append(new java.io.ByteArrayInputStream(bytes, (int) writer.offset(), bytes.length), done -> {});
-            }
+        write(new Descriptor("", digest, bytes.length), new ByteArrayInputStream(bytes), labels, lease, _ -> {});
+    }
+
+    /** Writes a whole blob. What an earlier attempt has written is skipped. */
+    public void write(
+            Descriptor blob, InputStream content, Map<String, String> labels, String lease, LongConsumer progress)
+            throws IOException, InterruptedException {
+        try (Writer writer = open(blob.digest(), blob.size(), lease)) {
+            content.skipNBytes(writer.offset());
+            writer.append(content, progress);
             writer.commit(labels);
         }
     }

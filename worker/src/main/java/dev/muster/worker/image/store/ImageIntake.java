@@ -44,10 +44,8 @@ public final class ImageIntake {
         this.node = node;
     }
 
-    /** Where the parts of an image come from. */
-    public interface Source {
-        /** The image's documents. Index entries for other platforms may be missing. */
-        IndexSearch.Source<InterruptedException> documents();
+    /** Where the parts of an image come from. The documents for other platforms may be missing. */
+    public interface Source extends IndexSearch.Source<InterruptedException> {
 
         /** Copies the blob of a layer into containerd's store. */
         void fetch(Descriptor layer, String lease, PullProgress progress) throws IOException, InterruptedException;
@@ -64,9 +62,9 @@ public final class ImageIntake {
     public StoredImage take(
             String image, Document top, Source source, boolean whole, String lease, PullProgress progress)
             throws IOException, InterruptedException {
-        Optional<StoredImage> found = StoredImage.read(top, source.documents(), node);
+        Optional<StoredImage> found = StoredImage.read(top, source, node);
         if (found.isEmpty()) {
-            throw wrongPlatform(image, new IndexSearch<>(source.documents()).platforms(top));
+            throw wrongPlatform(image, new IndexSearch<>(source).platforms(top));
         }
         StoredImage taken = found.get();
         if (taken.diffIds().size() != taken.manifest().layers().size()) {

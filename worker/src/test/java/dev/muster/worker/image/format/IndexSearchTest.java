@@ -33,7 +33,7 @@ class IndexSearchTest {
         }
 
         @Override
-        public Optional<byte[]> configuration(Descriptor descriptor) {
+        public Optional<byte[]> blob(Descriptor descriptor) {
             return Optional.ofNullable(blobs.get(descriptor.digest()));
         }
     };

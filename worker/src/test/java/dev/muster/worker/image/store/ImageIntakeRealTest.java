@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Architectures;
 import dev.muster.api.ImageReference;
+import dev.muster.oci.ArchiveReader;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress;
 import dev.muster.worker.image.PullProgress.Phase;
 import dev.muster.worker.image.TestImage;
-import dev.muster.worker.image.archive.ArchivedImage;
 import dev.muster.worker.image.format.ImageDocuments;
 import dev.muster.worker.image.format.ImageDocuments.Descriptor;
 import dev.muster.worker.image.format.NodePlatform;
@@ -110,7 +110,7 @@ class ImageIntakeRealTest {
     }
 
     private byte[] blob(String digest) throws IOException {
-        return Files.readAllBytes(layout.resolve(ArchivedImage.path(digest)));
+        return Files.readAllBytes(layout.resolve(ArchiveReader.path(digest)));
     }
 
     private void answer(int layer, CompletableFuture<Boolean> when, Answer answer) {
