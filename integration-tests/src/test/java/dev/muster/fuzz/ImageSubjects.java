@@ -90,6 +90,7 @@ final class ImageSubjects {
                 StandardOpenOption.DELETE_ON_CLOSE)) {
             var _ = channel.write(ByteBuffer.wrap(bytes.toByteArray()), 0);
             var files = TarFile.open(channel, 100);
+            // Finding the images does not use the store.
             return !new ArchiveSource(files, null).images().isEmpty()
                     && !new ArchiveReader("", files, ImageDocuments::values)
                             .images()
