@@ -265,11 +265,7 @@ public final class ContainerdImages implements ImageService {
         if (remembered.isPresent()) {
             return remembered.filter(this::present);
         }
-        Optional<byte[]> document = store.read(digest.get());
-        if (document.isEmpty()) {
-            return Optional.empty();
-        }
-        return StoredImage.read(new Document("", digest.get(), document.get()), store.documents(), node)
+        return store.image(digest.get(), node)
                 .filter(image -> layers.has(image.chainId()))
                 .map(image -> known.remember(handle(ref, digest.get(), image.configuration())));
     }
@@ -341,7 +337,7 @@ public final class ContainerdImages implements ImageService {
     private PulledImage pullAndHold(ImageReference ref, Source source, PullProgress progress)
             throws InterruptedException {
         ImageReference pinned = source.pinned();
-        String name = ref.digest().isPresent() ? ref.name() + "@" + ref.digest().get() : ref.toString();
+        String name = ImageFinder.name(ref);
         return watch.run(shortName(pinned), source.origin(), progress, watched -> {
             try (var _ = pulls.lock(pinned.name() + "@" + pinned.reference())) {
                 Optional<String> before = records.digestOf(name);

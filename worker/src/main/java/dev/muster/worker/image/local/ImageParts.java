@@ -5,7 +5,6 @@ import dev.muster.containerd.images.Image;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress;
-import dev.muster.worker.image.format.Document;
 import dev.muster.worker.image.format.NodePlatform;
 import dev.muster.worker.image.format.StoredImage;
 import dev.muster.worker.image.pull.RegistrySource;
@@ -34,8 +33,7 @@ record ImageParts(
 
     /** Reads a local image by its digest; empty if some of its documents are missing. */
     Optional<StoredImage> read(String digest) {
-        return store.read(digest)
-                .flatMap(bytes -> StoredImage.read(new Document("", digest, bytes), store.documents(), node));
+        return store.image(digest, node);
     }
 
     /**
@@ -46,9 +44,7 @@ record ImageParts(
             throws InterruptedException {
         String digest = image.top().digest();
         List<Image> all = records.all();
-        if (all.stream()
-                .anyMatch(each -> ImageRecords.shared(each)
-                        && each.getTarget().getDigest().equals(digest))) {
+        if (ImageRecords.naming(all, digest).stream().anyMatch(ImageRecords::shared)) {
             try (var source = new SharedSource(shared, digest, false)) {
                 intake.complete(image, source, lease, progress);
                 return;
@@ -76,8 +72,7 @@ record ImageParts(
     }
 
     private static List<ImageReference> repositories(List<Image> images, String digest) {
-        return images.stream()
-                .filter(image -> image.getTarget().getDigest().equals(digest))
+        return ImageRecords.naming(images, digest).stream()
                 .map(image -> ImageReference.find(image.getName()))
                 .flatMap(Optional::stream)
                 .map(ref -> new ImageReference(ref.registry(), ref.repository(), Optional.empty(), Optional.of(digest)))

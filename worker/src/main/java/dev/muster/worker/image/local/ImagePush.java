@@ -8,19 +8,16 @@ import dev.muster.worker.image.format.Document;
 import dev.muster.worker.image.format.ImageDocuments;
 import dev.muster.worker.image.format.ImageDocuments.Descriptor;
 import dev.muster.worker.image.format.StoredImage;
+import dev.muster.worker.image.pull.CountedInput;
 import dev.muster.worker.image.registry.RegistryPurpose;
 import dev.muster.worker.image.registry.RegistryUpload;
 import java.io.ByteArrayInputStream;
-import java.io.FilterInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.LongConsumer;
 
 /** Pushes one image to its registry. */
 final class ImagePush {
@@ -97,35 +94,5 @@ final class ImagePush {
                         parts.store().stream(layer.digest(), layer.size()),
                         done -> progress.layer(layer.digest(), Phase.DOWNLOADING, done, layer.size())));
         progress.layer(layer.digest(), Phase.DOWNLOADED, layer.size(), layer.size());
-    }
-
-    /** Reports how many bytes have been read. */
-    private static final class CountedInput extends FilterInputStream {
-        private final LongConsumer listener;
-        private long done;
-
-        CountedInput(InputStream in, LongConsumer listener) {
-            super(in);
-            this.listener = listener;
-        }
-
-        @Override
-        public int read() throws IOException {
-            int one = super.read();
-            if (one >= 0) {
-                listener.accept(++done);
-            }
-            return one;
-        }
-
-        @Override
-        public int read(byte[] target, int offset, int length) throws IOException {
-            int count = super.read(target, offset, length);
-            if (count > 0) {
-                done += count;
-                listener.accept(done);
-            }
-            return count;
-        }
     }
 }

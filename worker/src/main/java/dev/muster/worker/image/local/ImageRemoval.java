@@ -32,9 +32,7 @@ final class ImageRemoval {
     RemovedImages remove(String text, boolean force) {
         List<Image> all = parts.records().all();
         ImageFinder.Found found = ImageFinder.find(all, text);
-        List<Image> names = all.stream()
-                .filter(image -> image.getTarget().getDigest().equals(found.digest()))
-                .toList();
+        List<Image> names = ImageRecords.naming(all, found.digest());
         // Names with a digest exist only alongside tags, unless a user gave them.
         List<String> others = names.stream()
                 .filter(image -> !isDigest(image.getName()) || ImageRecords.held(image))
@@ -121,9 +119,7 @@ final class ImageRemoval {
             if (needed.contains(image.digest()) || !which.test(image)) {
                 continue;
             }
-            List<Image> names = all.stream()
-                    .filter(each -> each.getTarget().getDigest().equals(image.digest()))
-                    .toList();
+            List<Image> names = ImageRecords.naming(all, image.digest());
             if (!names.isEmpty()) {
                 RemovedImages removed = remove(names);
                 untagged.addAll(removed.untagged());

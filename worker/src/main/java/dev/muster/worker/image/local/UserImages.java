@@ -105,10 +105,8 @@ public final class UserImages {
     public UserImage find(String text) {
         List<Image> all = parts.records().all();
         String digest = ImageFinder.find(all, text).digest();
-        List<Image> names = all.stream()
-                .filter(image -> image.getTarget().getDigest().equals(digest))
-                .toList();
-        return show(digest, names, new SnapshotSizes(parts.client())).orElseThrow(() -> incomplete(text));
+        return show(digest, ImageRecords.naming(all, digest), new SnapshotSizes(parts.client()))
+                .orElseThrow(() -> incomplete(text));
     }
 
     /** Finds an image in order to create a container from it, and applies the trust rules. */
@@ -117,9 +115,8 @@ public final class UserImages {
         var found = ImageFinder.find(all, text);
         var names = found.name()
                 .map(Stream::of)
-                .orElseGet(() -> all.stream()
-                        .filter(image -> image.getTarget().getDigest().equals(found.digest()))
-                        .map(Image::getName));
+                .orElseGet(
+                        () -> ImageRecords.naming(all, found.digest()).stream().map(Image::getName));
         trust.require(names.flatMap(name -> ImageReference.find(name).stream())
                 .map(name -> name.withDigest(found.digest()))
                 .toList());
@@ -341,9 +338,7 @@ public final class UserImages {
                         .flatMap(name -> ImageReference.find(name).stream())
                         .flatMap(ref -> ref.digest().isEmpty()
                                 ? ImageFinder.record(all, ref).stream()
-                                : local.stream()
-                                        .filter(image ->
-                                                image.getTarget().getDigest().equals(ref.reference())));
+                                : ImageRecords.naming(local, ref.reference()).stream());
         return needed.map(image -> image.getTarget().getDigest()).collect(Collectors.toSet());
     }
 

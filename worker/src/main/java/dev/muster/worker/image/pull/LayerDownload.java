@@ -11,10 +11,8 @@ import dev.muster.worker.image.registry.RegistryRepository.BlobStream;
 import dev.muster.worker.image.store.ContentStore;
 import dev.muster.worker.runtime.RuntimeFailure;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -90,14 +88,15 @@ final class LayerDownload {
 
     private void copy(ContentStore.Writer writer) throws IOException, InterruptedException {
         BlobStream stream = registry.blob(layer.digest(), writer.offset());
-        try (var body = new Body(stream.body())) {
+        // The store reports only whole chunks, which is too coarse to detect a stall.
+        try (var body = new CountedInput(stream.body(), _ -> {})) {
             Thread guard = Thread.ofVirtual().name("stall-guard").start(() -> breakWhenStalled(body));
             try {
                 // A registry without range requests sends the blob from its beginning.
                 body.skipNBytes(writer.offset() - stream.offset());
                 writer.append(body, bytes -> {
                     // The bytes that are stored after a break may have arrived long before it.
-                    if (!body.broken) {
+                    if (!body.broken()) {
                         progress.layer(layer.digest(), Phase.DOWNLOADING, bytes, layer.size());
                     }
                 });
@@ -108,14 +107,14 @@ final class LayerDownload {
     }
 
     /** The JDK's client has no timeout for bodies; closing the body ends a blocked read. */
-    private void breakWhenStalled(Body body) {
+    private void breakWhenStalled(CountedInput body) {
         while (true) {
-            long before = body.received.get();
+            long before = body.count();
             LockSupport.parkNanos(STALL_LIMIT.toNanos());
             if (Thread.interrupted()) {
                 return;
             }
-            if (body.received.get() - before < STALL_BYTES) {
+            if (body.count() - before < STALL_BYTES) {
                 try {
                     body.close();
                 } catch (IOException e) {
@@ -123,40 +122,6 @@ final class LayerDownload {
                 }
                 return;
             }
-        }
-    }
-
-    /** Counts the bytes as they arrive, since the store reports only whole chunks. */
-    private static final class Body extends InputStream {
-        private final InputStream in;
-        private final AtomicLong received = new AtomicLong();
-        private boolean broken;
-
-        Body(InputStream in) {
-            this.in = in;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-        }
-
-        @Override
-        public int read(byte[] into, int offset, int length) throws IOException {
-            try {
-                int count = in.read(into, offset, length);
-                received.addAndGet(Math.max(count, 0));
-                return count;
-            } catch (IOException e) {
-                broken = true;
-                throw e;
-            }
-        }
-
-        @Override
-        public void close() throws IOException {
-            in.close();
         }
     }
 }

@@ -12,12 +12,12 @@ import java.util.Optional;
 public record RegistrySource(ContentStore store, RegistryRepository registry) implements ImageIntake.Source {
     @Override
     public Optional<byte[]> blob(Descriptor descriptor) throws InterruptedException {
-        return registry.documents().blob(descriptor);
+        return registry.blob(descriptor);
     }
 
     @Override
     public Optional<Document> document(Descriptor descriptor) throws InterruptedException {
-        return registry.documents().document(descriptor);
+        return registry.document(descriptor);
     }
 
     @Override

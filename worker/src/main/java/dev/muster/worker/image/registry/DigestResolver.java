@@ -61,7 +61,7 @@ public final class DigestResolver {
     private static List<Platform> platforms(RegistryRepository registry, Document document)
             throws InterruptedException {
         Set<Platform> result = new LinkedHashSet<>();
-        for (ImagePlatform each : new IndexSearch<>(registry.documents()).platforms(document)) {
+        for (ImagePlatform each : new IndexSearch<>(registry).platforms(document)) {
             result.add(each.described());
         }
         if (result.contains(ImagePlatform.of("linux", "386", "").described())) {

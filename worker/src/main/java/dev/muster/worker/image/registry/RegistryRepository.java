@@ -36,7 +36,7 @@ import javax.net.ssl.SSLException;
  * last; if one endpoint fails, the next is tried. Failures are {@link ImageFailure}s that name image, registry, reason
  * and remedy.
  */
-public final class RegistryRepository {
+public final class RegistryRepository implements IndexSearch.Source<InterruptedException> {
 
     /** The supported media types, newest first. */
     private static final String ACCEPT = String.join(
@@ -138,19 +138,14 @@ public final class RegistryRepository {
         });
     }
 
-    /** A source for searching an index. */
-    public IndexSearch.Source<InterruptedException> documents() {
-        return new IndexSearch.Source<>() {
-            @Override
-            public Optional<Document> document(Descriptor descriptor) throws InterruptedException {
-                return Optional.of(manifest(descriptor.digest()));
-            }
+    @Override
+    public Optional<Document> document(Descriptor descriptor) throws InterruptedException {
+        return Optional.of(manifest(descriptor.digest()));
+    }
 
-            @Override
-            public Optional<byte[]> blob(Descriptor descriptor) throws InterruptedException {
-                return Optional.of(smallBlob(descriptor.digest(), descriptor.size()));
-            }
-        };
+    @Override
+    public Optional<byte[]> blob(Descriptor descriptor) throws InterruptedException {
+        return Optional.of(smallBlob(descriptor.digest(), descriptor.size()));
     }
 
     /** A small blob as a whole, checked against its digest. */
@@ -161,7 +156,7 @@ public final class RegistryRepository {
         return ask(Capability.PULL, "blob " + digest, session -> {
             try (InputStream body = open(session, digest, 0).body()) {
                 byte[] bytes = ShortResponse.read(body, (int) size + 1, RegistrySession.ANSWER_LIMIT);
-                if (!Digests.of(bytes, digest.substring(0, digest.indexOf(':'))).equals(digest)) {
+                if (!Digests.matches(bytes, digest)) {
                     throw failure(Kind.CORRUPT, session, "blob " + digest + " does not match its digest", "");
                 }
                 return bytes;

@@ -11,8 +11,11 @@ import dev.muster.containerd.content.WriteAction;
 import dev.muster.containerd.content.WriteContentRequest;
 import dev.muster.containerd.content.WriteContentResponse;
 import dev.muster.worker.image.ImageFailure;
+import dev.muster.worker.image.format.Document;
 import dev.muster.worker.image.format.ImageDocuments.Descriptor;
 import dev.muster.worker.image.format.IndexSearch;
+import dev.muster.worker.image.format.NodePlatform;
+import dev.muster.worker.image.format.StoredImage;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
 import io.grpc.Status;
@@ -93,9 +96,10 @@ public final class ContentStore {
                                 .build()));
     }
 
-    /** A source for searching an index whose documents may not all be present. */
-    public IndexSearch.Source<RuntimeException> documents() {
-        return descriptor -> read(descriptor.digest());
+    /** Reads a node's image by its digest; empty if some of its documents are missing. */
+    public Optional<StoredImage> image(String digest, NodePlatform node) {
+        IndexSearch.Source<RuntimeException> documents = descriptor -> read(descriptor.digest());
+        return read(digest).flatMap(bytes -> StoredImage.read(new Document("", digest, bytes), documents, node));
     }
 
     /** A small blob as a whole; empty if it is not there. */

@@ -12,8 +12,6 @@ import dev.muster.containerd.leases.DeleteRequest;
 import dev.muster.containerd.types.Descriptor;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -100,16 +98,9 @@ public final class ImageRecords {
     }
 
     public Optional<Image> get(String name) {
-        try {
-            return Optional.of(client.images()
-                    .get(GetImageRequest.newBuilder().setName(name).build())
-                    .getImage());
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw client.failure("find image " + name, e);
-        }
+        var request = GetImageRequest.newBuilder().setName(name).build();
+        return client.find(
+                "find image " + name, () -> client.images().get(request).getImage());
     }
 
     /**
@@ -236,6 +227,13 @@ public final class ImageRecords {
                 () -> client.images()
                         .list(ListImagesRequest.getDefaultInstance())
                         .getImagesList());
+    }
+
+    /** Those of the records that name the image with this digest. */
+    public static List<Image> naming(List<Image> records, String digest) {
+        return records.stream()
+                .filter(image -> image.getTarget().getDigest().equals(digest))
+                .toList();
     }
 
     /** Runs garbage collection and waits for it. In containerd, this is done by ending a lease with "sync". */
