@@ -18,7 +18,6 @@ import dev.muster.net.link.Routes;
 import dev.muster.net.plan.Mac;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,18 +33,14 @@ import java.util.stream.Collectors;
 public record BridgeLinks(NetworkNamespace host, NetlinkSocket socket, String prefix, int defaultMtu) {
 
     /** The links of the host at one moment. */
-    public static final class Listing {
-        private final Map<String, Links.Link> byName = new HashMap<>();
-
+    public record Listing(Map<String, Links.Link> byName) {
         private Optional<Links.Link> find(String name) {
             return Optional.ofNullable(byName.get(name));
         }
     }
 
     public Listing list() {
-        var listing = new Listing();
-        Links.list(socket).forEach(link -> listing.byName.put(link.name(), link));
-        return listing;
+        return new Listing(Links.byName(socket));
     }
 
     /** The letter M, and the prefix as a number. */

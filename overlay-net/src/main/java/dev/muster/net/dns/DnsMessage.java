@@ -6,6 +6,7 @@ import dev.muster.net.plan.Ipv6Addresses;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -248,8 +249,6 @@ public final class DnsMessage {
             buffer.put((byte) bytes.length).put(bytes);
         }
         buffer.put((byte) 0);
-        var encoded = new byte[buffer.flip().remaining()];
-        buffer.get(encoded);
-        return encoded;
+        return Arrays.copyOf(buffer.array(), buffer.position());
     }
 }

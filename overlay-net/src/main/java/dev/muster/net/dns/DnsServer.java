@@ -11,11 +11,13 @@ import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -166,7 +168,10 @@ public final class DnsServer implements AutoCloseable {
                 kept,
                 tcp,
                 own.isEmpty() ? hostServers.get() : own,
-                own.isEmpty() ? new HostOrigin() : new SandboxOrigin(listener.view()),
+                new Sockets(
+                        own.isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(listener.view().netns())),
                 random.nextInt(0x10000));
         forwarded++;
         var self = new Forward[1];
@@ -211,21 +216,11 @@ public final class DnsServer implements AutoCloseable {
         return address instanceof Inet6Address ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET;
     }
 
-    /** The loop's thread is in the host's namespace, and so are the sockets that it opens. */
-    private static final class HostOrigin implements Forward.Origin {
-        @Override
-        public DatagramChannel datagram(InetAddress server) throws IOException {
-            return DatagramChannel.open(family(server));
-        }
-
-        @Override
-        public SocketChannel stream(InetAddress server) throws IOException {
-            return SocketChannel.open(family(server));
-        }
-    }
-
-    /** Servers that a container names itself may be ones that only it can reach. */
-    private record SandboxOrigin(SandboxView view) implements Forward.Origin {
+    /**
+     * Opens sockets in the host's namespace, where the loop's thread is, or in a sandbox's: servers that a container
+     * names itself may be ones that only it can reach.
+     */
+    private record Sockets(Optional<Path> netns) implements Forward.Origin {
         @Override
         public DatagramChannel datagram(InetAddress server) throws IOException {
             return inside(() -> DatagramChannel.open(family(server)));
@@ -237,7 +232,10 @@ public final class DnsServer implements AutoCloseable {
         }
 
         private <T> T inside(Opening<T> opening) throws IOException {
-            try (var namespace = NetworkNamespace.open(view.netns())) {
+            if (netns.isEmpty()) {
+                return opening.open();
+            }
+            try (var namespace = NetworkNamespace.open(netns.get())) {
                 return namespace.call(() -> {
                     try {
                         return opening.open();

@@ -4,7 +4,6 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.NetworkEndpoint;
 import dev.muster.api.NetworkService;
 import dev.muster.net.plan.Balance;
-import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Ipv6Addresses;
 import dev.muster.net.plan.NetworkTables;
@@ -55,7 +54,7 @@ public record NetworkNames(
         var pointers = new HashMap<Ipv4, String>();
         for (var endpoint : tables.endpoints().values()) {
             if (endpoint.getNamesCount() > 0) {
-                pointers.putIfAbsent(address(endpoint), endpoint.getNames(0) + "." + tables.name());
+                pointers.putIfAbsent(ServicePlan.address(endpoint), endpoint.getNames(0) + "." + tables.name());
             }
         }
         for (var service : tables.services().values()) {
@@ -94,10 +93,13 @@ public record NetworkNames(
         var ofCanaries = new HashMap<String, List<Ipv4>>();
         for (var endpoint : endpoints) {
             if (endpoint.getCanary().hasTrafficPercent()) {
-                endpoint.getNamesList().forEach(name -> add(ofCanaries, key(name), List.of(address(endpoint))));
+                endpoint.getNamesList()
+                        .forEach(name -> add(ofCanaries, key(name), List.of(ServicePlan.address(endpoint))));
                 continue;
             }
-            var own = endpoint.getServing() || endpoint.getStarting() ? List.of(address(endpoint)) : List.<Ipv4>of();
+            var own = endpoint.getServing() || endpoint.getStarting()
+                    ? List.of(ServicePlan.address(endpoint))
+                    : List.<Ipv4>of();
             add(endpoint.getNodeDown() ? unknown : started, endpoint.getServiceId(), own);
             endpoint.getNamesList().forEach(name -> add(addresses, key(name), own));
         }
@@ -140,10 +142,6 @@ public record NetworkNames(
 
     private static void add(Map<String, List<Ipv4>> lists, String key, List<Ipv4> more) {
         lists.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(more);
-    }
-
-    private static Ipv4 address(NetworkEndpoint endpoint) {
-        return InterfaceAddress.parse(endpoint.getAddress()).address();
     }
 
     /**

@@ -15,7 +15,7 @@ import java.nio.channels.ServerSocketChannel;
  * belong to the network namespace of the thread that opens them, whichever thread uses them.
  */
 public record ResolverSockets(DatagramChannel udp, ServerSocketChannel tcp) implements AutoCloseable {
-    public static final InetAddress ADDRESS = literal(127, 0, 0, 11);
+    public static final InetAddress ADDRESS = InetAddress.ofLiteral("127.0.0.11");
     private static final int BACKLOG = 16;
 
     /**
@@ -65,15 +65,6 @@ public record ResolverSockets(DatagramChannel udp, ServerSocketChannel tcp) impl
                 throw e;
             }
             binding.to(new InetSocketAddress(ADDRESS, 0));
-        }
-    }
-
-    private static InetAddress literal(int... octets) {
-        try {
-            return InetAddress.getByAddress(
-                    new byte[] {(byte) octets[0], (byte) octets[1], (byte) octets[2], (byte) octets[3]});
-        } catch (IOException impossible) {
-            throw new IllegalStateException(impossible);
         }
     }
 

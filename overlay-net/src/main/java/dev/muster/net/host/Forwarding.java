@@ -75,7 +75,7 @@ final class Forwarding implements AutoCloseable {
 
     private void guard(Version version) {
         try {
-            Files.createDirectories(config.runDir(), AtomicFiles.mode("rwx------"));
+            AtomicFiles.createDirectories(config.runDir());
             Files.write(marker(version), new byte[0]);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + marker(version), e);

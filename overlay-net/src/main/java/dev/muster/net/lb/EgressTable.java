@@ -17,14 +17,8 @@ public final class EgressTable {
      * @param ports the pattern of the ports' names
      */
     public static WrittenTable<Mac> open(NetworkNamespace host, String name, String ports) {
-        return new WrittenTable<>(host, "bridge " + name, new Text(name, ports));
-    }
-
-    private record Text(String name, String ports) implements WrittenTable.Text<Mac> {
-        /** ARP queries are broadcast, and reach the host only: no port is flooded. */
-        @Override
-        public String whole(Mac host) {
-            return """
+        // ARP queries are broadcast, and reach the host only: no port is flooded.
+        return new WrittenTable<>(host, "bridge " + name, own -> """
                 table bridge %1$s
                 delete table bridge %1$s
                 table bridge %1$s {
@@ -33,7 +27,6 @@ public final class EgressTable {
                     iifname "%2$s" ether daddr != { %3$s, ff:ff:ff:ff:ff:ff } drop
                   }
                 }
-                """.formatted(name, ports, host);
-        }
+                """.formatted(name, ports, own));
     }
 }

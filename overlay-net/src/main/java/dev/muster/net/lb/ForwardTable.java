@@ -18,13 +18,11 @@ public final class ForwardTable {
 
     /** Opens the table. Its state is the versions whose other forwarded packets are dropped. */
     public static WrittenTable<Set<Version>> open(NetworkNamespace host, String name, String ingressLink) {
-        return new WrittenTable<>(host, "inet " + name, new Text(name, ingressLink));
+        return new WrittenTable<>(host, "inet " + name, guarded -> whole(name, ingressLink, guarded));
     }
 
-    private record Text(String name, String ingressLink) implements WrittenTable.Text<Set<Version>> {
-        @Override
-        public String whole(Set<Version> guarded) {
-            return """
+    private static String whole(String name, String ingressLink, Set<Version> guarded) {
+        return """
                 table inet %1$s
                 delete table inet %1$s
                 table inet %1$s {
@@ -39,10 +37,9 @@ public final class ForwardTable {
                   }
                 }
                 """.formatted(
-                            name,
-                            ingressLink,
-                            guarded.contains(Version.V4) ? "meta nfproto ipv4 drop" : "",
-                            guarded.contains(Version.V6) ? "meta nfproto ipv6 drop" : "");
-        }
+                        name,
+                        ingressLink,
+                        guarded.contains(Version.V4) ? "meta nfproto ipv4 drop" : "",
+                        guarded.contains(Version.V6) ? "meta nfproto ipv6 drop" : "");
     }
 }

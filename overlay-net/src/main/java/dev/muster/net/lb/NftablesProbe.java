@@ -26,39 +26,32 @@ public final class NftablesProbe {
      * @param nftables runs a transaction as {@link Nftables#run} does, in a temporary namespace
      */
     public static Optional<String> problem(Consumer<String> nftables) {
-        try {
-            var slots = new Slots(List.of(SAMPLE), 0);
-            nftables.accept(new VipText(IpVersion.V4)
-                    .whole(new VipTable.State(
-                            SAMPLE, new Balance<>(new TreeMap<>(Map.of(SAMPLE, slots))), Set.of(SAMPLE))));
-            var mesh = new TreeMap<PublishedPort, Slots>();
-            mesh.put(new PublishedPort(PortProtocol.PROTOCOL_TCP, 80), slots);
-            nftables.accept(HostTable.whole(
-                    "muster-probe",
-                    new HostTable.State(
-                            new HostTable.Frame(
-                                    "lo", new InterfaceAddress(SAMPLE, 24), "lo", 4789, Optional.of(SAMPLE)),
-                            new TreeSet<>(Set.of(SAMPLE)),
-                            new Balance<>(mesh),
-                            new TreeMap<>(),
-                            Map.of(),
-                            Set.of(new HostTable.Target(SAMPLE, 80)),
-                            Set.of())));
-            nftables.accept(SandboxTable.rewrite(1, 1, Optional.empty(), false));
-            return Optional.empty();
-        } catch (NftablesException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
-        }
+        var slots = new Slots(List.of(SAMPLE), 0);
+        var vips = new VipTable.State(SAMPLE, new Balance<>(new TreeMap<>(Map.of(SAMPLE, slots))), Set.of(SAMPLE));
+        var host = new HostTable.State(
+                new HostTable.Frame("lo", new InterfaceAddress(SAMPLE, 24), "lo", 4789, Optional.of(SAMPLE)),
+                new TreeSet<>(Set.of(SAMPLE)),
+                new Balance<>(new TreeMap<>(Map.of(new PublishedPort(PortProtocol.PROTOCOL_TCP, 80), slots))),
+                new TreeMap<>(),
+                Map.of(),
+                Set.of(new HostTable.Target(SAMPLE, 80)),
+                Set.of());
+        return refusal(
+                nftables,
+                new VipText(IpVersion.V4).whole(vips),
+                HostTable.whole("muster-probe", host),
+                SandboxTable.rewrite(1, 1, Optional.empty(), false));
     }
 
     /** Likewise for the tables of tasks with ports in the routing mesh, which need netfilter's egress hook. */
     public static Optional<String> meshProblem(Consumer<String> nftables) {
+        var ingress = new SandboxTable.Ingress("lo", "lo", SAMPLE, new TreeSet<>(Set.of(SAMPLE)), true);
+        return refusal(nftables, SandboxTable.rewrite(1, 1, Optional.of(ingress), false));
+    }
+
+    private static Optional<String> refusal(Consumer<String> nftables, String... tables) {
         try {
-            nftables.accept(SandboxTable.rewrite(
-                    1,
-                    1,
-                    Optional.of(new SandboxTable.Ingress("lo", "lo", SAMPLE, new TreeSet<>(Set.of(SAMPLE)), true)),
-                    false));
+            List.of(tables).forEach(nftables);
             return Optional.empty();
         } catch (NftablesException e) {
             return Optional.of(String.valueOf(e.getMessage()));

@@ -4,8 +4,8 @@ import dev.muster.net.plan.DerivedIpv6;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
-import java.util.stream.Collectors;
 
 /**
  * The tables in a container's namespace. They redirect DNS queries for 127.0.0.11:53 to the ports that the daemon
@@ -173,23 +173,11 @@ public final class SandboxTable {
         SlotsText.line(text, "flush map " + table + " entries");
         SlotsText.line(text, "flush map " + table + " zones");
         SlotsText.line(text, "flush map netdev " + NAME + " exits");
-        if (!entries.isEmpty()) {
-            SlotsText.line(
-                    text,
-                    entries.stream()
-                            .map(host -> new Mac(host) + " : " + mark(host))
-                            .collect(Collectors.joining(", ", "add element " + table + " entries { ", " }")));
-            SlotsText.line(
-                    text,
-                    entries.stream()
-                            .map(host -> new Mac(host) + " : " + (host.bits() & ZONE_MASK))
-                            .collect(Collectors.joining(", ", "add element " + table + " zones { ", " }")));
-            SlotsText.line(
-                    text,
-                    entries.stream()
-                            .map(host -> mark(host) + " : " + new Mac(host))
-                            .collect(Collectors.joining(", ", "add element netdev " + NAME + " exits { ", " }")));
-        }
+        SetText.follow(text, table + " entries", Set.of(), entries, host -> new Mac(host) + " : " + mark(host));
+        SetText.follow(
+                text, table + " zones", Set.of(), entries, host -> new Mac(host) + " : " + (host.bits() & ZONE_MASK));
+        SetText.follow(
+                text, "netdev " + NAME + " exits", Set.of(), entries, host -> mark(host) + " : " + new Mac(host));
         return text.toString();
     }
 

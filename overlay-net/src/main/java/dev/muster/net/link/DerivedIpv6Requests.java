@@ -36,15 +36,15 @@ public final class DerivedIpv6Requests {
     }
 
     static NetlinkRequest neighbour(int index, Ipv4 address, Mac mac) {
-        return Ipv6Requests.neighbour(index, derived(address), mac);
+        return Neighbours.neighbour6(index, derived(address), mac);
     }
 
     static NetlinkRequest removeNeighbour(int index, Ipv4 address) {
-        return Ipv6Requests.removeNeighbour(index, derived(address));
+        return Neighbours.removeNeighbour6(index, derived(address));
     }
 
     static Set<Ipv4> neighbours(NetlinkSocket socket, int index) {
-        return Ipv6Requests.neighbours(socket, index).stream()
+        return Neighbours.neighbours6(socket, index).stream()
                 .flatMap(address -> DerivedIpv6.of(address).stream())
                 .map(DerivedIpv6::address)
                 .collect(Collectors.toSet());
@@ -57,7 +57,7 @@ public final class DerivedIpv6Requests {
                 .putShort((short) 1)
                 .putShort((short) 65_534);
         return List.of(
-                Ipv6Requests.defaultRoute(index, derived(gateway), table),
+                Routes.defaultRoute6(index, derived(gateway), table),
                 rule(table)
                         .sourceLength(128)
                         .attribute(FRA_SRC, derived(own))

@@ -36,9 +36,7 @@ public record HostIpv6(NetworkNamespace host, NetlinkSocket socket) {
 
     /** Gives a link its address and exactly these neighbours. */
     public void connect(String name, InterfaceAddress own, Map<Ipv4, Mac> neighbours) {
-        var link = Links.list(socket).stream()
-                .filter(found -> found.name().equals(name))
-                .findFirst();
+        var link = Links.find(socket, name);
         if (link.isEmpty() || !host.call(() -> Ipv6Requests.enable(name))) {
             return;
         }

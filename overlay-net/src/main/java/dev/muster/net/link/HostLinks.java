@@ -6,7 +6,6 @@ import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
 import java.net.InetAddress;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -193,8 +192,7 @@ public final class HostLinks implements AutoCloseable {
      * @return the addresses that have no port
      */
     public SortedSet<Ipv4> repairEgress(Map<Ipv4, Mac> held) {
-        var links = new HashMap<String, Links.Link>();
-        Links.list(socket).forEach(link -> links.put(link.name(), link));
+        var links = Links.byName(socket);
         int bridge = Objects.requireNonNull(links.get(egressLink()), "the egress bridge has just been deleted")
                 .index();
         var known = new HashSet<>(Neighbours.neighbours(socket, bridge));
@@ -274,9 +272,7 @@ public final class HostLinks implements AutoCloseable {
         var name = ingressLink();
         var address = ingress.shape().nodeAddress();
         var mac = new Mac(address.address());
-        var present = Links.list(socket).stream()
-                .filter(link -> link.name().equals(name))
-                .findFirst();
+        var present = Links.find(socket, name);
         boolean missing = present.flatMap(Links.Link::mac).filter(mac::equals).isEmpty();
         if (missing) {
             socket.execute(Links.delete(name));
@@ -319,10 +315,7 @@ public final class HostLinks implements AutoCloseable {
     }
 
     private Optional<Integer> index(String name) {
-        return Links.list(socket).stream()
-                .filter(link -> link.name().equals(name))
-                .map(Links.Link::index)
-                .findFirst();
+        return Links.find(socket, name).map(Links.Link::index);
     }
 
     /** Lets the host itself call published ports at 127.0.0.1, and keeps it unreachable by link-local IPv6. */

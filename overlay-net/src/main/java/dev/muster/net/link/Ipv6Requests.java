@@ -3,7 +3,6 @@ package dev.muster.net.link;
 import static dev.muster.net.link.NetlinkRequest.Family.INET6;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_CREATE;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_EXCL;
-import static dev.muster.net.link.NetlinkRequest.NLM_F_REPLACE;
 
 import dev.muster.api.Ipv6Subnet;
 import dev.muster.net.plan.Mac;
@@ -16,35 +15,22 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Requests about IPv6 addresses, neighbours and routes. Each is idempotent. */
+/** Requests about IPv6 addresses. Each is idempotent. */
 public final class Ipv6Requests {
     static final int ADDRESS_BITS = 128;
 
     private static final int RTM_NEWADDR = 20;
     private static final int RTM_DELADDR = 21;
     private static final int RTM_GETADDR = 22;
-    private static final int RTM_NEWROUTE = 24;
     private static final int RTM_GETROUTE = 26;
-    private static final int RTM_NEWNEIGH = 28;
-    private static final int RTM_DELNEIGH = 29;
-    private static final int RTM_GETNEIGH = 30;
     private static final int IFADDRMSG = 8;
-    private static final int NDMSG = 12;
     private static final int RTMSG = 12;
     private static final int IFA_ADDRESS = 1;
     private static final int IFA_FLAGS = 8;
     private static final int IFA_F_NODAD = 2;
     private static final int IFA_F_NOPREFIXROUTE = 0x200;
-    private static final int NDA_DST = 1;
-    private static final int NDA_LLADDR = 2;
-    private static final int NUD_PERMANENT = 0x80;
     private static final int RTA_DST = 1;
-    private static final int RTA_OIF = 4;
-    private static final int RTA_GATEWAY = 5;
-    private static final int MAIN_TABLE = 254;
     private static final int LOCAL_TABLE = 255;
-    private static final int RTPROT_STATIC = 4;
-    private static final int RTN_UNICAST = 1;
     private static final int RTN_LOCAL = 2;
 
     private static final int NEW = NLM_F_CREATE | NLM_F_EXCL;
@@ -141,57 +127,5 @@ public final class Ipv6Requests {
                 .putShort((short) 0xfffe)
                 .put(octets, 3, 3);
         return address(index, address.array(), ADDRESS_BITS / 2);
-    }
-
-    static NetlinkRequest neighbour(int index, byte[] address, Mac mac) {
-        return new NetlinkRequest("add the IPv6 neighbour at " + mac, RTM_NEWNEIGH, NLM_F_CREATE | NLM_F_REPLACE)
-                .neighbour(INET6, index, NUD_PERMANENT, 0)
-                .attribute(NDA_DST, address)
-                .attribute(NDA_LLADDR, mac.octets());
-    }
-
-    static NetlinkRequest removeNeighbour(int index, byte[] address) {
-        return new NetlinkRequest("remove an IPv6 neighbour from link " + index, RTM_DELNEIGH, 0)
-                .neighbour(INET6, index, 0, 0)
-                .attribute(NDA_DST, address)
-                .tolerating(Errno.ENOENT);
-    }
-
-    /** The addresses that have a permanent neighbour entry on a link. */
-    static List<byte[]> neighbours(NetlinkSocket socket, int index) {
-        var request = new NetlinkRequest("list IPv6 neighbours", RTM_GETNEIGH, 0).neighbour(INET6, 0, 0, 0);
-        return socket.dump(request, NDMSG).stream()
-                .filter(reply -> reply.intAt(4) == index && (reply.shortAt(8) & NUD_PERMANENT) != 0)
-                .flatMap(reply -> reply.bytes(NDA_DST).stream())
-                .toList();
-    }
-
-    static NetlinkRequest defaultRoute(int index, byte[] gateway, int table) {
-        return route(index, 0, table).attribute(RTA_GATEWAY, gateway);
-    }
-
-    /** Sets the default route, or replaces it. */
-    static NetlinkRequest replaceDefaultRoute(int index, byte[] gateway) {
-        return new NetlinkRequest("set the IPv6 default route", RTM_NEWROUTE, NLM_F_CREATE | NLM_F_REPLACE)
-                .route(0, MAIN_TABLE, RTPROT_STATIC, 0, RTN_UNICAST)
-                .family(INET6)
-                .attribute(RTA_OIF, index)
-                .attribute(RTA_GATEWAY, gateway);
-    }
-
-    static NetlinkRequest route(int index, byte[] prefix, int prefixBits, byte[] gateway) {
-        return directRoute(index, prefix, prefixBits).attribute(RTA_GATEWAY, gateway);
-    }
-
-    static NetlinkRequest directRoute(int index, byte[] prefix, int prefixBits) {
-        return route(index, prefixBits, MAIN_TABLE).attribute(RTA_DST, prefix);
-    }
-
-    private static NetlinkRequest route(int index, int prefixBits, int table) {
-        return new NetlinkRequest("add an IPv6 route through link " + index, RTM_NEWROUTE, NEW)
-                .route(prefixBits, table, RTPROT_STATIC, 0, RTN_UNICAST)
-                .family(INET6)
-                .attribute(RTA_OIF, index)
-                .tolerating(Errno.EEXIST);
     }
 }

@@ -54,13 +54,13 @@ public final class Ipv6Router {
             requests.add(Ipv6Requests.removeAddress(index, ipv6.octets(address), bits));
         }
         for (var address : difference(before.neighbours, wanted.neighbours)) {
-            requests.add(Ipv6Requests.removeNeighbour(index, ipv6.octets(address)));
+            requests.add(Neighbours.removeNeighbour6(index, ipv6.octets(address)));
         }
         for (var address : difference(wanted.own, before.own)) {
             requests.add(Ipv6Requests.addressWithoutRoute(index, ipv6.octets(address), bits));
         }
         for (var address : difference(wanted.neighbours, before.neighbours)) {
-            requests.add(Ipv6Requests.neighbour(index, ipv6.octets(address), new Mac(address)));
+            requests.add(Neighbours.neighbour6(index, ipv6.octets(address), new Mac(address)));
         }
         socket.execute(requests);
         inForce = wanted;
@@ -77,8 +77,8 @@ public final class Ipv6Router {
         if (own.isEmpty()) {
             namespace.run(() -> Ipv6Requests.require(bridge));
         }
-        socket.execute(Ipv6Requests.directRoute(index, ipv6.prefix(), ipv6.prefixBits()));
-        return new State(own, named(Ipv6Requests.neighbours(socket, index)));
+        socket.execute(Routes.direct6(index, ipv6.prefix(), ipv6.prefixBits()));
+        return new State(own, named(Neighbours.neighbours6(socket, index)));
     }
 
     private Set<Ipv4> named(List<byte[]> addresses) {

@@ -8,9 +8,11 @@ import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Requests about links: what {@code ip link} does. */
 public final class Links {
@@ -72,12 +74,11 @@ public final class Links {
                 .attribute(IFLA_ADDRESS, mac.octets())
                 .nested(
                         IFLA_LINKINFO,
-                        info -> info.attribute(IFLA_INFO_KIND, "bridge")
-                                .nested(
-                                        IFLA_INFO_DATA,
-                                        data -> data.attribute(IFLA_BR_FORWARD_DELAY, 0)
-                                                .attribute(IFLA_BR_STP_STATE, 0)
-                                                .attribute(IFLA_BR_MCAST_SNOOPING, false)));
+                        ofKind(
+                                "bridge",
+                                data -> data.attribute(IFLA_BR_FORWARD_DELAY, 0)
+                                        .attribute(IFLA_BR_STP_STATE, 0)
+                                        .attribute(IFLA_BR_MCAST_SNOOPING, false)));
     }
 
     /** Creates a bridge in a group of links, by which its creator finds it again. */
@@ -97,10 +98,7 @@ public final class Links {
                 .attribute(IFLA_LINK, parent.index())
                 .attribute(IFLA_ADDRESS, container.mac().octets())
                 .attribute(IFLA_NET_NS_FD, container.namespace().fd())
-                .nested(
-                        IFLA_LINKINFO,
-                        info -> info.attribute(IFLA_INFO_KIND, "macvlan")
-                                .nested(IFLA_INFO_DATA, data -> data.attribute(IFLA_MACVLAN_MODE, number)));
+                .nested(IFLA_LINKINFO, ofKind("macvlan", data -> data.attribute(IFLA_MACVLAN_MODE, number)));
     }
 
     /** Creates a VXLAN device in another namespace. Its socket stays in the namespace that receives the request. */
@@ -110,13 +108,12 @@ public final class Links {
                 .attribute(IFLA_NET_NS_FD, target.fd())
                 .nested(
                         IFLA_LINKINFO,
-                        info -> info.attribute(IFLA_INFO_KIND, "vxlan")
-                                .nested(
-                                        IFLA_INFO_DATA,
-                                        data -> data.attribute(IFLA_VXLAN_ID, vni)
-                                                .attribute(IFLA_VXLAN_LOCAL, local.octets())
-                                                .attribute(IFLA_VXLAN_LEARNING, false)
-                                                .portAttribute(IFLA_VXLAN_PORT, port)));
+                        ofKind(
+                                "vxlan",
+                                data -> data.attribute(IFLA_VXLAN_ID, vni)
+                                        .attribute(IFLA_VXLAN_LOCAL, local.octets())
+                                        .attribute(IFLA_VXLAN_LEARNING, false)
+                                        .portAttribute(IFLA_VXLAN_PORT, port)));
     }
 
     /** Creates a WireGuard link. Its socket stays in the namespace that receives the request. */
@@ -135,6 +132,10 @@ public final class Links {
         return named("move link ", name).attribute(IFLA_NET_NS_FD, target.fd());
     }
 
+    private static Consumer<NetlinkRequest> ofKind(String kind, Consumer<NetlinkRequest> settings) {
+        return info -> info.attribute(IFLA_INFO_KIND, kind).nested(IFLA_INFO_DATA, settings);
+    }
+
     private static NetlinkRequest named(String what, String name) {
         return new NetlinkRequest(what + name, RTM_NEWLINK, 0)
                 .link(UNSPEC, 0, 0, 0)
@@ -151,21 +152,12 @@ public final class Links {
         if (master != 0) {
             request.attribute(IFLA_MASTER, master);
         }
-        return request.nested(
-                IFLA_LINKINFO,
-                info -> info.attribute(IFLA_INFO_KIND, "veth")
-                        .nested(
-                                IFLA_INFO_DATA,
-                                data -> data.nested(
-                                        VETH_INFO_PEER,
-                                        end -> end.link(UNSPEC, peer.index(), 0, 0)
-                                                .attribute(IFLA_IFNAME, peer.name())
-                                                .attribute(
-                                                        IFLA_ADDRESS, peer.mac().octets())
-                                                .attribute(IFLA_MTU, mtu)
-                                                .attribute(
-                                                        IFLA_NET_NS_FD,
-                                                        peer.namespace().fd()))));
+        Consumer<NetlinkRequest> otherEnd = end -> end.link(UNSPEC, peer.index(), 0, 0)
+                .attribute(IFLA_IFNAME, peer.name())
+                .attribute(IFLA_ADDRESS, peer.mac().octets())
+                .attribute(IFLA_MTU, mtu)
+                .attribute(IFLA_NET_NS_FD, peer.namespace().fd());
+        return request.nested(IFLA_LINKINFO, ofKind("veth", data -> data.nested(VETH_INFO_PEER, otherEnd)));
     }
 
     public static NetlinkRequest up(int index) {
@@ -179,9 +171,7 @@ public final class Links {
     }
 
     public static NetlinkRequest port(String name, PortOptions options) {
-        return new NetlinkRequest("set up bridge port " + name, RTM_NEWLINK, 0)
-                .link(UNSPEC, 0, 0, 0)
-                .attribute(IFLA_IFNAME, name)
+        return named("set up bridge port ", name)
                 .nested(
                         IFLA_LINKINFO,
                         info -> info.attribute(IFLA_INFO_SLAVE_KIND, "bridge")
@@ -226,6 +216,16 @@ public final class Links {
                     reply.bytes(IFLA_LINKINFO).flatMap(Links::tunnel)));
         }
         return links;
+    }
+
+    public static Map<String, Link> byName(NetlinkSocket socket) {
+        var links = new HashMap<String, Link>();
+        list(socket).forEach(link -> links.put(link.name(), link));
+        return links;
+    }
+
+    static Optional<Link> find(NetlinkSocket socket, String name) {
+        return Optional.ofNullable(byName(socket).get(name));
     }
 
     private static String kind(byte[] info) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -61,12 +62,12 @@ public final class NamespacePins {
      *
      * @param body runs on a thread inside the new namespace; gets the namespace by its pin
      */
-    public <T> T create(String name, Body<T> body) {
+    public <T> T create(String name, Function<NetworkNamespace, T> body) {
         return create(name, "", body);
     }
 
     /** The same for a namespace whose owner is the user namespace at this path; empty: the host's. */
-    public <T> T create(String name, String owner, Body<T> body) {
+    public <T> T create(String name, String owner, Function<NetworkNamespace, T> body) {
         var pin = path(name);
         return NetworkNamespace.onFreshThread(name, (Supplier<T>) () -> {
             try {
@@ -78,7 +79,7 @@ public final class NamespacePins {
                 Files.write(pin, new byte[0]);
                 Libc.mount(THIS_THREAD, pin.toString(), Libc.MS_BIND);
                 try (var namespace = NetworkNamespace.open(pin)) {
-                    return body.inside(namespace);
+                    return body.apply(namespace);
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot create " + pin + ": " + e.getMessage(), e);
@@ -155,11 +156,5 @@ public final class NamespacePins {
             throw new UncheckedIOException("cannot read " + MOUNTS, e);
         }
         return points;
-    }
-
-    /** The code to run inside a new namespace. */
-    @FunctionalInterface
-    public interface Body<T> {
-        T inside(NetworkNamespace namespace);
     }
 }

@@ -2,6 +2,7 @@ package dev.muster.net.link;
 
 import static dev.muster.net.link.NetlinkRequest.Family.BRIDGE;
 import static dev.muster.net.link.NetlinkRequest.Family.INET;
+import static dev.muster.net.link.NetlinkRequest.Family.INET6;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_CREATE;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_REPLACE;
 
@@ -41,16 +42,32 @@ final class Neighbours {
     }
 
     static NetlinkRequest neighbour(int index, Ipv4 address, Mac mac) {
-        return new NetlinkRequest("add neighbour " + address + " to link " + index, RTM_NEWNEIGH, REPLACE)
-                .neighbour(INET, index, NUD_PERMANENT, 0)
-                .attribute(NDA_DST, address.octets())
+        return add("add neighbour " + address + " to link " + index, INET, index, address.octets(), mac);
+    }
+
+    static NetlinkRequest neighbour6(int index, byte[] address, Mac mac) {
+        return add("add the IPv6 neighbour at " + mac, INET6, index, address, mac);
+    }
+
+    private static NetlinkRequest add(String what, int family, int index, byte[] address, Mac mac) {
+        return new NetlinkRequest(what, RTM_NEWNEIGH, REPLACE)
+                .neighbour(family, index, NUD_PERMANENT, 0)
+                .attribute(NDA_DST, address)
                 .attribute(NDA_LLADDR, mac.octets());
     }
 
     static NetlinkRequest removeNeighbour(int index, Ipv4 address) {
-        return new NetlinkRequest("remove neighbour " + address + " from link " + index, RTM_DELNEIGH, 0)
-                .neighbour(INET, index, 0, 0)
-                .attribute(NDA_DST, address.octets())
+        return remove("remove neighbour " + address + " from link " + index, INET, index, address.octets());
+    }
+
+    static NetlinkRequest removeNeighbour6(int index, byte[] address) {
+        return remove("remove an IPv6 neighbour from link " + index, INET6, index, address);
+    }
+
+    private static NetlinkRequest remove(String what, int family, int index, byte[] address) {
+        return new NetlinkRequest(what, RTM_DELNEIGH, 0)
+                .neighbour(family, index, 0, 0)
+                .attribute(NDA_DST, address)
                 .tolerating(Errno.ENOENT);
     }
 
@@ -86,10 +103,20 @@ final class Neighbours {
 
     /** The addresses that have a permanent neighbour entry on a link. */
     static List<Ipv4> neighbours(NetlinkSocket socket, int index) {
-        var request = new NetlinkRequest("list neighbours", RTM_GETNEIGH, 0).neighbour(INET, 0, 0, 0);
+        return list("list neighbours", INET, socket, index).stream()
+                .map(Ipv4::of)
+                .toList();
+    }
+
+    static List<byte[]> neighbours6(NetlinkSocket socket, int index) {
+        return list("list IPv6 neighbours", INET6, socket, index);
+    }
+
+    private static List<byte[]> list(String what, int family, NetlinkSocket socket, int index) {
+        var request = new NetlinkRequest(what, RTM_GETNEIGH, 0).neighbour(family, 0, 0, 0);
         return socket.dump(request, NDMSG).stream()
                 .filter(reply -> reply.intAt(4) == index && (reply.shortAt(8) & NUD_PERMANENT) != 0)
-                .flatMap(reply -> reply.bytes(NDA_DST).map(Ipv4::of).stream())
+                .flatMap(reply -> reply.bytes(NDA_DST).stream())
                 .toList();
     }
 

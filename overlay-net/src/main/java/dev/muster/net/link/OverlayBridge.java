@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One overlay network on this node: a hidden namespace with a bridge, a VXLAN device whose socket is in the host's
@@ -22,7 +23,7 @@ import java.util.TreeSet;
  * itself, from the entries that it is given.
  *
  * <p>Everything is in the kernel; this object holds a netlink socket into the namespace and can be recreated with
- * {@link #adopt}. Not thread-safe: its network's owner calls it.
+ * {@link #open}. Not thread-safe: its network's owner calls it.
  */
 public final class OverlayBridge implements AutoCloseable {
     private static final String BRIDGE = "br0";
@@ -46,7 +47,7 @@ public final class OverlayBridge implements AutoCloseable {
     private boolean portsConfigured;
 
     /**
-     * The settings of a network on this node. To change them, close the bridge and {@link #adopt} it again.
+     * The settings of a network on this node. To change them, close the bridge and {@link #open} it again.
      *
      * @param nodeAddress this node's own address
      * @param ingress if true, the host is a member with the node's address, and the bridge has no address
@@ -80,33 +81,34 @@ public final class OverlayBridge implements AutoCloseable {
         this.shortcuts = shortcuts;
     }
 
-    /** Makes the network; {@code host} is a socket in the host's namespace. */
-    public static OverlayBridge create(
+    /**
+     * Makes the network, or takes over its pinned namespace, with the current shape, and creates the missing parts.
+     * {@code host} is a socket in the host's namespace.
+     */
+    public static OverlayBridge open(
             NamespacePins pins, String pin, Shape shape, Underlay underlay, NetlinkSocket host, Shortcuts shortcuts) {
-        pins.create(pin, inside -> true);
-        try {
-            return adopt(pins, pin, shape, underlay, host, shortcuts);
-        } catch (RuntimeException e) {
-            remove(pins, pin);
-            throw e;
+        boolean isNew = !pins.names().contains(pin);
+        if (isNew) {
+            pins.create(pin, _ -> true);
         }
-    }
-
-    /** Takes over the pinned namespace, with the current shape, and creates its missing parts. */
-    public static OverlayBridge adopt(
-            NamespacePins pins, String pin, Shape shape, Underlay underlay, NetlinkSocket host, Shortcuts shortcuts) {
-        var namespace = pins.open(pin);
-        var socket = namespace.call(() -> {
-            BridgeSettings.write(!shape.ingress, shape.ipv6.isPresent());
-            return NetlinkSocket.open();
-        });
-        var adopted = new OverlayBridge(shape, underlay, namespace, socket, shortcuts);
+        @Nullable OverlayBridge bridge = null;
         try {
-            adopted.removeIfReaddressed();
-            adopted.repair(host);
-            return adopted;
+            var namespace = pins.open(pin);
+            var socket = namespace.call(() -> {
+                BridgeSettings.write(!shape.ingress, shape.ipv6.isPresent());
+                return NetlinkSocket.open();
+            });
+            bridge = new OverlayBridge(shape, underlay, namespace, socket, shortcuts);
+            bridge.removeIfReaddressed();
+            bridge.repair(host);
+            return bridge;
         } catch (RuntimeException e) {
-            adopted.close();
+            if (bridge != null) {
+                bridge.close();
+            }
+            if (isNew) {
+                remove(pins, pin);
+            }
             throw e;
         }
     }

@@ -1,7 +1,9 @@
 package dev.muster.net.link;
 
+import static dev.muster.net.link.NetlinkRequest.Family.INET6;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_CREATE;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_EXCL;
+import static dev.muster.net.link.NetlinkRequest.NLM_F_REPLACE;
 
 import dev.muster.api.Subnet;
 import dev.muster.net.plan.InterfaceAddress;
@@ -32,43 +34,68 @@ public final class Routes {
     private static final int FRA_TABLE = 15;
     private static final int FRA_FWMASK = 16;
 
+    private static final String ADD_IPV6 = "add an IPv6 route through link ";
+
     private Routes() {}
 
     /** A unicast route of the main table with the link that it leaves by; on-link: without a gateway. */
     record Route(Subnet destination, int link, boolean onLink) {}
 
     static NetlinkRequest defaultRoute(Ipv4 gateway, int index, int table) {
-        return new NetlinkRequest("add default route via " + gateway, RTM_NEWROUTE, NLM_F_CREATE | NLM_F_EXCL)
-                .route(0, table, RTPROT_STATIC, RT_SCOPE_UNIVERSE, RTN_UNICAST)
-                .attribute(RTA_GATEWAY, gateway.octets())
-                .attribute(RTA_OIF, index)
-                .tolerating(Errno.EEXIST);
+        return via("add default route via " + gateway, NLM_F_EXCL, 0, table, gateway.octets(), index);
     }
 
     /** Sets the default route, or replaces it. */
     static NetlinkRequest replaceDefaultRoute(Ipv4 gateway, int index) {
-        return new NetlinkRequest(
-                        "set the default route to " + gateway,
-                        RTM_NEWROUTE,
-                        NLM_F_CREATE | NetlinkRequest.NLM_F_REPLACE)
-                .route(0, RT_TABLE_MAIN, RTPROT_STATIC, RT_SCOPE_UNIVERSE, RTN_UNICAST)
-                .attribute(RTA_GATEWAY, gateway.octets())
+        return via("set the default route to " + gateway, NLM_F_REPLACE, 0, RT_TABLE_MAIN, gateway.octets(), index);
+    }
+
+    static NetlinkRequest defaultRoute6(int index, byte[] gateway, int table) {
+        return via(ADD_IPV6 + index, NLM_F_EXCL, 0, table, gateway, index);
+    }
+
+    static NetlinkRequest replaceDefaultRoute6(int index, byte[] gateway) {
+        return via("set the IPv6 default route", NLM_F_REPLACE, 0, RT_TABLE_MAIN, gateway, index);
+    }
+
+    static NetlinkRequest through6(int index, byte[] prefix, int prefixBits, byte[] gateway) {
+        return direct6(index, prefix, prefixBits).attribute(RTA_GATEWAY, gateway);
+    }
+
+    static NetlinkRequest direct6(int index, byte[] prefix, int prefixBits) {
+        return route(ADD_IPV6 + index, NLM_F_EXCL, prefixBits, RT_TABLE_MAIN, index)
+                .family(INET6)
+                .attribute(RTA_DST, prefix);
+    }
+
+    /** A route through a gateway of either version of IP. */
+    private static NetlinkRequest via(String what, int mode, int prefixBits, int table, byte[] gateway, int index) {
+        return route(what, mode, prefixBits, table, index)
+                .family(family(gateway))
+                .attribute(RTA_GATEWAY, gateway);
+    }
+
+    /** With {@code NLM_F_EXCL} as the mode, a route that exists stays. */
+    private static NetlinkRequest route(String what, int mode, int prefixBits, int table, int index) {
+        var request = new NetlinkRequest(what, RTM_NEWROUTE, NLM_F_CREATE | mode)
+                .route(prefixBits, table, RTPROT_STATIC, RT_SCOPE_UNIVERSE, RTN_UNICAST)
                 .attribute(RTA_OIF, index);
+        return mode == NLM_F_EXCL ? request.tolerating(Errno.EEXIST) : request;
+    }
+
+    private static int family(byte[] address) {
+        return address.length == Integer.BYTES ? NetlinkRequest.Family.INET : INET6;
     }
 
     static NetlinkRequest through(Ipv4 gateway, int index, Subnet subnet) {
-        return new NetlinkRequest("route " + subnet + " by " + gateway, RTM_NEWROUTE, NLM_F_CREATE | NLM_F_EXCL)
-                .route(subnet.prefixBits(), RT_TABLE_MAIN, RTPROT_STATIC, RT_SCOPE_UNIVERSE, RTN_UNICAST)
-                .attribute(RTA_DST, Ipv4.of(subnet.first()).octets())
-                .attribute(RTA_GATEWAY, gateway.octets())
-                .attribute(RTA_OIF, index)
-                .tolerating(Errno.EEXIST);
+        var what = "route " + subnet + " by " + gateway;
+        return via(what, NLM_F_EXCL, subnet.prefixBits(), RT_TABLE_MAIN, gateway.octets(), index)
+                .attribute(RTA_DST, Ipv4.of(subnet.first()).octets());
     }
 
     /** Replaces the default route with one through this link. */
     static NetlinkRequest replaceDefaultRoute(int index) {
-        return new NetlinkRequest(
-                        "route everything via link " + index, RTM_NEWROUTE, NLM_F_CREATE | NetlinkRequest.NLM_F_REPLACE)
+        return new NetlinkRequest("route everything via link " + index, RTM_NEWROUTE, NLM_F_CREATE | NLM_F_REPLACE)
                 .route(0, RT_TABLE_MAIN, RTPROT_STATIC, RT_SCOPE_LINK, RTN_UNICAST)
                 .attribute(RTA_OIF, index);
     }
@@ -106,16 +133,10 @@ public final class Routes {
 
     /** Sends the packets that have exactly this mark to a gateway, before all other rules. The mark also names their table. */
     static List<NetlinkRequest> ofMark(int mark, byte[] gateway, int index) {
-        int family = gateway.length == Integer.BYTES ? NetlinkRequest.Family.INET : NetlinkRequest.Family.INET6;
         return List.of(
-                new NetlinkRequest("add the route of mark " + mark, RTM_NEWROUTE, NLM_F_CREATE | NLM_F_EXCL)
-                        .route(0, 0, RTPROT_STATIC, RT_SCOPE_UNIVERSE, RTN_UNICAST)
-                        .family(family)
-                        .attribute(RTA_TABLE, mark)
-                        .attribute(RTA_GATEWAY, gateway)
-                        .attribute(RTA_OIF, index)
-                        .tolerating(Errno.EEXIST),
-                markRule(mark, -1, mark, family, 1));
+                via("add the route of mark " + mark, NLM_F_EXCL, 0, 0, gateway, index)
+                        .attribute(RTA_TABLE, mark),
+                markRule(mark, -1, mark, family(gateway), 1));
     }
 
     /** The routes of the main table, without default routes. */

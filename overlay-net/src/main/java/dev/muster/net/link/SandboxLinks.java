@@ -95,8 +95,8 @@ public final class SandboxLinks {
         withIpv6.add(index(position));
         requests.add(Ipv6Requests.addressWithoutRoute(index(position), ipv6.octets(own), ipv6.prefixBits()));
         var router = InetAddress.ofLiteral(IPV6_ROUTER).getAddress();
-        requests.add(Ipv6Requests.neighbour(index(position), router, new Mac(node)));
-        requests.add(Ipv6Requests.route(index(position), ipv6.prefix(), ipv6.prefixBits(), router));
+        requests.add(Neighbours.neighbour6(index(position), router, new Mac(node)));
+        requests.add(Routes.through6(index(position), ipv6.prefix(), ipv6.prefixBits(), router));
     }
 
     /** Gives a link in a bridge or macvlan network its IPv4 address. */
@@ -141,7 +141,7 @@ public final class SandboxLinks {
     }
 
     public void defaultRoute(Link link, BigInteger gateway) {
-        requests.add(Ipv6Requests.replaceDefaultRoute(link.index, Ipv6Subnet.octets(gateway)));
+        requests.add(Routes.replaceDefaultRoute6(link.index, Ipv6Subnet.octets(gateway)));
     }
 
     /** Sends the packets for the link's own subnet to the gateway too. The routes to its two halves take precedence. */
@@ -183,7 +183,7 @@ public final class SandboxLinks {
     /** Lets the container reach the outside over IPv6 by this link. */
     public void reachIpv6(Link link, InterfaceAddress address, Ipv4 gateway) {
         if (deriveIpv6(link, address, gateway)) {
-            requests.add(Ipv6Requests.replaceDefaultRoute(link.index, DerivedIpv6Requests.derived(gateway)));
+            requests.add(Routes.replaceDefaultRoute6(link.index, DerivedIpv6Requests.derived(gateway)));
         }
     }
 

@@ -13,7 +13,6 @@ import dev.muster.net.link.PeerEnd;
 import dev.muster.net.link.Shortcuts;
 import dev.muster.net.plan.Balance;
 import dev.muster.net.plan.ForwardingState;
-import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Leftovers;
 import dev.muster.net.plan.NetworkTables;
@@ -93,10 +92,7 @@ public final class LocalNetwork implements AutoCloseable {
                 mtu,
                 tables.ingress(),
                 tables.ipv6());
-        var pin = PIN_PREFIX + tables.id();
-        var bridge = pins.names().contains(pin)
-                ? OverlayBridge.adopt(pins, pin, shape, underlay, host, shortcuts)
-                : OverlayBridge.create(pins, pin, shape, underlay, host, shortcuts);
+        var bridge = OverlayBridge.open(pins, PIN_PREFIX + tables.id(), shape, underlay, host, shortcuts);
         return new LocalNetwork(bridge, tables, underlay.address());
     }
 
@@ -153,7 +149,9 @@ public final class LocalNetwork implements AutoCloseable {
             return;
         }
         complete = false;
-        tasks = addresses(next);
+        tasks = next.endpoints().values().stream()
+                .map(ServicePlan::address)
+                .collect(Collectors.toCollection(TreeSet::new));
         tables = next;
         forward();
         balance = balance.follow(ServicePlan.vips(tables));
@@ -167,7 +165,7 @@ public final class LocalNetwork implements AutoCloseable {
     public void abandon(Set<String> silentHosts) {
         var lostTasks = tables.endpoints().values().stream()
                 .filter(task -> !ServicePlan.takesClients(task) && silentHosts.contains(task.getUnderlayAddress()))
-                .map(task -> InterfaceAddress.parse(task.getAddress()).address())
+                .map(ServicePlan::address)
                 .collect(Collectors.toSet());
         if (!vips.isEmpty() && !abandoned.containsAll(lostTasks)) {
             bridge.namespace().run(() -> Connections.forgetStreams(lostTasks));
@@ -182,14 +180,6 @@ public final class LocalNetwork implements AutoCloseable {
 
     NetworkNames names() {
         return names;
-    }
-
-    private static Set<Ipv4> addresses(NetworkTables tables) {
-        var addresses = new TreeSet<Ipv4>();
-        for (var endpoint : tables.endpoints().values()) {
-            addresses.add(InterfaceAddress.parse(endpoint.getAddress()).address());
-        }
-        return addresses;
     }
 
     public void plug(Ipv4 address, PeerEnd container) {

@@ -15,7 +15,6 @@ import java.util.TreeSet;
  * @param vips the virtual addresses that the bridge answers for
  */
 public record ForwardingState(SortedMap<Ipv4, Ipv4> remotes, SortedSet<Ipv4> vips) {
-    public static final ForwardingState EMPTY = new ForwardingState(new TreeMap<>(), new TreeSet<>());
 
     /**
      * The state that the tables ask for.

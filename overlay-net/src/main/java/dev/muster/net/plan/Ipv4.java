@@ -1,5 +1,7 @@
 package dev.muster.net.plan;
 
+import java.nio.ByteBuffer;
+
 /** An IPv4 address, ordered as numbers are. */
 public record Ipv4(int bits) implements Comparable<Ipv4> {
     public static final Ipv4 LOOPBACK = new Ipv4(0x7f000001);
@@ -29,10 +31,7 @@ public record Ipv4(int bits) implements Comparable<Ipv4> {
     }
 
     public static Ipv4 of(byte[] octets) {
-        return new Ipv4(((octets[0] & 0xff) << 24)
-                | ((octets[1] & 0xff) << 16)
-                | ((octets[2] & 0xff) << 8)
-                | (octets[3] & 0xff));
+        return new Ipv4(ByteBuffer.wrap(octets).getInt());
     }
 
     /** The address with this number: the inverse of {@link #number}. */

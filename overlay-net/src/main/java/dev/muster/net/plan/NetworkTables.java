@@ -16,6 +16,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The managers' tables of one network, with all addresses validated.
@@ -63,47 +65,32 @@ public record NetworkTables(
                                         new TreeMap<>(),
                                         new TreeMap<>()))));
         for (var peer : peers) {
-            var tables = byId.get(peer.getNetworkId());
-            if (tables == null) {
-                continue;
-            }
-            check(() -> {
-                        Ipv4.parse(peer.getUnderlayAddress());
-                        InterfaceAddress.parse(peer.getAddress());
-                    })
-                    .ifPresentOrElse(
-                            what -> problems.add("peer " + peer.getNodeId() + ": " + what),
-                            () -> tables.peers.put(peer.getNodeId(), peer));
+            var problem = add(byId.get(peer.getNetworkId()), tables -> {
+                Ipv4.parse(peer.getUnderlayAddress());
+                InterfaceAddress.parse(peer.getAddress());
+                tables.peers.put(peer.getNodeId(), peer);
+            });
+            problem.ifPresent(what -> problems.add("peer " + peer.getNodeId() + ": " + what));
         }
         for (var endpoint : endpoints) {
-            var tables = byId.get(endpoint.getNetworkId());
-            if (tables == null) {
-                continue;
-            }
             // A task has addresses before it has a node.
-            check(() -> {
-                        InterfaceAddress.parse(endpoint.getAddress());
-                        if (!endpoint.getUnderlayAddress().isEmpty()) {
-                            Ipv4.parse(endpoint.getUnderlayAddress());
-                        }
-                    })
-                    .ifPresentOrElse(
-                            what -> problems.add("endpoint of task " + endpoint.getTaskId() + ": " + what),
-                            () -> tables.endpoints.put(endpoint.getTaskId(), endpoint));
+            var problem = add(byId.get(endpoint.getNetworkId()), tables -> {
+                InterfaceAddress.parse(endpoint.getAddress());
+                if (!endpoint.getUnderlayAddress().isEmpty()) {
+                    Ipv4.parse(endpoint.getUnderlayAddress());
+                }
+                tables.endpoints.put(endpoint.getTaskId(), endpoint);
+            });
+            problem.ifPresent(what -> problems.add("endpoint of task " + endpoint.getTaskId() + ": " + what));
         }
         for (var service : services) {
-            var tables = byId.get(service.getNetworkId());
-            if (tables == null) {
-                continue;
-            }
-            check(() -> {
-                        if (!service.getVirtualIp().isEmpty()) {
-                            Ipv4.parse(service.getVirtualIp());
-                        }
-                    })
-                    .ifPresentOrElse(
-                            what -> problems.add("service " + service.getName() + ": " + what),
-                            () -> tables.services.put(service.getServiceId(), service));
+            var problem = add(byId.get(service.getNetworkId()), tables -> {
+                if (!service.getVirtualIp().isEmpty()) {
+                    Ipv4.parse(service.getVirtualIp());
+                }
+                tables.services.put(service.getServiceId(), service);
+            });
+            problem.ifPresent(what -> problems.add("service " + service.getName() + ": " + what));
         }
         return new Indexed(byId, List.copyOf(problems));
     }
@@ -165,6 +152,11 @@ public record NetworkTables(
             return Optional.of("VXLAN identifier " + network.getVni() + " is not within 1-" + MAX_VNI);
         }
         return check(() -> InterfaceAddress.parse(assignment.getNodeAddress()));
+    }
+
+    /** Adds an entry to its network, if this node has that. Returns why the entry is invalid. */
+    private static Optional<String> add(@Nullable NetworkTables tables, Consumer<NetworkTables> parseAndPut) {
+        return tables == null ? Optional.empty() : check(() -> parseAndPut.accept(tables));
     }
 
     private static Optional<String> check(Runnable parse) {

@@ -146,7 +146,7 @@ public final class ServicePlan {
         return all;
     }
 
-    private static Ipv4 address(NetworkEndpoint task) {
+    public static Ipv4 address(NetworkEndpoint task) {
         return InterfaceAddress.parse(task.getAddress()).address();
     }
 

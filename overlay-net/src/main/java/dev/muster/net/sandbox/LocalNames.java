@@ -26,7 +26,7 @@ final class LocalNames {
 
     /** The id of a network that has only the names of the containers to which this one links on the egress bridge. */
     static String ofLinks(SandboxRecord record) {
-        return "links/" + record.spec().id();
+        return "links/" + record.id();
     }
 
     /** The names in each network, by its id. */

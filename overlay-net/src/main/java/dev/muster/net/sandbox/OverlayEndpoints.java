@@ -12,12 +12,17 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the overlay networks of a sandbox, and its links in them. */
 record OverlayEndpoints(LocalNetworks networks) {
 
     /** An attachment with its network, and the position of its link. */
-    record Endpoint(LocalNetwork network, InterfaceAddress address, int position) {}
+    record Endpoint(LocalNetwork network, InterfaceAddress address, int position) {
+        NetworkTables tables() {
+            return network.tables();
+        }
+    }
 
     List<Endpoint> of(SandboxRecord record) {
         var attachments = record.spec().attachments();
@@ -67,15 +72,19 @@ record OverlayEndpoints(LocalNetworks networks) {
         return address;
     }
 
+    /** The sandbox's links in ingress networks. */
+    Stream<Endpoint> inMesh(SandboxRecord record) {
+        return of(record).stream().filter(endpoint -> endpoint.tables().ingress());
+    }
+
     Optional<SandboxTable.Ingress> ingress(SandboxRecord record, boolean zones) {
-        return of(record).stream()
-                .filter(endpoint -> endpoint.network.tables().ingress())
+        return inMesh(record)
                 .findFirst()
                 .map(endpoint -> new SandboxTable.Ingress(
                         SandboxLinks.name(endpoint.position),
                         SandboxLinks.name(record.egressPosition()),
                         record.egress().orElseThrow(),
-                        endpoint.network.tables().hostAddresses(),
+                        endpoint.tables().hostAddresses(),
                         zones));
     }
 }

@@ -52,7 +52,7 @@ public final class SandboxBuilder {
         for (var endpoint : endpoints.of(spec)) {
             if (endpoint.network().holds(endpoint.address().address())) {
                 throw OverlayException.temporary("address " + endpoint.address() + " in network "
-                        + endpoint.network().tables().name() + " is held by another container of this node");
+                        + endpoint.tables().name() + " is held by another container of this node");
             }
         }
         try {
@@ -76,7 +76,7 @@ public final class SandboxBuilder {
                 if (local.address().subnet().overlaps(overlay.address().subnet())) {
                     throw OverlayException.fatal(
                             "the subnets of the networks " + local.network().name() + " and "
-                                    + overlay.network().tables().name() + " overlap: a container cannot be in both");
+                                    + overlay.tables().name() + " overlap: a container cannot be in both");
                 }
             }
         }
@@ -84,9 +84,8 @@ public final class SandboxBuilder {
     }
 
     private Optional<Ipv4> egress(SandboxSpec spec, Optional<Ipv4> held) {
-        var overlays = endpoints.of(spec).stream()
-                .map(endpoint -> endpoint.network().tables())
-                .toList();
+        var overlays =
+                endpoints.of(spec).stream().map(endpoint -> endpoint.tables()).toList();
         // Connections to the outside would end if a new bridge network took the place of the link.
         boolean inUse = held.isPresent() && overlays.stream().anyMatch(overlay -> !overlay.internal());
         return inUse || SandboxRoutes.needsEgress(spec, overlays)
@@ -97,10 +96,7 @@ public final class SandboxBuilder {
     /** Creates the whole sandbox. If a step fails, nothing remains. */
     ResolverSockets build(SandboxRecord record) {
         try {
-            return pins.create(
-                    PIN_PREFIX + record.spec().id(),
-                    record.spec().local().getUserNamespace(),
-                    inside -> build(record, inside));
+            return pins.create(record.pin(), record.spec().local().getUserNamespace(), inside -> build(record, inside));
         } catch (RuntimeException e) {
             unplug(record, _ -> true);
             throw e;
@@ -149,13 +145,12 @@ public final class SandboxBuilder {
         var links = new SandboxLinks();
         for (var endpoint : endpoints.of(record)) {
             var address = endpoint.address().address();
-            if (wanted.test(endpoint.network().tables().id())) {
+            if (wanted.test(endpoint.tables().id())) {
                 endpoint.network()
                         .plug(address, end(inside, SandboxLinks.Link.at(endpoint.position()), new Mac(address)));
-                var tables = endpoint.network().tables();
-                SandboxRoutes.overlay(links, endpoint.position(), endpoint.address(), tables);
-                if (tables.ingress() && record.spec().mapsUsers()) {
-                    SandboxRoutes.waysBack(links, endpoint.position(), tables, false);
+                SandboxRoutes.overlay(links, endpoint);
+                if (endpoint.tables().ingress() && record.spec().mapsUsers()) {
+                    SandboxRoutes.waysBack(links, endpoint, false);
                 }
             }
         }
@@ -168,16 +163,10 @@ public final class SandboxBuilder {
         }
         record.egress().filter(_ -> wanted.test(SandboxRecord.EGRESS)).ifPresent(address -> {
             int position = record.egressPosition();
-            host.egress()
-                    .plug(
-                            address,
-                            end(
-                                    inside,
-                                    SandboxLinks.Link.at(position),
-                                    record.egressMac().orElseThrow()));
+            var link = SandboxLinks.Link.at(position);
+            host.egress().plug(address, end(inside, link, record.egressMac().orElseThrow()));
             links.address(position, host.egress().withPrefix(address));
-            links.linkLocal(
-                    SandboxLinks.Link.at(position), record.spec().local().getEgressLinkLocalAddressesList());
+            links.linkLocal(link, record.spec().local().getEgressLinkLocalAddressesList());
         });
         routes.defaults(links, record);
         links.execute();
@@ -190,7 +179,7 @@ public final class SandboxBuilder {
         var lost = new HashSet<String>();
         endpoints.of(record).stream()
                 .filter(endpoint -> endpoint.network().lost(endpoint.address().address()))
-                .forEach(endpoint -> lost.add(endpoint.network().tables().id()));
+                .forEach(endpoint -> lost.add(endpoint.tables().id()));
         record.spec().bridges().stream()
                 .filter(endpoint -> endpoint.network().isMacvlan()
                         ? !has(record, endpoint)
@@ -205,7 +194,7 @@ public final class SandboxBuilder {
 
     /** A macvlan link has no end on the host. It disappears with its parent. */
     private boolean has(SandboxRecord record, BridgeEndpoint endpoint) {
-        try (var namespace = pins.open(PIN_PREFIX + record.spec().id())) {
+        try (var namespace = pins.open(record.pin())) {
             return namespace
                     .call(SandboxLinks::present)
                     .contains(record.link(endpoint).index());
@@ -239,17 +228,13 @@ public final class SandboxBuilder {
                 .toList();
         unplug(record, goes);
         if (!positions.isEmpty()) {
-            inside(record, _ -> {
-                var links = new SandboxLinks();
-                positions.forEach(links::remove);
-                links.execute();
-            });
+            configure(record, links -> positions.forEach(links::remove));
         }
     }
 
     /** Listens again for a sandbox that was there before, on its old ports if they are free. */
     ResolverSockets listen(SandboxRecord record) {
-        try (var namespace = pins.open(PIN_PREFIX + record.spec().id())) {
+        try (var namespace = pins.open(record.pin())) {
             return namespace.call(() -> ResolverSockets.open(record.dnsUdpPort(), record.dnsTcpPort()));
         }
     }
@@ -284,15 +269,10 @@ public final class SandboxBuilder {
     }
 
     private void routeBack(SandboxRecord record) {
-        endpoints.of(record).stream()
-                .filter(endpoint ->
-                        record.spec().mapsUsers() && endpoint.network().tables().ingress())
-                .forEach(endpoint -> inside(record, _ -> {
-                    var links = new SandboxLinks();
-                    SandboxRoutes.waysBack(
-                            links, endpoint.position(), endpoint.network().tables(), false);
-                    links.execute();
-                }));
+        endpoints
+                .inMesh(record)
+                .filter(_ -> record.spec().mapsUsers())
+                .forEach(endpoint -> configure(record, links -> SandboxRoutes.waysBack(links, endpoint, false)));
     }
 
     /** Whether clients come in over IPv6 through any host. */
@@ -302,9 +282,7 @@ public final class SandboxBuilder {
 
     /** Gives a sandbox IPv6 on the links through which IPv6 clients may come, and on its way out. Idempotent. */
     void addIpv6(SandboxRecord record) {
-        var mesh = endpoints.of(record).stream()
-                .filter(endpoint -> endpoint.network().tables().ingress() && meshHasIpv6())
-                .findFirst();
+        var mesh = endpoints.inMesh(record).filter(_ -> meshHasIpv6()).findFirst();
         boolean direct = record.routedAddress().isPresent() && host.ipv6().active();
         if (mesh.isEmpty() && !direct) {
             return;
@@ -315,20 +293,13 @@ public final class SandboxBuilder {
                 .ifPresent(gateway -> gateway.address6()
                         .ifPresent(own -> run(
                                 record, SandboxTable.ownIpv6(gateway.address().address(), Ipv6Subnet.text(own)))));
-        inside(record, _ -> {
-            var links = new SandboxLinks();
-            mesh.ifPresent(endpoint -> SandboxRoutes.meshIpv6(
-                    links,
-                    endpoint.position(),
-                    endpoint.address(),
-                    endpoint.network().tables()));
+        configure(record, links -> {
+            mesh.ifPresent(endpoint -> SandboxRoutes.meshIpv6(links, endpoint));
             mesh.filter(_ -> record.spec().mapsUsers())
-                    .ifPresent(endpoint -> SandboxRoutes.waysBack(
-                            links, endpoint.position(), endpoint.network().tables(), true));
+                    .ifPresent(endpoint -> SandboxRoutes.waysBack(links, endpoint, true));
             if (direct) {
                 routes.derivedIpv6(links, record);
             }
-            links.execute();
         });
     }
 
@@ -337,9 +308,8 @@ public final class SandboxBuilder {
         var local = record.spec().bridges().stream()
                 .map(endpoint -> endpoint.network().id())
                 .toList();
-        KernelErrors.tolerate(
-                "the interfaces of container " + record.spec().id(), () -> disconnect(record, local::contains));
-        pins.remove(PIN_PREFIX + record.spec().id());
+        KernelErrors.tolerate("the interfaces of container " + record.id(), () -> disconnect(record, local::contains));
+        pins.remove(record.pin());
         unplug(record, _ -> true);
     }
 
@@ -357,13 +327,21 @@ public final class SandboxBuilder {
     }
 
     private void inside(SandboxRecord record, Consumer<NetworkNamespace> work) {
-        try (var namespace = pins.open(PIN_PREFIX + record.spec().id())) {
+        try (var namespace = pins.open(record.pin())) {
             namespace.run(() -> work.accept(namespace));
         }
     }
 
+    private void configure(SandboxRecord record, Consumer<SandboxLinks> changes) {
+        inside(record, _ -> {
+            var links = new SandboxLinks();
+            changes.accept(links);
+            links.execute();
+        });
+    }
+
     private void run(SandboxRecord record, String commands) {
-        try (var namespace = pins.open(PIN_PREFIX + record.spec().id())) {
+        try (var namespace = pins.open(record.pin())) {
             Nftables.runIn(namespace, commands);
         }
     }

@@ -37,7 +37,7 @@ final class SandboxDescription {
             Ipv4 host,
             Function<String, Optional<Ipv6Addresses>> ipv6) {
         return new Sandbox(
-                record.spec().id(),
+                record.id(),
                 netns,
                 resolvConf(record.spec(), resolver),
                 hosts(record.spec(), ipv6),
@@ -65,7 +65,7 @@ final class SandboxDescription {
                 .getLinksMap()
                 .forEach((alias, name) -> links.put(LetterCase.lower(alias), LetterCase.lower(name)));
         return new SandboxView(
-                record.spec().id(),
+                record.id(),
                 netns,
                 Stream.concat(record.spec().networkIds().stream(), Stream.of(LocalNames.ofLinks(record)))
                         .toList(),

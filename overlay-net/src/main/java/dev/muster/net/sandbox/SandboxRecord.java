@@ -78,6 +78,15 @@ record SandboxRecord(
         return new SandboxRecord(next, nextEgress, hostPorts, dnsUdpPort, dnsTcpPort, zones, all);
     }
 
+    String id() {
+        return spec.id();
+    }
+
+    /** The name under which its namespace is pinned. */
+    String pin() {
+        return SandboxBuilder.PIN_PREFIX + id();
+    }
+
     /** Negative if it has no link to the egress bridge. */
     int egressPosition() {
         return links.indexOf(EGRESS);

@@ -35,7 +35,7 @@ public final class SandboxRecords {
                         if (!file.toString().endsWith(AtomicFiles.UNFINISHED)
                                 && !file.toString().endsWith(TEMPORARY)) {
                             var record = SandboxRecord.decode(Files.readString(file));
-                            records.put(record.spec().id(), record);
+                            records.put(record.id(), record);
                             continue;
                         }
                     } catch (IllegalArgumentException e) {
@@ -51,7 +51,7 @@ public final class SandboxRecords {
     }
 
     void put(SandboxRecord record) {
-        var file = directory.resolve(record.spec().id());
+        var file = directory.resolve(record.id());
         try {
             AtomicFiles.replaceWithoutSync(file, record.encode().getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {

@@ -4,8 +4,8 @@ import dev.muster.net.bridge.BridgeEndpoint;
 import dev.muster.net.host.HostSide;
 import dev.muster.net.lb.SandboxTable;
 import dev.muster.net.link.SandboxLinks;
-import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.NetworkTables;
+import dev.muster.net.sandbox.OverlayEndpoints.Endpoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,7 +31,10 @@ record SandboxRoutes(HostSide host) {
     }
 
     /** The addresses and routes of a link in an overlay network. */
-    static void overlay(SandboxLinks links, int position, InterfaceAddress address, NetworkTables network) {
+    static void overlay(SandboxLinks links, Endpoint endpoint) {
+        var network = endpoint.tables();
+        int position = endpoint.position();
+        var address = endpoint.address();
         var node = network.nodeAddress().address();
         links.address(position, address);
         links.otherSubnets(position, address.address(), network.subnets());
@@ -43,16 +46,18 @@ record SandboxRoutes(HostSide host) {
         }
     }
 
-    static void meshIpv6(SandboxLinks links, int position, InterfaceAddress address, NetworkTables ingress) {
-        if (links.answerIpv6(
-                SandboxLinks.Link.at(position), address, ingress.nodeAddress().address(), REPLY_TABLE)) {
+    static void meshIpv6(SandboxLinks links, Endpoint ingress) {
+        var node = ingress.tables().nodeAddress().address();
+        if (links.answerIpv6(SandboxLinks.Link.at(ingress.position()), ingress.address(), node, REPLY_TABLE)) {
             links.markedIpv6(SandboxTable.MARK, SandboxTable.MARK_MASK, REPLY_TABLE);
         }
     }
 
     /** For a container with mapped users: a route for the replies through each host. See {@link SandboxTable}. */
-    static void waysBack(SandboxLinks links, int position, NetworkTables ingress, boolean ipv6) {
-        ingress.hostAddresses().forEach(host -> links.routeBack(position, SandboxTable.markOf(host), host, ipv6));
+    static void waysBack(SandboxLinks links, Endpoint ingress, boolean ipv6) {
+        for (var host : ingress.tables().hostAddresses()) {
+            links.routeBack(ingress.position(), SandboxTable.markOf(host), host, ipv6);
+        }
     }
 
     /** The default routes. A container with links reaches its neighbours on the egress bridge through the host. */

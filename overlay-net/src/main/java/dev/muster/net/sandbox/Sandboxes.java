@@ -139,9 +139,9 @@ public final class Sandboxes {
         int before = problems.size();
         for (var record : reachable()) {
             attempt(problems, part(record), () -> {
-                if (inherited.contains(record.spec().id())) {
+                if (inherited.contains(record.id())) {
                     builder.rewrite(record);
-                    inherited.remove(record.spec().id());
+                    inherited.remove(record.id());
                     addIpv6(record);
                 } else if (changed) {
                     builder.updateEntries(record);
@@ -159,13 +159,13 @@ public final class Sandboxes {
 
     /** A container that cannot have IPv6 still serves over IPv4. */
     private void addIpv6(SandboxRecord record) {
-        tolerate("IPv6 for container " + record.spec().id(), () -> builder.addIpv6(record));
+        tolerate("IPv6 for container " + record.id(), () -> builder.addIpv6(record));
     }
 
     public List<RepairLoop.Check> checks() {
         var checks = new ArrayList<RepairLoop.Check>();
         for (var record : reachable()) {
-            var id = record.spec().id();
+            var id = record.id();
             checks.add(new RepairLoop.Check(
                     part(record),
                     () -> repair(record),
@@ -175,12 +175,11 @@ public final class Sandboxes {
     }
 
     private static Part part(SandboxRecord record) {
-        return Part.ofContainer(
-                "interfaces of container " + record.spec().id(), record.spec().id());
+        return Part.ofContainer("interfaces of container " + record.id(), record.id());
     }
 
     private boolean repair(SandboxRecord record) {
-        if (!record.equals(sandboxes.get(record.spec().id())) || !builder.repair(record)) {
+        if (!record.equals(sandboxes.get(record.id())) || !builder.repair(record)) {
             return false;
         }
         builder.rewrite(record);
@@ -322,6 +321,6 @@ public final class Sandboxes {
     }
 
     private Path netns(SandboxRecord record) {
-        return pins.path(SandboxBuilder.PIN_PREFIX + record.spec().id());
+        return pins.path(record.pin());
     }
 }
