@@ -3,7 +3,6 @@ package dev.muster.manager.dashboard;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.NodeContentsRequest;
 import dev.muster.http.Exchange;
-import dev.muster.http.Gzip;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.page.JtenodeContentsGenerated;
 import dev.muster.manager.dashboard.view.node.ContentsView;
@@ -34,7 +33,6 @@ record ContentsRoute(DashboardContext context) {
             return;
         }
         boolean may = exchange.caller().role().includes(UserRole.OPERATOR);
-        String html = Pages.write(out -> JtenodeContentsGenerated.render(out, null, view, node, may));
-        Gzip.respond(exchange, "text/html; charset=utf-8", html.getBytes(StandardCharsets.UTF_8));
+        Pages.respond(exchange, Pages.write(out -> JtenodeContentsGenerated.render(out, null, view, node, may)));
     }
 }

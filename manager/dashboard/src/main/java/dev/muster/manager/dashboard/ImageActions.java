@@ -1,7 +1,6 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.ControlCalls;
-import dev.muster.api.GetServiceRequest;
 import dev.muster.api.ImageCalls;
 import dev.muster.api.UnshareImageRequest;
 import dev.muster.api.UpdateServiceRequest;
@@ -39,10 +38,7 @@ record ImageActions(Calls calls) {
         if (image.isEmpty()) {
             throw new HttpFailure(400, "A service needs an image.");
         }
-        var before = calls.call(
-                        ControlCalls.getService(),
-                        GetServiceRequest.newBuilder().setId(form.text("id")).build())
-                .getService();
+        var before = new ServiceActions(calls).service(form.text("id"));
         var spec = before.getSpec().toBuilder();
         spec.getTaskBuilder().getContainerBuilder().setImage(image);
         if (spec.getTask().hasPlacement()) {

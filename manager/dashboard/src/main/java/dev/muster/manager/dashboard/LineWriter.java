@@ -9,6 +9,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.log.LogOrder;
 import dev.muster.api.log.LogPattern;
 import dev.muster.manager.control.gate.Views;
+import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.logs.TaskEnd;
 import dev.muster.manager.dashboard.view.logs.Terminal;
 import dev.muster.manager.state.ClusterState;
@@ -115,9 +116,7 @@ final class LineWriter {
         }
         String place = task.getSlot() > 0
                 ? Long.toString(task.getSlot())
-                : state.node(task.getNodeId())
-                        .map(node -> node.getDescription().getHostname())
-                        .orElse("");
+                : state.node(task.getNodeId()).map(Nodes::name).orElse("");
         return task.getServiceName() + "." + place;
     }
 }

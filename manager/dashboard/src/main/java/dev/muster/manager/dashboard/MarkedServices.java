@@ -9,6 +9,7 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.rpc.Rule;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,22 +24,14 @@ record MarkedServices(Calls calls) {
 
     static void addTo(Actions actions) {
         actions.of(MarkedServices::new, "services")
-                .add(
-                        "restart-services",
-                        ControlCalls.updateService().rule().objectIn(Rule.Place.BODY_LIST, "services"),
-                        MarkedServices::restart)
-                .add(
-                        "stop-services",
-                        ControlCalls.stopService().rule().objectIn(Rule.Place.BODY_LIST, "services"),
-                        MarkedServices::stop)
-                .add(
-                        "start-services",
-                        ControlCalls.startService().rule().objectIn(Rule.Place.BODY_LIST, "services"),
-                        MarkedServices::start)
-                .add(
-                        "remove-services",
-                        ControlCalls.removeService().rule().objectIn(Rule.Place.BODY_LIST, "services"),
-                        MarkedServices::remove);
+                .add("restart-services", forEach(ControlCalls.updateService().rule()), MarkedServices::restart)
+                .add("stop-services", forEach(ControlCalls.stopService().rule()), MarkedServices::stop)
+                .add("start-services", forEach(ControlCalls.startService().rule()), MarkedServices::start)
+                .add("remove-services", forEach(ControlCalls.removeService().rule()), MarkedServices::remove);
+    }
+
+    private static Rule forEach(Rule rule) {
+        return rule.objectIn(Rule.Place.BODY_LIST, "services");
     }
 
     /** A service as it was shown. */
@@ -104,7 +97,7 @@ record MarkedServices(Calls calls) {
             try {
                 Service service = new ServiceActions(calls).service(marked.id());
                 action.accept(marked, service);
-                names.add(ServiceActions.name(service));
+                names.add(UsedBy.name(service));
             } catch (ControlFailure failure) {
                 refused.add(
                         failure.text().equals("update out of sequence")

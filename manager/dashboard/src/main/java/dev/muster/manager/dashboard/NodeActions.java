@@ -3,7 +3,6 @@ package dev.muster.manager.dashboard;
 import dev.muster.api.Availability;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetNodeRequest;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeSpec;
@@ -14,6 +13,7 @@ import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.view.FormFields;
+import dev.muster.manager.dashboard.view.Nodes;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -30,10 +30,12 @@ record NodeActions(Calls calls) {
     }
 
     private Node node(Form form) {
-        return calls.call(
-                        ControlCalls.getNode(),
-                        GetNodeRequest.newBuilder().setId(form.text("id")).build())
-                .getNode();
+        return node(form.text("id"));
+    }
+
+    Node node(String id) {
+        var request = GetNodeRequest.newBuilder().setId(id);
+        return calls.call(ControlCalls.getNode(), request.build()).getNode();
     }
 
     private Node update(Form form, NodeSpec.Builder spec) {
@@ -45,10 +47,6 @@ record NodeActions(Calls calls) {
                                 .setSpec(spec)
                                 .build())
                 .getNode();
-    }
-
-    private static String name(Node node) {
-        return node.getDescription().getHostname();
     }
 
     private static Done undoable(String message, Node node, String action, String field, String former) {
@@ -70,16 +68,7 @@ record NodeActions(Calls calls) {
             case AVAILABILITY_PAUSE -> " gets no new tasks.";
             default -> " gets tasks again.";
         };
-        return undoable(
-                name(after) + does,
-                after,
-                "availability",
-                "availability",
-                word(before.getSpec().getAvailability()));
-    }
-
-    private static String word(Availability availability) {
-        return LetterCase.lower(availability.name().substring("AVAILABILITY_".length()));
+        return undoable(Nodes.name(after) + does, after, "availability", "availability", Nodes.availability(before));
     }
 
     /** {@code KEY=VALUE}, or a key alone, as {@code --label-add} takes it. */
@@ -92,7 +81,7 @@ record NodeActions(Calls calls) {
         NodeSpec.Builder spec = before.getSpec().toBuilder();
         spec.getAnnotationsBuilder().putLabels(parts[0], value);
         Node after = update(form, spec);
-        String message = name(after) + " has the label " + parts[0] + "=" + value + "."
+        String message = Nodes.name(after) + " has the label " + parts[0] + "=" + value + "."
                 + LabelPlace.NODE.warnings(" Warning", List.of(parts[0])).stream()
                         .collect(Collectors.joining());
         return there
@@ -108,7 +97,7 @@ record NodeActions(Calls calls) {
         spec.getAnnotationsBuilder().removeLabels(key);
         Node after = update(form, spec);
         return undoable(
-                name(after) + " no longer has the label " + key + ".",
+                Nodes.name(after) + " no longer has the label " + key + ".",
                 after,
                 "node-label",
                 "label",
@@ -124,7 +113,8 @@ record NodeActions(Calls calls) {
         Node after = update(form, node(form).getSpec().toBuilder().setRole(wanted));
         boolean manager = wanted == NodeRole.ROLE_MANAGER;
         return undoable(
-                name(after) + (manager ? " becomes a manager." : " becomes a worker. Its containers keep running."),
+                Nodes.name(after)
+                        + (manager ? " becomes a manager." : " becomes a worker. Its containers keep running."),
                 after,
                 "node-role",
                 "role",
@@ -133,7 +123,7 @@ record NodeActions(Calls calls) {
 
     private Done remove(Form form) {
         Node node = node(form);
-        form.requireConfirmation(name(node));
+        form.requireConfirmation(Nodes.name(node));
         form.requireUnchanged(node.getSpecChangedAfter());
         calls.call(
                 ControlCalls.removeNode(),
@@ -141,6 +131,6 @@ record NodeActions(Calls calls) {
                         .setId(node.getId())
                         .setForce(form.has("force"))
                         .build());
-        return new Done(name(node) + " is removed from the cluster.").thenGoTo("/nodes");
+        return new Done(Nodes.name(node) + " is removed from the cluster.").thenGoTo("/nodes");
     }
 }

@@ -4,7 +4,6 @@ import dev.muster.api.Annotations;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.GetNetworkRequest;
-import dev.muster.api.GetNodeRequest;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.ListVolumesRequest;
@@ -16,6 +15,7 @@ import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtevolumeRemoveGenerated;
 import dev.muster.manager.dashboard.page.JtevolumeSizeGenerated;
+import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.volume.VolumeSize;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
@@ -57,18 +57,17 @@ record ObjectActions(Calls calls) {
                 ControlCalls.createNetwork(),
                 CreateNetworkRequest.newBuilder().setSpec(spec).build());
         String name = answer.getNetwork().getSpec().getAnnotations().getName();
-        return new Done("The network " + name + " is created."
-                + (answer.getWarningsCount() == 0 ? "" : " Warning: " + String.join("; ", answer.getWarningsList())));
+        return new Done("The network " + name + " is created.").withWarnings(answer.getWarningsList());
+    }
+
+    String networkName(String id) {
+        var request = GetNetworkRequest.newBuilder().setId(id);
+        var network = calls.call(ControlCalls.getNetwork(), request.build()).getNetwork();
+        return network.getSpec().getAnnotations().getName();
     }
 
     private Done removeNetwork(Form form) {
-        String name = calls.call(
-                        ControlCalls.getNetwork(),
-                        GetNetworkRequest.newBuilder().setId(form.text("id")).build())
-                .getNetwork()
-                .getSpec()
-                .getAnnotations()
-                .getName();
+        String name = networkName(form.text("id"));
         form.requireConfirmation(name);
         calls.call(
                 ControlCalls.removeNetwork(),
@@ -89,17 +88,14 @@ record ObjectActions(Calls calls) {
     /** Asks for the volume's name only if the node says that nothing uses it. */
     private Html checkVolume(Form form) {
         String name = form.text("volume");
-        var node = GetNodeRequest.newBuilder().setId(form.text("node")).build();
-        String host = calls.call(ControlCalls.getNode(), node)
-                .getNode()
-                .getDescription()
-                .getHostname();
-        var request = ListVolumesRequest.newBuilder().setNode(node.getId()).addNames(name);
+        String node = form.text("node");
+        String host = Nodes.name(new NodeActions(calls).node(node));
+        var request = ListVolumesRequest.newBuilder().setNode(node).addNames(name);
         String obstacle = VolumeSize.obstacle(
                 name,
                 host,
                 calls.call(ControlCalls.listVolumes(), request.build()).getVolumesList());
-        var fields = Map.of("node", node.getId(), "host", host, "volume", name);
+        var fields = Map.of("node", node, "host", host, "volume", name);
         String needed = form.optional("needed").orElse("");
         return new Html(Pages.write(out -> JtevolumeRemoveGenerated.render(out, null, fields, obstacle, needed)));
     }

@@ -98,17 +98,17 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
                 ? render(JteservicesGenerated::render, ServicesView.of(model, request.query()))
                 : render(
                         JteserviceGenerated::render,
-                        ServiceView.of(model, request.name(), cluster::usageHistory)
-                                .orElseThrow(() -> new HttpFailure(404, "There is no service " + request.name())));
+                        "service",
+                        ServiceView.of(model, request.name(), cluster::usageHistory));
     }
 
     String serviceForm() {
         return render(
                 JteserviceFormGenerated::render,
-                request.name().isEmpty()
-                        ? ServiceFormView.toCreate(model, request.role())
-                        : ServiceFormView.toChange(model, request.name(), request.role())
-                                .orElseThrow(() -> new HttpFailure(404, "There is no service " + request.name())));
+                "service",
+                isList()
+                        ? Optional.of(ServiceFormView.toCreate(model, request.role()))
+                        : ServiceFormView.toChange(model, request.name(), request.role()));
     }
 
     String task() {
@@ -153,9 +153,7 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
     }
 
     String routes() {
-        if (!isList()) {
-            throw new HttpFailure(404, "There is no page /routes/" + request.name());
-        }
+        requireList();
         return render(JteroutesGenerated::render, RoutesView.of(model, request.query()));
     }
 
@@ -173,16 +171,12 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
     }
 
     String images() {
-        if (!isList()) {
-            throw new HttpFailure(404, "There is no page /images/" + request.name());
-        }
+        requireList();
         return render(JteimagesGenerated::render, ImagesView.of(model, request.query()));
     }
 
     String registries() {
-        if (!isList()) {
-            throw new HttpFailure(404, "There is no page /registries/" + request.name());
-        }
+        requireList();
         return render(JteregistriesGenerated::render, RegistriesView.of(model, request.query()));
     }
 
@@ -208,6 +202,13 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
 
     String notFound(String sentence) {
         return render(JtenotFoundGenerated::render, NotFoundView.of(model, request.page(), request.name(), sentence));
+    }
+
+    /** Some lists have no pages below them. */
+    private void requireList() {
+        if (!isList()) {
+            throw new HttpFailure(404, "There is no page /" + request.page() + "/" + request.name());
+        }
     }
 
     private boolean isList() {

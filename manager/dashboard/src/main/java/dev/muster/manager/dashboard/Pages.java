@@ -4,6 +4,7 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.Kind;
 import dev.muster.http.Exchange;
 import dev.muster.http.Gzip;
+import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.gate.Views;
@@ -44,13 +45,8 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
         Rule all = Rule.view(ObjectType.OBJECT);
         add(router, "", all, PageRenderer::overview);
         add(router, "services", all, PageRenderer::services);
-        router.add(
-                "GET", PREFIX + "create", all, exchange -> send(exchange, "services", "", PageRenderer::serviceForm));
-        router.add(
-                "GET",
-                PREFIX + "services/{name...}/change",
-                all,
-                exchange -> send(exchange, "services", exchange.pathParameter("name"), PageRenderer::serviceForm));
+        router.add("GET", PREFIX + "create", all, unnamed("services", PageRenderer::serviceForm));
+        router.add("GET", PREFIX + "services/{name...}/change", all, named("services", PageRenderer::serviceForm));
         add(router, "tasks", all, PageRenderer::task);
         add(router, "stacks", all, PageRenderer::stacks);
         add(router, "deploy", all, PageRenderer::deploy);
@@ -73,27 +69,27 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
                         users,
                         exchange -> sendOwn(exchange, "users", exchange.pathParameter("name"), PageRenderer::users));
         add(router, "audit", ControlCalls.listAudit().rule().named("AuditView"), PageRenderer::audit);
-        router.add(
-                "GET",
-                PREFIX + "stacks/{name...}/deploy",
-                all,
-                exchange -> send(exchange, "stacks", exchange.pathParameter("name"), PageRenderer::deploy));
+        router.add("GET", PREFIX + "stacks/{name...}/deploy", all, named("stacks", PageRenderer::deploy));
         return router.add(
                 "GET",
                 PREFIX + "{page...}",
                 all,
-                exchange -> send(exchange, "unknown", "", _ -> {
+                exchange -> send(exchange, "unknown", "", "", _ -> {
                     throw new HttpFailure(404, "There is no page /" + exchange.pathParameter("page"));
                 }));
     }
 
     private void add(Router router, String page, Rule rule, Function<PageRenderer, String> render) {
-        router.add("GET", PREFIX + page, rule, exchange -> send(exchange, page, "", render));
-        router.add(
-                "GET",
-                PREFIX + page + "/{name...}",
-                rule,
-                exchange -> send(exchange, page, exchange.pathParameter("name"), render));
+        router.add("GET", PREFIX + page, rule, unnamed(page, render));
+        router.add("GET", PREFIX + page + "/{name...}", rule, named(page, render));
+    }
+
+    private Handler unnamed(String page, Function<PageRenderer, String> render) {
+        return exchange -> send(exchange, page, "", "", render);
+    }
+
+    private Handler named(String page, Function<PageRenderer, String> render) {
+        return exchange -> send(exchange, page, exchange.pathParameter("name"), "", render);
     }
 
     /**
@@ -129,11 +125,6 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
             throws IOException {
         Reader reader = readers.apply(exchange);
         send(exchange, page, name, reader.toString(), renderer -> render.apply(renderer, reader));
-    }
-
-    private void send(Exchange exchange, String page, String name, Function<PageRenderer, String> render)
-            throws IOException {
-        send(exchange, page, name, "", render);
     }
 
     /** @param reader only requests with the same one share the page */
@@ -175,8 +166,12 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
                             new Age(context.clock().instant(), context.clock().instant()).clock())
                     .respond(304);
         } else {
-            Gzip.respond(exchange, "text/html; charset=utf-8", html.getBytes(StandardCharsets.UTF_8));
+            respond(exchange, html);
         }
+    }
+
+    static void respond(Exchange exchange, String html) throws IOException {
+        Gzip.respond(exchange, "text/html; charset=utf-8", html.getBytes(StandardCharsets.UTF_8));
     }
 
     /** A part of a page. */

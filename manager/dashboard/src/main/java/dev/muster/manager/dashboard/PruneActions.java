@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.muster.api.ControlCalls;
-import dev.muster.api.GetNodeRequest;
 import dev.muster.api.NodeItem;
 import dev.muster.api.NodeItems;
 import dev.muster.api.PlanPruneRequest;
@@ -12,6 +11,7 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtenodePruneGenerated;
 import dev.muster.manager.dashboard.page.JtenodePrunedGenerated;
+import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.node.PruneView;
 import java.util.Base64;
 import java.util.List;
@@ -29,11 +29,7 @@ record PruneActions(Calls calls) {
     }
 
     private String host(Form form) {
-        var request = GetNodeRequest.newBuilder().setId(form.text("id"));
-        return calls.call(ControlCalls.getNode(), request.build())
-                .getNode()
-                .getDescription()
-                .getHostname();
+        return Nodes.name(new NodeActions(calls).node(form.text("id")));
     }
 
     private Html plan(Form form) {

@@ -1,5 +1,8 @@
 package dev.muster.manager.dashboard;
 
+import static dev.muster.manager.dashboard.ServiceFormActions.html;
+import static dev.muster.manager.dashboard.ServiceFormActions.planned;
+
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Service;
 import dev.muster.api.UpdateServiceRequest;
@@ -7,12 +10,10 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.service.PreparedChange;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
-import dev.muster.manager.dashboard.page.JteservicePlanGenerated;
-import dev.muster.manager.dashboard.view.FormFields;
+import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.dashboard.view.service.ServicePlanView;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;
-import java.util.Map;
 
 /** Restarts and rollbacks of a service: first the plan, then exactly that change. One request. */
 record ReplacementActions(Calls calls) {
@@ -34,7 +35,7 @@ record ReplacementActions(Calls calls) {
     private Done restart(Form form) {
         Service service = service(form);
         apply(form, restartOf(form, service));
-        return new Done("The tasks of " + ServiceActions.name(service) + " are being replaced.");
+        return new Done("The tasks of " + UsedBy.name(service) + " are being replaced.");
     }
 
     private Html planRollback(Form form) {
@@ -46,7 +47,7 @@ record ReplacementActions(Calls calls) {
     private Done rollBack(Form form) {
         Service service = service(form);
         apply(form, rollbackOf(form));
-        return new Done(ServiceActions.name(service) + " rolls back to "
+        return new Done(UsedBy.name(service) + " rolls back to "
                 + (revision(form) == 0 ? "its previous settings." : "revision " + revision(form) + "."));
     }
 
@@ -76,16 +77,5 @@ record ReplacementActions(Calls calls) {
     /** "Undo" and the list of services show no plan. */
     private static void apply(Form form, PreparedChange change) {
         change.apply(plan -> !form.has(ServiceFormActions.PLANNED) || ServiceFormActions.isSeen(form, plan));
-    }
-
-    private static Map<String, String> planned(Form form, PreparedChange.Plan plan) {
-        return FormFields.with(
-                form.without(name -> !form.has(name)).fields(),
-                ServiceFormActions.PLANNED,
-                ServiceFormActions.id(form, plan));
-    }
-
-    private static Html html(ServicePlanView view) {
-        return new Html(Pages.write(out -> JteservicePlanGenerated.render(out, null, view)));
     }
 }

@@ -1,5 +1,7 @@
 package dev.muster.manager.dashboard;
 
+import static dev.muster.manager.dashboard.view.UsedBy.name;
+
 import dev.muster.api.AuditSubject;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
@@ -25,12 +27,12 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtevalueGenerated;
+import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.dashboard.view.service.UpdateView;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
-import java.util.Map;
 
 /** Actions on a service. One request. */
 record ServiceActions(Calls calls) {
@@ -78,14 +80,6 @@ record ServiceActions(Calls calls) {
         return spec.build();
     }
 
-    static String name(Service service) {
-        return service.getSpec().getAnnotations().getName();
-    }
-
-    private static String version(Service service) {
-        return Long.toString(service.getMeta().getVersion());
-    }
-
     private Done scale(Form form) {
         Service before = service(form);
         long replicas = form.number("replicas");
@@ -108,20 +102,13 @@ record ServiceActions(Calls calls) {
         spec.getReplicatedBuilder().setReplicas(replicas);
         var answer = update(form, spec.build());
         Service after = answer.getService();
+        var back = FormFields.with(ServiceView.fields(after), "replicas", Long.toString(former));
         return new Done(
                         name(after) + " is scaled to " + replicas + (replicas == 1 ? " task" : " tasks")
                                 + (after.hasStopped() ? " when it is started." : "."),
                         "Back to " + former,
                         "/do/scale",
-                        Map.of(
-                                "id",
-                                after.getId(),
-                                "version",
-                                version(after),
-                                "replicas",
-                                Long.toString(former),
-                                STOP,
-                                "1"))
+                        FormFields.with(back, STOP, "1"))
                 .withWarnings(answer.getWarningsList());
     }
 

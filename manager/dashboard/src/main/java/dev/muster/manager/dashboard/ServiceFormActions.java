@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
-import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
@@ -15,6 +14,7 @@ import dev.muster.manager.dashboard.form.ServiceForm;
 import dev.muster.manager.dashboard.page.JteserviceMistakesGenerated;
 import dev.muster.manager.dashboard.page.JteservicePlanGenerated;
 import dev.muster.manager.dashboard.view.FormFields;
+import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.dashboard.view.service.ServicePlanView;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.RpcFailure;
@@ -71,7 +71,7 @@ record ServiceFormActions(Calls calls) {
             return Done.NO_CHANGE;
         }
         update(form, before, spec).apply(plan -> isSeen(form, plan));
-        return new Done(ServiceActions.name(before) + " is changed.");
+        return new Done(UsedBy.name(before) + " is changed.");
     }
 
     /** The service, if its spec is still the one that the form showed. */
@@ -85,20 +85,11 @@ record ServiceFormActions(Calls calls) {
         Map<String, String> names = new HashMap<>();
         stored.ifPresent(spec -> spec.getTask()
                 .getNetworksList()
-                .forEach(network -> names.put(network.getTarget(), networkName(network.getTarget()))));
+                .forEach(network ->
+                        names.put(network.getTarget(), new ObjectActions(calls).networkName(network.getTarget()))));
         return new ServiceForm(stored, id -> names.getOrDefault(id, id))
                 .read(form.without(name -> HIDDEN_FIELDS.contains(name) || !form.has(name))
                         .fields());
-    }
-
-    private String networkName(String id) {
-        return calls.call(
-                        ControlCalls.getNetwork(),
-                        GetNetworkRequest.newBuilder().setId(id).build())
-                .getNetwork()
-                .getSpec()
-                .getAnnotations()
-                .getName();
     }
 
     private static ServiceSpec valid(ServiceForm.Result read) {
@@ -135,8 +126,14 @@ record ServiceFormActions(Calls calls) {
         } catch (RpcFailure refusal) {
             return mistakes(Map.of(read.fieldIn(refusal.text()).orElse(""), refusal.text()));
         }
-        var fields = FormFields.with(form.without(name -> !form.has(name)).fields(), PLANNED, id(form, plan));
-        var view = ServicePlanView.of(plan, read, creates, fields);
+        return html(ServicePlanView.of(plan, read, creates, planned(form, plan)));
+    }
+
+    static Map<String, String> planned(Form form, PreparedChange.Plan plan) {
+        return FormFields.with(form.without(name -> !form.has(name)).fields(), PLANNED, id(form, plan));
+    }
+
+    static Html html(ServicePlanView view) {
         return new Html(Pages.write(out -> JteservicePlanGenerated.render(out, null, view)));
     }
 
@@ -149,7 +146,7 @@ record ServiceFormActions(Calls calls) {
         return form.text(PLANNED).equals(id(form, plan));
     }
 
-    static String id(Form form, PreparedChange.Plan plan) {
+    private static String id(Form form, PreparedChange.Plan plan) {
         return Hashes.of(form.without(PLANNED::equals).fingerprint()
                 + plan.resolved()
                 + plan.dependents()

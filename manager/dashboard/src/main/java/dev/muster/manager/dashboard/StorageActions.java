@@ -85,9 +85,7 @@ record StorageActions(Calls calls) {
         var volumes = response.getOperationsList().stream()
                 .flatMap(one -> StorageOperations.names(one).stream())
                 .toList();
-        return new Done("The " + what + " of " + String.join(", ", volumes) + " has begun."
-                + (response.getWarningsCount() == 0
-                        ? ""
-                        : " Warning: " + String.join("; ", response.getWarningsList())));
+        return new Done("The " + what + " of " + String.join(", ", volumes) + " has begun.")
+                .withWarnings(response.getWarningsList());
     }
 }

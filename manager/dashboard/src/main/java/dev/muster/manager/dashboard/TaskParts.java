@@ -3,7 +3,6 @@ package dev.muster.manager.dashboard;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.TaskFileRequest;
 import dev.muster.http.Exchange;
-import dev.muster.http.Gzip;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.gate.Calls;
@@ -15,7 +14,6 @@ import dev.muster.rpc.RpcFailure;
 import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 
 /** The parts of a task's pages that come from its node. The pages load them afterwards. Any thread. */
@@ -45,7 +43,7 @@ record TaskParts(DashboardContext context) {
     private void health(Calls calls, Exchange exchange) throws IOException {
         calls.taskHealth(
                 exchange.pathParameter("task"),
-                health -> respond(
+                health -> Pages.respond(
                         exchange,
                         Pages.write(out -> JtetaskHealthGenerated.render(
                                 out, null, health, context.clock().instant()))));
@@ -59,7 +57,7 @@ record TaskParts(DashboardContext context) {
         var request = request(exchange).setPage(page).build();
         calls.taskFile(
                 request,
-                file -> respond(
+                file -> Pages.respond(
                         exchange,
                         Pages.write(out -> JtetaskFileGenerated.render(
                                 out, null, request, file, context.clock().instant()))));
@@ -82,9 +80,5 @@ record TaskParts(DashboardContext context) {
         return TaskFileRequest.newBuilder()
                 .setTaskId(exchange.pathParameter("task"))
                 .setPath(exchange.query("path").orElse("/"));
-    }
-
-    private static void respond(Exchange exchange, String html) throws IOException {
-        Gzip.respond(exchange, "text/html; charset=utf-8", html.getBytes(StandardCharsets.UTF_8));
     }
 }

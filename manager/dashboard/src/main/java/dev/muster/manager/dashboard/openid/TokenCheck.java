@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * Validates the token of a login (OpenID Connect Core 1.0, section 3.1.3.7): it must be signed by the provider, issued
  * for the dashboard and for this login, and not expired. Pure.
  */
-final class TokenCheck {
+record TokenCheck(OpenId.Settings settings, String nonce, Instant now) {
     private static final System.Logger LOG = System.getLogger(TokenCheck.class.getName());
 
     /** Only algorithms with a private key of the provider. Other signatures could be forged from public data. */
@@ -41,16 +41,6 @@ final class TokenCheck {
             JWSAlgorithm.ES256,
             JWSAlgorithm.ES384,
             JWSAlgorithm.ES512);
-
-    private final OpenId.Settings settings;
-    private final String nonce;
-    private final Instant now;
-
-    TokenCheck(OpenId.Settings settings, String nonce, Instant now) {
-        this.settings = settings;
-        this.nonce = nonce;
-        this.now = now;
-    }
 
     /**
      * The token's claims about the person.

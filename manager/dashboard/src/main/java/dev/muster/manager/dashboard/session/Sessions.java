@@ -225,7 +225,7 @@ public final class Sessions {
         return pendingLogouts.contains(session) || SessionEnds.ended(known, session.name(), session.began());
     }
 
-    private static boolean same(String one, String other) {
+    static boolean same(String one, String other) {
         return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -8,8 +8,6 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.service.placement.AddressRange;
 import dev.muster.manager.state.ClusterState;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -50,13 +48,9 @@ public record TrustedProxy(
     boolean sends(Exchange exchange) {
         return isAt(exchange.address())
                 && proven.getAsBoolean()
-                && secret.map(expected ->
-                                same(expected.get(), exchange.header(SECRET).orElse("")))
+                && secret.map(expected -> Sessions.same(
+                                expected.get(), exchange.header(SECRET).orElse("")))
                         .orElse(true);
-    }
-
-    private static boolean same(String one, String other) {
-        return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The client's address. The proxy adds the last entry; the client may have forged the earlier ones. */

@@ -12,8 +12,6 @@ import dev.muster.manager.monitoring.health.SlotHealth;
 import dev.muster.manager.service.placement.NewestCopy;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.UserRole;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,8 +54,8 @@ public record Fix(String label, String address, String dialog, UserRole role) {
             case WAITS_FOR_SERVICE, SERVICE_FAILED, SERVICE_UNAVAILABLE ->
                 subject.isEmpty()
                         ? List.of()
-                        : List.of(
-                                new Fix("See what it waits for", "/services/" + encoded(subject), "", UserRole.VIEWER));
+                        : List.of(new Fix(
+                                "See what it waits for", "/services/" + Query.encoded(subject), "", UserRole.VIEWER));
             case VOLUME_HELD, VOLUME_ELSEWHERE ->
                 subject.isEmpty() ? List.of() : List.of(volume(state, subject, cause.is(Code.VOLUME_HELD)));
             default -> List.of();
@@ -68,11 +66,11 @@ public record Fix(String label, String address, String dialog, UserRole role) {
         var registry = ImageReference.registryOf(image);
         return state.logins().containsKey(registry)
                 ? new Fix("See the login", "/registries", "", UserRole.OPERATOR)
-                : new Fix("Add a login…", "/registries?registry=" + encoded(registry), "", UserRole.OPERATOR);
+                : new Fix("Add a login…", "/registries?registry=" + Query.encoded(registry), "", UserRole.OPERATOR);
     }
 
     private static Fix volume(ClusterState state, String name, boolean held) {
-        String page = "/volumes/" + encoded(name);
+        String page = "/volumes/" + Query.encoded(name);
         var copies = Optional.ofNullable(state.volumes().get(name))
                 .map(volume -> NewestCopy.of(state, volume))
                 .filter(lost ->
@@ -127,9 +125,5 @@ public record Fix(String label, String address, String dialog, UserRole role) {
 
     private static Fix change(String service, String label, String section) {
         return new Fix(label, "/services/" + service + "/change#" + section, "", UserRole.OPERATOR);
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

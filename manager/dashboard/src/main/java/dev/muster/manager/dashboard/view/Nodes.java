@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Availability;
+import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.Timestamps;
@@ -34,6 +35,10 @@ public final class Nodes {
 
     public static List<String> names(List<Node> nodes) {
         return nodes.stream().map(Nodes::name).toList();
+    }
+
+    public static String availability(Node node) {
+        return LetterCase.lower(node.getSpec().getAvailability().name().substring("AVAILABILITY_".length()));
     }
 
     public static String role(Node node) {

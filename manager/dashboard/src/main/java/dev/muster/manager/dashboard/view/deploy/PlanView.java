@@ -2,19 +2,17 @@ package dev.muster.manager.dashboard.view.deploy;
 
 import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.FieldChange;
-import dev.muster.api.Kind;
-import dev.muster.api.LetterCase;
 import dev.muster.api.ShownText;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
 import dev.muster.api.TaskTurnover;
 import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.text.Words;
 import dev.muster.stack.document.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +27,6 @@ public record PlanView(
     private static final int MAX_NAMED = 3;
 
     private static final String CREATED = "is created";
-    private static final Pattern DIGEST = Pattern.compile("(sha256:[0-9a-f]{12})[0-9a-f]{52}");
 
     /**
      * A variable that would lose its value.
@@ -178,7 +175,7 @@ public record PlanView(
         TaskTurnover tasks = action.getTasks();
         String restarts = tasks.getReplacedTotal() > 0 ? Long.toString(tasks.getReplacedTotal()) : "";
         return new Change(
-                word(action.getKind()),
+                ObjectKey.word(action.getKind()).replace('_', ' '),
                 action.getName(),
                 switch (action.getAction()) {
                     case CREATE -> CREATED;
@@ -215,14 +212,6 @@ public record PlanView(
         return new Field(hidden.apply(field.name()), before, alike ? after + " (new value)" : after);
     }
 
-    private static String shortDigests(String text) {
-        return DIGEST.matcher(text).replaceAll("$1");
-    }
-
-    private static String word(Kind kind) {
-        return LetterCase.lower(kind.name().substring("KIND_".length())).replace('_', ' ');
-    }
-
     public static Field field(FieldChange change) {
         String name = change.getField().replaceFirst("^environment\\.", "");
         if (!change.getHidden()
@@ -231,7 +220,7 @@ public record PlanView(
             return new Field(name, "", change.hasAfter() ? "added" : "removed");
         }
         if (!change.getHidden()) {
-            return new Field(name, shortDigests(change.getBefore()), shortDigests(change.getAfter()));
+            return new Field(name, Words.shortDigests(change.getBefore()), Words.shortDigests(change.getAfter()));
         }
         return new Field(
                 name,

@@ -101,8 +101,7 @@ public record Drain(String title, String summary, List<Effect> effects, String b
                     Mark.BAD,
                     name,
                     there,
-                    "stays down until " + leaving.getDescription().getHostname() + " is back: its volume "
-                            + volume.get() + " is there");
+                    "stays down until " + Nodes.name(leaving) + " is back: its volume " + volume.get() + " is there");
         }
         if (!Failover.restarts(service)) {
             return new Effect(Mark.BAD, name, there, "stops: its restart policy is none");

@@ -106,8 +106,7 @@ public record FailureTolerance(Kind kind, String node, String service) {
         String name = service.getSpec().getAnnotations().getName();
         long replicas = Replicas.of(service.getSpec());
         if (fitting.size() == 1 && replicas > 0) {
-            return Optional.of(new FailureTolerance(
-                    Kind.PINNED, fitting.getFirst().getDescription().getHostname(), name));
+            return Optional.of(new FailureTolerance(Kind.PINNED, Nodes.name(fitting.getFirst()), name));
         }
         if (service.getSpec().hasGlobal() || fitting.isEmpty()) {
             return Optional.empty();

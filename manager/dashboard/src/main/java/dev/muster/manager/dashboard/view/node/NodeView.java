@@ -1,7 +1,6 @@
 package dev.muster.manager.dashboard.view.node;
 
 import dev.muster.api.HealthProblem.Topic;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeRole;
@@ -155,7 +154,7 @@ public record NodeView(
         long mayFail = (then - 1) / 2;
         return new Actions(
                 FormFields.of(node.getId(), node.getMeta()),
-                LetterCase.lower(node.getSpec().getAvailability().name().substring("AVAILABILITY_".length())),
+                Nodes.availability(node),
                 manager,
                 then == 0
                         ? "It is the only manager: promote another node first."

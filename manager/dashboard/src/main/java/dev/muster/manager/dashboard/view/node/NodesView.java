@@ -104,7 +104,7 @@ public record NodesView(Summary summary, Page<Row> nodes) implements PageView {
         return new Summary(
                 Mark.BAD,
                 down.size() == 1
-                        ? ready + " " + first.getDescription().getHostname() + " is " + Nodes.status(first) + " since "
+                        ? ready + " " + Nodes.name(first) + " is " + Nodes.status(first) + " since "
                                 + Nodes.since(first, now).dateTime() + "."
                         : ready,
                 down.size() == 1 ? Nodes.reason(first, now) : names(down) + " do not answer.",

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param data a config's content; a secret's content never gets here
  */
-record Payload(Kind kind, String id, Meta meta, Annotations annotations, long version, ByteString data) {
+public record Payload(Kind kind, String id, Meta meta, Annotations annotations, long version, ByteString data) {
 
     private static Payload of(Secret secret) {
         return new Payload(
@@ -45,7 +45,7 @@ record Payload(Kind kind, String id, Meta meta, Annotations annotations, long ve
     }
 
     /** The newest version of each. */
-    static Stream<Payload> all(ClusterState state, Kind kind) {
+    public static Stream<Payload> all(ClusterState state, Kind kind) {
         var all = kind == Kind.KIND_SECRET
                 ? state.secrets().values().stream().map(Payload::of)
                 : state.configs().values().stream().map(Payload::of);
@@ -73,7 +73,7 @@ record Payload(Kind kind, String id, Meta meta, Annotations annotations, long ve
                 .toList();
     }
 
-    String name() {
+    public String name() {
         return annotations.getName();
     }
 

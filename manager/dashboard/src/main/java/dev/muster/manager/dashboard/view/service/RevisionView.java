@@ -39,9 +39,7 @@ public record RevisionView(
 
     private static PlanView.Field shortened(PlanView.Field field) {
         return new PlanView.Field(
-                field.name(),
-                Words.shortDuration(Words.shortDigests(field.before())),
-                Words.shortDuration(Words.shortDigests(field.after())));
+                field.name(), Words.shortDuration(field.before()), Words.shortDuration(field.after()));
     }
 
     private static RevisionView of(PageModel model, Service service, ServiceVersion version) {

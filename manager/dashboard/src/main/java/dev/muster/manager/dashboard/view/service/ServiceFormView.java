@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.view.service;
 
-import dev.muster.api.Names;
+import dev.muster.api.Kind;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.manager.dashboard.form.Input;
@@ -10,6 +10,7 @@ import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Repository;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.Summary;
+import dev.muster.manager.dashboard.view.payload.Payload;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.UserRole;
@@ -85,14 +86,8 @@ public record ServiceFormView(
 
     private static Map<String, List<String>> objects(ClusterState state) {
         Map<String, List<String>> objects = new TreeMap<>();
-        objects.put(
-                "secrets",
-                names(state.secrets().values().stream()
-                        .map(secret -> secret.getSpec().getAnnotations().getName())));
-        objects.put(
-                "configs",
-                names(state.configs().values().stream()
-                        .map(config -> config.getSpec().getAnnotations().getName())));
+        objects.put("secrets", names(Payload.all(state, Kind.KIND_SECRET).map(Payload::name)));
+        objects.put("configs", names(Payload.all(state, Kind.KIND_CONFIG).map(Payload::name)));
         objects.put(
                 "networks",
                 names(Stream.concat(
@@ -106,11 +101,7 @@ public record ServiceFormView(
     }
 
     private static List<String> names(Stream<String> all) {
-        return all.filter(name -> !Names.isEarlierVersion(name))
-                .distinct()
-                .limit(MAX_CHOICES + 1)
-                .sorted()
-                .toList();
+        return all.distinct().limit(MAX_CHOICES + 1).sorted().toList();
     }
 
     /** Whether the reader may change this field. */

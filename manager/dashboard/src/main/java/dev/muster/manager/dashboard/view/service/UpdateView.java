@@ -57,17 +57,13 @@ public record UpdateView(
 
     /** What the service's update is called. */
     public static String noun(Service service) {
-        return isRollback(service) ? "rollback" : "update";
-    }
-
-    static boolean isRollback(Service service) {
-        return UpdateMessages.isRollback(service.getUpdateStatus());
+        return UpdateMessages.isRollback(service.getUpdateStatus()) ? "rollback" : "update";
     }
 
     /** Empty if none is under way. */
     public static Optional<UpdateView> of(PageModel model, Service service) {
         UpdateStatus status = service.getUpdateStatus();
-        boolean back = isRollback(service);
+        boolean back = UpdateMessages.isRollback(status);
         boolean paused = UpdateMessages.isPaused(status);
         if (!back && !paused && status.getState() != UpdateStatus.State.UPDATING) {
             return Optional.empty();

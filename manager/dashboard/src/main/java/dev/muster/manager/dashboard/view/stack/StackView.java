@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard.view.stack;
 import dev.muster.api.Annotations;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.HealthProblem.Topic;
-import dev.muster.api.Names;
+import dev.muster.api.Kind;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
 import dev.muster.api.Timestamps;
@@ -14,6 +14,7 @@ import dev.muster.manager.dashboard.view.Problem;
 import dev.muster.manager.dashboard.view.Repository;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.Summary;
+import dev.muster.manager.dashboard.view.payload.Payload;
 import dev.muster.manager.dashboard.view.service.ServiceSummaries;
 import dev.muster.manager.dashboard.view.service.ServicesView;
 import dev.muster.manager.monitoring.health.Mark;
@@ -21,6 +22,7 @@ import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.StackDeploys;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
@@ -120,16 +122,11 @@ public record StackView(
                                         .findFirst()
                                         .orElse("")
                                 : network.getErr())));
-        state.secrets().values().stream()
-                .filter(secret -> isIn(name, secret.getSpec().getAnnotations()))
-                .forEach(secret -> resources.add(
-                        new Resource("secret", secret.getSpec().getAnnotations().getName(), "")));
-        state.configs().values().stream()
-                .filter(config -> isIn(name, config.getSpec().getAnnotations()))
-                .forEach(config -> resources.add(
-                        new Resource("config", config.getSpec().getAnnotations().getName(), "")));
-        // Earlier versions are there for rollbacks only.
-        resources.removeIf(resource -> Names.isEarlierVersion(resource.name()));
+        for (Kind kind : List.of(Kind.KIND_SECRET, Kind.KIND_CONFIG)) {
+            Payload.all(state, kind)
+                    .filter(payload -> isIn(name, payload.annotations()))
+                    .forEach(payload -> resources.add(new Resource(ObjectKey.word(kind), payload.name(), "")));
+        }
         return resources;
     }
 

@@ -15,8 +15,6 @@ import dev.muster.stack.grammar.GoDuration;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -82,9 +80,7 @@ public record AuditView(
     }
 
     private static List<Entry> entries(PageModel model, Predicate<AuditEntry> wanted) {
-        List<AuditEntry> entries = new ArrayList<>(model.state().audit().values());
-        Collections.reverse(entries);
-        return entries.stream()
+        return List.copyOf(model.state().audit().values()).reversed().stream()
                 .filter(wanted)
                 .map(entry -> new Entry(
                         model.age(entry.getMeta().getCreatedAt()),

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public record VolumeView(
         Summary summary,
         String name,
-        String driver,
+
         UsedBy users,
         List<Location> locations,
         int more,
@@ -67,7 +67,6 @@ public record VolumeView(
         return Optional.of(new VolumeView(
                 summary(row, locations, advice(state, use)).with(row.problems()),
                 name,
-                row.driver(),
                 row.users(),
                 all.stream()
                         .limit(MAX_LOCATIONS)
