@@ -7,28 +7,23 @@
     @if(list.rows().isEmpty())
       <p class="muted">None is listed. <code>muster client create --role ROLE NAME</code> creates one.</p>
     @else
-      <table class="responsive">
-        <thead>
+      @template.table(head = @`
+        <th>Name</th>
+        <th>Role</th>
+        <th class="num">Created</th>
+        <th class="num">Expires</th>
+        <th><span class="sr-only">Action</span></th>
+      `, rows = @`
+        @for(var row : list.rows())
           <tr>
-            <th>Name</th>
-            <th>Role</th>
-            <th class="num">Created</th>
-            <th class="num">Expires</th>
-            <th><span class="sr-only">Action</span></th>
+            <th scope="row">${row.name()}</th>
+            <td>${row.role()}</td>
+            <td class="num" data-label="Made">${row.made().dateTime()}</td>
+            <td class="num" data-label="Expires">${row.hasExpired() ? "expired" : "in " + row.expires().ahead()}</td>
+            <td class="num"><button class="plain" data-dialog="revoke-${row.fingerprint()}">Revoke…</button></td>
           </tr>
-        </thead>
-        <tbody>
-          @for(var row : list.rows())
-            <tr>
-              <th scope="row">${row.name()}</th>
-              <td>${row.role()}</td>
-              <td class="num" data-label="Made">${row.made().dateTime()}</td>
-              <td class="num" data-label="Expires">${row.hasExpired() ? "expired" : "in " + row.expires().ahead()}</td>
-              <td class="num"><button class="plain" data-dialog="revoke-${row.fingerprint()}">Revoke…</button></td>
-            </tr>
-          @endfor
-        </tbody>
-      </table>
+        @endfor
+      `)
       @if(list.more() > 0)
         <p>${list.more()} more are not shown. The filter finds them.</p>
       @endif

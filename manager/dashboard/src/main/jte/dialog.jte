@@ -5,7 +5,7 @@
 @param String title
 @param String command
 @param String button
-@param Map<String, String> fields
+@param Map<String, String> fields = java.util.Map.of()
 @param Content content = null
 <dialog id="${id}" aria-labelledby="${id}-h">
   <h2 id="${id}-h">${title}</h2>

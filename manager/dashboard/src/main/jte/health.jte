@@ -15,34 +15,29 @@
         <p><a href="${view.leader().get().address()}/health">The leader</a> shows how far each is behind.</p>
       @endif
     </header>
-    <table class="responsive">
-      <thead>
+    @template.table(head = @`
+      <th>Name</th>
+      <th>State</th>
+      @if(lags)
+        <th>Log</th>
+      @endif
+      <th>Address</th>
+      <th>Version</th>
+      <th class="num">Disk</th>
+    `, rows = @`
+      @for(var manager : view.managers())
         <tr>
-          <th>Name</th>
-          <th>State</th>
+          <th scope="row"><a href="/nodes/${manager.id()}">${manager.name()}</a></th>
+          <td>@template.status(mark = manager.mark(), text = manager.status())</td>
           @if(lags)
-            <th>Log</th>
+            <td data-label="Log">${manager.lag()}</td>
           @endif
-          <th>Address</th>
-          <th>Version</th>
-          <th class="num">Disk</th>
+          <td class="mono secondary">${manager.address()}</td>
+          <td class="secondary">${manager.version()}</td>
+          <td class="num usage" data-label="Disk">@template.usage(meter = manager.disk())</td>
         </tr>
-      </thead>
-      <tbody>
-        @for(var manager : view.managers())
-          <tr>
-            <th scope="row"><a href="/nodes/${manager.id()}">${manager.name()}</a></th>
-            <td>@template.status(mark = manager.mark(), text = manager.status())</td>
-            @if(lags)
-              <td data-label="Log">${manager.lag()}</td>
-            @endif
-            <td class="mono secondary">${manager.address()}</td>
-            <td class="secondary">${manager.version()}</td>
-            <td class="num usage" data-label="Disk">@template.usage(meter = manager.disk())</td>
-          </tr>
-        @endfor
-      </tbody>
-    </table>
+      @endfor
+    `)
   </section>
   <section class="section">
     @template.heading(title = "State", note = "what the managers store, without the data in volumes")
@@ -70,31 +65,26 @@
   <section class="section">
     @template.heading(title = "Certificates", note = "Nodes renew theirs automatically.")
     <div class="stack">
-      <table class="responsive">
-        <thead>
+      @template.table(head = @`
+        <th>Certificate</th>
+        <th>Expires in</th>
+        <th class="num">On</th>
+      `, rows = @`
+        @for(var certificate : view.certificates())
           <tr>
-            <th>Certificate</th>
-            <th>Expires in</th>
-            <th class="num">On</th>
+            <th scope="row">${certificate.name()}</th>
+            <td>
+              !{var left = certificate.end().ahead();}
+              @if(certificate.mark() == Mark.RUN)
+                <i class="mark run"></i><span>${left}<span class="muted">, is being replaced</span></span>
+              @else
+                @template.status(mark = certificate.mark(), text = left)
+              @endif
+            </td>
+            <td class="num" data-label="On">${certificate.end().dateTime()}</td>
           </tr>
-        </thead>
-        <tbody>
-          @for(var certificate : view.certificates())
-            <tr>
-              <th scope="row">${certificate.name()}</th>
-              <td>
-                !{var left = certificate.end().ahead();}
-                @if(certificate.mark() == Mark.RUN)
-                  <i class="mark run"></i><span>${left}<span class="muted">, is being replaced</span></span>
-                @else
-                  @template.status(mark = certificate.mark(), text = left)
-                @endif
-              </td>
-              <td class="num" data-label="On">${certificate.end().dateTime()}</td>
-            </tr>
-          @endfor
-        </tbody>
-      </table>
+        @endfor
+      `)
       <div class="actions"><button data-dialog="root" disabled="${!may}">Replace the root…</button></div>
     </div>
   </section>

@@ -28,22 +28,17 @@
         @template.heading(title = "Shared images", note = "A shared name takes precedence over registries.")
         <div class="stack">
           @template.filter(filter = view.images().filter(), what = "name or service")
-          <table class="responsive images">
-            <thead>
-              <tr>
-                <th>Name</th>
-                <th>Image</th>
-                <th class="num">Size</th>
-                <th>On managers</th>
-                <th>Services</th>
-              </tr>
-            </thead>
-            <tbody>
-              @for(var row : view.images().rows())
-                @template.imageRow(row = row, may = may)
-              @endfor
-            </tbody>
-          </table>
+          @template.table(css = "responsive images", head = @`
+            <th>Name</th>
+            <th>Image</th>
+            <th class="num">Size</th>
+            <th>On managers</th>
+            <th>Services</th>
+          `, rows = @`
+            @for(var row : view.images().rows())
+              @template.imageRow(row = row, may = may)
+            @endfor
+          `)
           @template.pager(page = view.images(), what = "images")
         </div>
       </section>

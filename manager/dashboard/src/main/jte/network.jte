@@ -21,28 +21,23 @@
       @if(view.members().isEmpty())
         <p class="muted">There are none.</p>
       @else
-        <table class="responsive">
-          <thead>
+        @template.table(head = @`
+          <th>Name</th>
+          <th>Address</th>
+          <th class="num">Tasks</th>
+        `, rows = @`
+          @for(var member : view.members())
             <tr>
-              <th>Name</th>
-              <th>Address</th>
-              <th class="num">Tasks</th>
+              <th scope="row"><a href="/services/${member.service()}">${member.service()}</a></th>
+              @if(member.address().isEmpty())
+                <td class="mono"><span class="muted">one per task</span></td>
+              @else
+                <td class="mono">${member.address()}</td>
+              @endif
+              <td class="num" data-label="Tasks">${member.tasks()}</td>
             </tr>
-          </thead>
-          <tbody>
-            @for(var member : view.members())
-              <tr>
-                <th scope="row"><a href="/services/${member.service()}">${member.service()}</a></th>
-                @if(member.address().isEmpty())
-                  <td class="mono"><span class="muted">one per task</span></td>
-                @else
-                  <td class="mono">${member.address()}</td>
-                @endif
-                <td class="num" data-label="Tasks">${member.tasks()}</td>
-              </tr>
-            @endfor
-          </tbody>
-        </table>
+          @endfor
+        `)
       @endif
     </section>
     <section class="section">

@@ -41,26 +41,21 @@
         <p class="muted">Nothing runs there.</p>
       @else
         <div class="stack">
-          <table class="responsive node-tasks">
-            <thead>
+          @template.table(css = "responsive node-tasks", head = @`
+            <th>Service</th>
+            <th>Slot</th>
+            <th>State</th>
+            <th class="num">Since</th>
+          `, rows = @`
+            @for(var task : view.tasks())
               <tr>
-                <th>Service</th>
-                <th>Slot</th>
-                <th>State</th>
-                <th class="num">Since</th>
+                <th scope="row"><a href="/services/${task.service()}">${task.service()}</a></th>
+                <td data-label="Slot">${task.slot()}</td>
+                <td><i class="mark ${task.mark().css()}"></i><a href="/tasks/${task.id()}">${task.state()}</a></td>
+                <td class="num" data-label="Since">@template.age(age = task.age())</td>
               </tr>
-            </thead>
-            <tbody>
-              @for(var task : view.tasks())
-                <tr>
-                  <th scope="row"><a href="/services/${task.service()}">${task.service()}</a></th>
-                  <td data-label="Slot">${task.slot()}</td>
-                  <td><i class="mark ${task.mark().css()}"></i><a href="/tasks/${task.id()}">${task.state()}</a></td>
-                  <td class="num" data-label="Since">@template.age(age = task.age())</td>
-                </tr>
-              @endfor
-            </tbody>
-          </table>
+            @endfor
+          `)
           @if(view.more() > 0)
             <p class="muted">${view.more()} more are not shown</p>
           @endif
@@ -69,26 +64,21 @@
     </section>
     <section class="section">
       @template.heading(title = "Resources", note = "Tasks may use more than is reserved for them, or less.")
-      <table class="responsive">
-        <thead>
+      @template.table(head = @`
+        <th><span class="sr-only">Resource</span></th>
+        <th class="num">In use</th>
+        <th class="num">Reserved</th>
+        <th class="num">Total</th>
+      `, rows = @`
+        @for(var resource : view.resources())
           <tr>
-            <th><span class="sr-only">Resource</span></th>
-            <th class="num">In use</th>
-            <th class="num">Reserved</th>
-            <th class="num">Total</th>
+            <th scope="row">${resource.name()}</th>
+            <td class="num usage" data-label="In use">@template.usage(meter = resource.meter())</td>
+            <td class="num" data-label="Reserved">${resource.reserved()}</td>
+            <td class="num" data-label="Total">${resource.all()}</td>
           </tr>
-        </thead>
-        <tbody>
-          @for(var resource : view.resources())
-            <tr>
-              <th scope="row">${resource.name()}</th>
-              <td class="num usage" data-label="In use">@template.usage(meter = resource.meter())</td>
-              <td class="num" data-label="Reserved">${resource.reserved()}</td>
-              <td class="num" data-label="Total">${resource.all()}</td>
-            </tr>
-          @endfor
-        </tbody>
-      </table>
+        @endfor
+      `)
     </section>
     @if(!view.charts().isEmpty())
       <section class="section">

@@ -58,24 +58,19 @@
     @endif
     <section class="section">
       @template.heading(title = "Versions", note = "Earlier ones stay for services that roll back to them.")
-      <table class="responsive">
-        <thead>
+      @template.table(head = @`
+        <th>Version</th>
+        <th>Services</th>
+        <th class="num">Created</th>
+      `, rows = @`
+        @for(var version : view.versions())
           <tr>
-            <th>Version</th>
-            <th>Services</th>
-            <th class="num">Created</th>
+            <th scope="row">${version.number()}</th>
+            <td>@template.usedBy(users = version.users())</td>
+            <td class="num" data-label="Created">@template.age(age = version.created()) ago</td>
           </tr>
-        </thead>
-        <tbody>
-          @for(var version : view.versions())
-            <tr>
-              <th scope="row">${version.number()}</th>
-              <td>@template.usedBy(users = version.users())</td>
-              <td class="num" data-label="Created">@template.age(age = version.created()) ago</td>
-            </tr>
-          @endfor
-        </tbody>
-      </table>
+        @endfor
+      `)
     </section>
     <section class="section">
       @template.heading(title = "Definition")

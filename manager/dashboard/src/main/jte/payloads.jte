@@ -1,7 +1,6 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.payload.PayloadsView
 @import dev.muster.rpc.UserRole
-@import java.util.Map
 @param Frame frame
 @param PayloadsView view
 !{var may = frame.may(UserRole.OPERATOR);}
@@ -28,34 +27,29 @@
       <div class="stack">
         @template.filter(filter = view.payloads().filter(), what = "name, service")
         @if(!view.payloads().rows().isEmpty())
-          <table class="responsive">
-            <thead>
+          @template.table(head = @`
+            <th>Name</th>
+            <th>Services</th>
+            <th class="num">Version</th>
+            <th class="num">Changed</th>
+            <th><span class="sr-only">Action</span></th>
+          `, rows = @`
+            @for(var row : view.payloads().rows())
+              !{var link = "/" + view.word() + "s/" + row.name();}
               <tr>
-                <th>Name</th>
-                <th>Services</th>
-                <th class="num">Version</th>
-                <th class="num">Changed</th>
-                <th><span class="sr-only">Action</span></th>
+                <th scope="row"><a href="${link}">${row.name()}</a></th>
+                <td>@template.usedBy(users = row.users())</td>
+                <td class="num" data-label="Version">${row.version()}</td>
+                <td class="num" data-label="Changed">@template.age(age = row.changed()) ago</td>
+                <td class="num">@if(may)
+                  <button class="plain" data-remote-dialog="replace" data-from="${link}">Replace…</button><%--
+                  --%>@if(row.users().isNone())<%--
+                    --%><button class="plain" data-remote-dialog="remove" data-from="${link}">Remove…</button>
+                  @endif
+                @endif</td>
               </tr>
-            </thead>
-            <tbody>
-              @for(var row : view.payloads().rows())
-                !{var link = "/" + view.word() + "s/" + row.name();}
-                <tr>
-                  <th scope="row"><a href="${link}">${row.name()}</a></th>
-                  <td>@template.usedBy(users = row.users())</td>
-                  <td class="num" data-label="Version">${row.version()}</td>
-                  <td class="num" data-label="Changed">@template.age(age = row.changed()) ago</td>
-                  <td class="num">@if(may)
-                    <button class="plain" data-remote-dialog="replace" data-from="${link}">Replace…</button><%--
-                    --%>@if(row.users().isNone())<%--
-                      --%><button class="plain" data-remote-dialog="remove" data-from="${link}">Remove…</button>
-                    @endif
-                  @endif</td>
-                </tr>
-              @endfor
-            </tbody>
-          </table>
+            @endfor
+          `)
         @endif
         @template.pager(page = view.payloads(), what = view.word() + "s")
       </div>
@@ -67,7 +61,6 @@
         title = "Create a " + view.word(),
         command = "muster " + view.word() + " create {name} FILE",
         button = "Create",
-        fields = Map.of(),
         content = @`
           <label>Name <input name="name" autocomplete="off" required></label>
           @template.contentFields(text = "")

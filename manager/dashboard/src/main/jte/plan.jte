@@ -38,45 +38,40 @@
       </ol>
     @endif
     @if(!plan.changes().isEmpty())
-      <table class="responsive plan">
-        <thead>
+      @template.table(css = "responsive plan", head = @`
+        <th>Object</th>
+        <th class="num">Restarts</th>
+        <th>What changes</th>
+      `, rows = @`
+        @for(var change : plan.changes())
           <tr>
-            <th>Object</th>
-            <th class="num">Restarts</th>
-            <th>What changes</th>
+            <th scope="row">
+              ${change.name()} <span class="muted">${change.kind().equals("service") ? "" : change.kind()}</span>
+            </th>
+            <td class="num" data-label="Restarts">${change.restarts()}</td>
+            @if(change.fields().isEmpty())
+              <td class="wide">${change.does()}</td>
+            @else
+              <td class="wide">
+                @if(change.created())
+                  ${change.does()}
+                  <dl class="diff">
+                    @for(var field : change.fields())
+                      <dt>${field.name()}</dt>
+                      <dd><ins>${field.after()}</ins></dd>
+                    @endfor
+                  </dl>
+                @else
+                  @template.differences(fields = change.fields())
+                @endif
+                @for(var sentence : change.first())
+                  <p>${sentence}</p>
+                @endfor
+              </td>
+            @endif
           </tr>
-        </thead>
-        <tbody>
-          @for(var change : plan.changes())
-            <tr>
-              <th scope="row">
-                ${change.name()} <span class="muted">${change.kind().equals("service") ? "" : change.kind()}</span>
-              </th>
-              <td class="num" data-label="Restarts">${change.restarts()}</td>
-              @if(change.fields().isEmpty())
-                <td class="wide">${change.does()}</td>
-              @else
-                <td class="wide">
-                  @if(change.created())
-                    ${change.does()}
-                    <dl class="diff">
-                      @for(var field : change.fields())
-                        <dt>${field.name()}</dt>
-                        <dd><ins>${field.after()}</ins></dd>
-                      @endfor
-                    </dl>
-                  @else
-                    @template.differences(fields = change.fields())
-                  @endif
-                  @for(var sentence : change.first())
-                    <p>${sentence}</p>
-                  @endfor
-                </td>
-              @endif
-            </tr>
-          @endfor
-        </tbody>
-      </table>
+        @endfor
+      `)
     @endif
   </div>
 </section>

@@ -16,48 +16,43 @@
     @if(!view.logins().isEmpty())
       <section class="section">
         @template.heading(title = "Logins", note = "Passwords are never shown.")
-        <table class="responsive logins">
-          <thead>
+        @template.table(css = "responsive logins", head = @`
+          <th>Registry</th>
+          <th>User</th>
+          <th>Services</th>
+          <th>Last check</th>
+          <th><span class="sr-only">Action</span></th>
+        `, rows = @`
+          @for(var row : view.logins())
+            !{var link = "/registries?registry=" + URLEncoder.encode(row.registry(), StandardCharsets.UTF_8);}
             <tr>
-              <th>Registry</th>
-              <th>User</th>
-              <th>Services</th>
-              <th>Last check</th>
-              <th><span class="sr-only">Action</span></th>
+              <th scope="row">${row.registry()}</th>
+              <td data-label="User">
+                ${row.user()}
+                @if(!row.helper().isEmpty())
+                  <span class="muted">from the helper ${row.helper()}</span>
+                @endif
+              </td>
+              <td data-label="Services">@template.usedBy(users = row.users())</td>
+              <td data-label="Last check">
+                @if(!row.error().isEmpty())
+                  <i class="mark bad"></i> failed @template.age(age = row.checked()) ago: ${row.error()}
+                  @if(row.succeeded().isPresent())
+                    <p class="muted">Last accepted @template.age(age = row.succeeded().get()) ago.</p>
+                  @endif
+                @elseif(row.succeeded().isPresent())
+                  <i class="mark ok"></i> accepted @template.age(age = row.succeeded().get()) ago
+                @else
+                  <i class="mark neutral"></i> not checked yet
+                @endif
+              </td>
+              <td class="num">@if(may)
+                <a href="${link}">Replace…</a>
+                <button class="plain" data-dialog="remove-${row.serial()}">Remove…</button>
+              @endif</td>
             </tr>
-          </thead>
-          <tbody>
-            @for(var row : view.logins())
-              !{var link = "/registries?registry=" + URLEncoder.encode(row.registry(), StandardCharsets.UTF_8);}
-              <tr>
-                <th scope="row">${row.registry()}</th>
-                <td data-label="User">
-                  ${row.user()}
-                  @if(!row.helper().isEmpty())
-                    <span class="muted">from the helper ${row.helper()}</span>
-                  @endif
-                </td>
-                <td data-label="Services">@template.usedBy(users = row.users())</td>
-                <td data-label="Last check">
-                  @if(!row.error().isEmpty())
-                    <i class="mark bad"></i> failed @template.age(age = row.checked()) ago: ${row.error()}
-                    @if(row.succeeded().isPresent())
-                      <p class="muted">Last accepted @template.age(age = row.succeeded().get()) ago.</p>
-                    @endif
-                  @elseif(row.succeeded().isPresent())
-                    <i class="mark ok"></i> accepted @template.age(age = row.succeeded().get()) ago
-                  @else
-                    <i class="mark neutral"></i> not checked yet
-                  @endif
-                </td>
-                <td class="num">@if(may)
-                  <a href="${link}">Replace…</a>
-                  <button class="plain" data-dialog="remove-${row.serial()}">Remove…</button>
-                @endif</td>
-              </tr>
-            @endfor
-          </tbody>
-        </table>
+          @endfor
+        `)
       </section>
     @endif
     @if(view.asked().isEmpty())

@@ -2,45 +2,40 @@
 @import java.util.List
 @param List<RouteHealth> routes
 @param boolean withService = true
-<table class="routes responsive">
-  <thead>
+@template.table(css = "routes responsive", head = @`
+  <th>Address</th>
+  <th>State</th>
+  <th>Target</th>
+  <th>Tasks</th>
+  <th>Certificate</th>
+`, rows = @`
+  @for(var row : routes)
+    !{var status = row.status();}
     <tr>
-      <th>Address</th>
-      <th>State</th>
-      <th>Target</th>
-      <th>Tasks</th>
-      <th>Certificate</th>
+      <th scope="row">
+        @if(row.address().startsWith("*") || status.getUrl().isEmpty())
+          ${row.address()}
+        @else
+          <a href="${status.getUrl()}" target="_blank" rel="noreferrer">${row.address()}</a>
+        @endif
+      </th>
+      <td class="nowrap">@template.status(mark = row.mark(), text = row.predicate())</td>
+      <td data-label="Target">
+        @if(withService && !row.route().getServiceId().isEmpty())
+          <a href="/services/${row.route().getServiceName()}">${row.route().getServiceName()}</a>
+        @endif
+        <span class="muted">${row.target()}</span>
+      </td>
+      <td class="nowrap" data-label="Tasks">@if(row.route().getRedirect().isEmpty())
+        ${status.getReadyTasks()} of ${status.getDesiredTasks()} ready
+      @endif</td>
+      <td class="nowrap" data-label="Certificate">${row.certificate()}</td>
     </tr>
-  </thead>
-  <tbody>
-    @for(var row : routes)
-      !{var status = row.status();}
-      <tr>
-        <th scope="row">
-          @if(row.address().startsWith("*") || status.getUrl().isEmpty())
-            ${row.address()}
-          @else
-            <a href="${status.getUrl()}" target="_blank" rel="noreferrer">${row.address()}</a>
-          @endif
-        </th>
-        <td class="nowrap">@template.status(mark = row.mark(), text = row.predicate())</td>
-        <td data-label="Target">
-          @if(withService && !row.route().getServiceId().isEmpty())
-            <a href="/services/${row.route().getServiceName()}">${row.route().getServiceName()}</a>
-          @endif
-          <span class="muted">${row.target()}</span>
-        </td>
-        <td class="nowrap" data-label="Tasks">@if(row.route().getRedirect().isEmpty())
-          ${status.getReadyTasks()} of ${status.getDesiredTasks()} ready
-        @endif</td>
-        <td class="nowrap" data-label="Certificate">${row.certificate()}</td>
+    @if(!row.reason().isEmpty())
+      <tr class="former">
+        <td></td>
+        <td colspan="4" class="wide"><p>${row.reason()}</p></td>
       </tr>
-      @if(!row.reason().isEmpty())
-        <tr class="former">
-          <td></td>
-          <td colspan="4" class="wide"><p>${row.reason()}</p></td>
-        </tr>
-      @endif
-    @endfor
-  </tbody>
-</table>
+    @endif
+  @endfor
+`)

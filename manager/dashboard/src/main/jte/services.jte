@@ -1,7 +1,6 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.service.ServicesView
 @import dev.muster.rpc.UserRole
-@import java.util.Map
 @param Frame frame
 @param ServicesView view
 !{var may = frame.may(UserRole.RESPONDER);}
@@ -34,63 +33,58 @@
       </form>
       @template.unknownParameters(unknown = view.unknown())
       @if(!view.services().rows().isEmpty())
-        <table class="responsive services">
-          <thead>
-            <tr>
-              <th><span class="sr-only">Selected</span></th>
-              <th><a href="${view.query().with("sort", "name")}">Name</a></th>
-              <th>State</th>
-              <th class="num">Tasks</th>
-              <th class="num">
-                <a href="${view.query().with("sort", "-failures")}" title="in the last hour">Failures</a>
+        @template.table(css = "responsive services", head = @`
+          <th><span class="sr-only">Selected</span></th>
+          <th><a href="${view.query().with("sort", "name")}">Name</a></th>
+          <th>State</th>
+          <th class="num">Tasks</th>
+          <th class="num">
+            <a href="${view.query().with("sort", "-failures")}" title="in the last hour">Failures</a>
+          </th>
+          <th>Image and ports</th>
+          <td></td>
+        `, rows = @`
+          @for(var row : view.services().rows())
+            <tr id="s-${row.health().id()}" data-service="${row.fields().get("id")}:${row.fields().get("version")}">
+              <td>
+                <input type="checkbox" data-keep data-mark id="m-${row.health().id()}"
+                       value="${row.fields().get("id")}:${row.fields().get("version")}"
+                       data-name="${row.health().name()}" aria-label="Select ${row.health().name()}"
+                       disabled="${!may}">
+              </td>
+              <th scope="row">
+                <a href="/services/${row.health().name()}">${row.health().name()}</a>
+                @if(!row.stack().isEmpty())
+                  <small class="muted">stack <a href="/stacks/${row.stack()}">${row.stack()}</a></small>
+                @endif
               </th>
-              <th>Image and ports</th>
-              <td></td>
+              <td class="wide">
+                @template.serviceStatus(row = row)
+                @if(row.failures().count() > 0 && !row.health().mark().isTrouble())
+                  <small class="muted">last failure: ${row.failures().reason()}</small>
+                @endif
+              </td>
+              <td class="num" data-label="Tasks">${row.health().running()} / ${row.health().desired()}</td>
+              <td class="num" data-label="Failures" title="${row.failures().reason()}">@if(row.failures().count() > 0)
+                ${row.failures().count()}
+              @endif</td>
+              <td class="secondary image">
+                <span class="mono" title="${row.reference()}">${row.image()}</span>
+                <span class="muted">${row.ports()}</span>
+              </td>
+              <td class="nowrap num">
+                @if(row.replicas() >= 0)
+                  <button class="plain" data-dialog="scale-one" data-set-id="${row.fields().get("id")}"
+                          data-set-version="${row.fields().get("version")}" data-set-replicas="${row.replicas()}"
+                          data-set-name="${row.health().name()}" disabled="${!may}">
+                    Scale…
+                  </button>
+                @endif
+                <a class="secondary" href="/logs?service=${row.health().name()}">Logs</a>
+              </td>
             </tr>
-          </thead>
-          <tbody>
-            @for(var row : view.services().rows())
-              <tr id="s-${row.health().id()}" data-service="${row.fields().get("id")}:${row.fields().get("version")}">
-                <td>
-                  <input type="checkbox" data-keep data-mark id="m-${row.health().id()}"
-                         value="${row.fields().get("id")}:${row.fields().get("version")}"
-                         data-name="${row.health().name()}" aria-label="Select ${row.health().name()}"
-                         disabled="${!may}">
-                </td>
-                <th scope="row">
-                  <a href="/services/${row.health().name()}">${row.health().name()}</a>
-                  @if(!row.stack().isEmpty())
-                    <small class="muted">stack <a href="/stacks/${row.stack()}">${row.stack()}</a></small>
-                  @endif
-                </th>
-                <td class="wide">
-                  @template.serviceStatus(row = row)
-                  @if(row.failures().count() > 0 && !row.health().mark().isTrouble())
-                    <small class="muted">last failure: ${row.failures().reason()}</small>
-                  @endif
-                </td>
-                <td class="num" data-label="Tasks">${row.health().running()} / ${row.health().desired()}</td>
-                <td class="num" data-label="Failures" title="${row.failures().reason()}">@if(row.failures().count() > 0)
-                  ${row.failures().count()}
-                @endif</td>
-                <td class="secondary image">
-                  <span class="mono" title="${row.reference()}">${row.image()}</span>
-                  <span class="muted">${row.ports()}</span>
-                </td>
-                <td class="nowrap num">
-                  @if(row.replicas() >= 0)
-                    <button class="plain" data-dialog="scale-one" data-set-id="${row.fields().get("id")}"
-                            data-set-version="${row.fields().get("version")}" data-set-replicas="${row.replicas()}"
-                            data-set-name="${row.health().name()}" disabled="${!may}">
-                      Scale…
-                    </button>
-                  @endif
-                  <a class="secondary" href="/logs?service=${row.health().name()}">Logs</a>
-                </td>
-              </tr>
-            @endfor
-          </tbody>
-        </table>
+          @endfor
+        `)
         <div class="actions">
           <button data-dialog="restart-marked" data-marked disabled>Restart selected…</button>
           <button data-dialog="stop-marked" data-marked disabled>Stop selected…</button>
@@ -113,7 +107,6 @@
       title = "How many tasks should it have?",
       command = "muster service scale {name}={replicas}",
       button = "Scale",
-      fields = Map.of(),
       content = @`
         <input type="hidden" name="id">
         <input type="hidden" name="version">
@@ -127,7 +120,6 @@
       title = "Replace all tasks of these services?",
       command = "muster service update --force NAME",
       button = "Restart",
-      fields = Map.of(),
       content = @`
         <input type="hidden" name="services">
         <p data-text="marked"></p>
@@ -138,7 +130,6 @@
       title = "Stop these services?",
       command = "muster service stop NAME",
       button = "Stop",
-      fields = Map.of(),
       content = @`
         <input type="hidden" name="services">
         <p data-text="marked"></p>
@@ -150,7 +141,6 @@
       title = "Start these services?",
       command = "muster service start NAME",
       button = "Start",
-      fields = Map.of(),
       content = @`
         <input type="hidden" name="services">
         <p data-text="marked"></p>
@@ -161,7 +151,6 @@
       title = "Remove these services and stop their tasks?",
       command = "muster service rm NAME",
       button = "Remove",
-      fields = Map.of(),
       content = @`
         <input type="hidden" name="services">
         <p data-text="marked"></p>

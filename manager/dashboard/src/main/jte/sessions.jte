@@ -11,38 +11,33 @@
     @elseif(list.rows().isEmpty())
       <p class="muted">None is listed.</p>
     @else
-      <table class="responsive">
-        <thead>
+      @template.table(head = @`
+        <th>${named ? "Who" : "Browser"}</th>
+        <th>How</th>
+        <th>From</th>
+        <th class="num">Since</th>
+        <th><span class="sr-only">Action</span></th>
+      `, rows = @`
+        @for(var row : list.rows())
           <tr>
-            <th>${named ? "Who" : "Browser"}</th>
-            <th>How</th>
-            <th>From</th>
-            <th class="num">Since</th>
-            <th><span class="sr-only">Action</span></th>
+            <th scope="row">${named ? row.who() : row.browser()}</th>
+            <td>${row.how()}</td>
+            <td data-label="From">${row.address()}@if(named), ${row.browser()}@endif</td>
+            <td class="num" data-label="Since">${row.began().minute()}</td>
+            <td class="num">
+              @if(row.current())
+                <b>this one</b>
+              @else
+                !{var form = "end-" + row.who() + "-" + row.fields().get("began");}
+                <button class="plain" form="${form}">End</button>
+                <form id="${form}" data-path="${path}" hidden>
+                  @template.fields(fields = row.fields())
+                </form>
+              @endif
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          @for(var row : list.rows())
-            <tr>
-              <th scope="row">${named ? row.who() : row.browser()}</th>
-              <td>${row.how()}</td>
-              <td data-label="From">${row.address()}@if(named), ${row.browser()}@endif</td>
-              <td class="num" data-label="Since">${row.began().minute()}</td>
-              <td class="num">
-                @if(row.current())
-                  <b>this one</b>
-                @else
-                  !{var form = "end-" + row.who() + "-" + row.fields().get("began");}
-                  <button class="plain" form="${form}">End</button>
-                  <form id="${form}" data-path="${path}" hidden>
-                    @template.fields(fields = row.fields())
-                  </form>
-                @endif
-              </td>
-            </tr>
-          @endfor
-        </tbody>
-      </table>
+        @endfor
+      `)
       @if(list.more() > 0)
         <p>${list.more()} more are not shown. The filter on the Users page finds them.</p>
       @endif

@@ -32,28 +32,23 @@
     @if(!view.services().isEmpty())
       <section class="section">
         @template.heading(title = "Services", note = "trouble first")
-        <table class="responsive">
-          <thead>
+        @template.table(head = @`
+          <th>Name</th>
+          <th>State</th>
+          <th class="num">Tasks</th>
+          <th>Image</th>
+          <th>Ports</th>
+        `, rows = @`
+          @for(var row : view.services())
             <tr>
-              <th>Name</th>
-              <th>State</th>
-              <th class="num">Tasks</th>
-              <th>Image</th>
-              <th>Ports</th>
+              <th scope="row"><a href="/services/${row.health().name()}">${row.health().name()}</a></th>
+              <td class="wide">@template.serviceStatus(row = row)</td>
+              <td class="num" data-label="Tasks">${row.health().running()} / ${row.health().desired()}</td>
+              <td class="mono secondary">${row.image()}</td>
+              <td class="secondary">${row.ports()}</td>
             </tr>
-          </thead>
-          <tbody>
-            @for(var row : view.services())
-              <tr>
-                <th scope="row"><a href="/services/${row.health().name()}">${row.health().name()}</a></th>
-                <td class="wide">@template.serviceStatus(row = row)</td>
-                <td class="num" data-label="Tasks">${row.health().running()} / ${row.health().desired()}</td>
-                <td class="mono secondary">${row.image()}</td>
-                <td class="secondary">${row.ports()}</td>
-              </tr>
-            @endfor
-          </tbody>
-        </table>
+          @endfor
+        `)
       </section>
     @endif
     @template.deploys(deploys = view.deploys(), may = may)

@@ -25,32 +25,27 @@
 @elseif(file.getEntryCount() == 0)
   <p class="muted">The directory is empty.</p>
 @else
-  <table class="responsive">
-    <thead>
+  @template.table(head = @`
+    <th>Name</th>
+    <th class="num">Size</th>
+    <th>Mode</th>
+    <th>Changed</th>
+  `, rows = @`
+    @for(var entry : file.getEntriesList())
+      !{var mode = TaskFilesView.mode(entry);}
       <tr>
-        <th>Name</th>
-        <th class="num">Size</th>
-        <th>Mode</th>
-        <th>Changed</th>
+        <td class="wide">
+          <a href="${TaskFilesView.address(request, entry)}">${entry.getName()}${mode.startsWith("d") ? "/" : ""}</a>
+          @if(!entry.getLinkTarget().isEmpty())
+            <span class="muted">→ ${entry.getLinkTarget()}</span>
+          @endif
+        </td>
+        <td class="num">@if(mode.startsWith("-"))${SizeText.of(entry.getSize())}@endif</td>
+        <td class="mono nowrap">${mode}</td>
+        <td>@template.clock(time = new Age(Timestamps.instant(entry.getModified()), now))</td>
       </tr>
-    </thead>
-    <tbody>
-      @for(var entry : file.getEntriesList())
-        !{var mode = TaskFilesView.mode(entry);}
-        <tr>
-          <td class="wide">
-            <a href="${TaskFilesView.address(request, entry)}">${entry.getName()}${mode.startsWith("d") ? "/" : ""}</a>
-            @if(!entry.getLinkTarget().isEmpty())
-              <span class="muted">→ ${entry.getLinkTarget()}</span>
-            @endif
-          </td>
-          <td class="num">@if(mode.startsWith("-"))${SizeText.of(entry.getSize())}@endif</td>
-          <td class="mono nowrap">${mode}</td>
-          <td>@template.clock(time = new Age(Timestamps.instant(entry.getModified()), now))</td>
-        </tr>
-      @endfor
-    </tbody>
-  </table>
+    @endfor
+  `)
   @if(file.getPages() > 1)
     !{var address = TaskFilesView.address(request.getTaskId(), request.getPath());}
     <p class="actions">

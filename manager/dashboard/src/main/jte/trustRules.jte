@@ -8,28 +8,23 @@
     @if(view.rules().isEmpty())
       <p class="muted">There are no rules: no image needs a signature.</p>
     @else
-      <table class="responsive logins">
-        <thead>
+      @template.table(css = "responsive logins", head = @`
+        <th>Images</th>
+        <th>Keys</th>
+        <th>Services</th>
+        <th><span class="sr-only">Action</span></th>
+      `, rows = @`
+        @for(var rule : view.rules())
           <tr>
-            <th>Images</th>
-            <th>Keys</th>
-            <th>Services</th>
-            <th><span class="sr-only">Action</span></th>
+            <th scope="row">${rule.pattern()}</th>
+            <td class="mono" data-label="Keys">${rule.keys()}</td>
+            <td data-label="Services">@template.usedBy(users = rule.users())</td>
+            <td class="num">@if(may)
+              <button class="plain" data-dialog="untrust-${rule.pattern()}">Remove…</button>
+            @endif</td>
           </tr>
-        </thead>
-        <tbody>
-          @for(var rule : view.rules())
-            <tr>
-              <th scope="row">${rule.pattern()}</th>
-              <td class="mono" data-label="Keys">${rule.keys()}</td>
-              <td data-label="Services">@template.usedBy(users = rule.users())</td>
-              <td class="num">@if(may)
-                <button class="plain" data-dialog="untrust-${rule.pattern()}">Remove…</button>
-              @endif</td>
-            </tr>
-          @endfor
-        </tbody>
-      </table>
+        @endfor
+      `)
     @endif
     @for(var warning : view.warnings())
       <p><i class="mark warn"></i> ${warning}</p>
@@ -48,7 +43,6 @@
     title = "Require signatures",
     command = "muster registry trust {pattern} --key cosign.pub",
     button = "Require signatures",
-    fields = Map.of(),
     content = @`
       <label>Images <input name="pattern" placeholder="registry.example.com/shop/*" autocomplete="off" required></label>
       <label>

@@ -15,37 +15,32 @@
       <div class="stack">
         @template.filter(filter = view.users().filter(), what = "name, role, address")
         @if(!view.users().rows().isEmpty())
-          <table class="responsive">
-            <thead>
+          @template.table(head = @`
+            <th>Name</th>
+            <th>Role</th>
+            <th class="num">Last login</th>
+            <th class="num">Account since</th>
+            <th><span class="sr-only">Action</span></th>
+          `, rows = @`
+            @for(var row : view.users().rows())
               <tr>
-                <th>Name</th>
-                <th>Role</th>
-                <th class="num">Last login</th>
-                <th class="num">Account since</th>
-                <th><span class="sr-only">Action</span></th>
+                <th scope="row"><a href="/users/${row.name()}">${row.name()}</a></th>
+                <td>${row.role()}</td>
+                <td class="num" data-label="Last login">
+                  @if(row.lastLogin().isPresent())
+                    @template.age(age = row.lastLogin().get()) ago
+                  @else
+                    <span class="muted">never</span>
+                  @endif
+                </td>
+                <td class="num" data-label="Account since">${row.created().dateTime()}</td>
+                <td class="num">
+                  <button class="plain" data-remote-dialog="role"
+                          data-from="/users/${row.name()}">Change role…</button>
+                </td>
               </tr>
-            </thead>
-            <tbody>
-              @for(var row : view.users().rows())
-                <tr>
-                  <th scope="row"><a href="/users/${row.name()}">${row.name()}</a></th>
-                  <td>${row.role()}</td>
-                  <td class="num" data-label="Last login">
-                    @if(row.lastLogin().isPresent())
-                      @template.age(age = row.lastLogin().get()) ago
-                    @else
-                      <span class="muted">never</span>
-                    @endif
-                  </td>
-                  <td class="num" data-label="Account since">${row.created().dateTime()}</td>
-                  <td class="num">
-                    <button class="plain" data-remote-dialog="role"
-                            data-from="/users/${row.name()}">Change role…</button>
-                  </td>
-                </tr>
-              @endfor
-            </tbody>
-          </table>
+            @endfor
+          `)
         @endif
         @template.pager(page = view.users(), what = "people")
       </div>
@@ -77,7 +72,6 @@
       title = "Add a user",
       command = "muster user add --role {role} {user}",
       button = "Add",
-      fields = Map.of(),
       content = @`
         <label>Name <input name="user" autocomplete="off" required></label>
         @template.roles(role = "viewer")

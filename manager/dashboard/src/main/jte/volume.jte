@@ -24,41 +24,36 @@
         <p class="muted">There is nothing in it yet.</p>
       @else
         <div class="stack">
-          <table class="responsive">
-            <thead>
+          @template.table(head = @`
+            <th>Node</th>
+            <th>State</th>
+            <th><span class="sr-only">Action</span></th>
+          `, rows = @`
+            @for(var location : view.locations())
               <tr>
-                <th>Node</th>
-                <th>State</th>
-                <th><span class="sr-only">Action</span></th>
+                <th scope="row">
+                  @if(location.node().isRemoved())
+                    ${location.node().name()}
+                  @else
+                    <a href="/nodes/${location.node().id()}">${location.node().name()}</a>
+                  @endif
+                  @if(location.unused())
+                    <span class="muted">other data of this name, not in use</span>
+                  @endif
+                </th>
+                <td>@template.status(mark = location.node().mark(), text = location.node().status())</td>
+                <td class="num">@if(may && !location.node().isRemoved())
+                  <form data-path="/do/volume-size">
+                    @template.fields(fields = location.fields())
+                    <button class="plain">Size</button><%--
+                  --%></form><form data-path="/do/check-volume">
+                    @template.fields(fields = location.fields())
+                    <button class="plain">Remove…</button>
+                  </form>
+                @endif</td>
               </tr>
-            </thead>
-            <tbody>
-              @for(var location : view.locations())
-                <tr>
-                  <th scope="row">
-                    @if(location.node().isRemoved())
-                      ${location.node().name()}
-                    @else
-                      <a href="/nodes/${location.node().id()}">${location.node().name()}</a>
-                    @endif
-                    @if(location.unused())
-                      <span class="muted">other data of this name, not in use</span>
-                    @endif
-                  </th>
-                  <td>@template.status(mark = location.node().mark(), text = location.node().status())</td>
-                  <td class="num">@if(may && !location.node().isRemoved())
-                    <form data-path="/do/volume-size">
-                      @template.fields(fields = location.fields())
-                      <button class="plain">Size</button><%--
-                    --%></form><form data-path="/do/check-volume">
-                      @template.fields(fields = location.fields())
-                      <button class="plain">Remove…</button>
-                    </form>
-                  @endif</td>
-                </tr>
-              @endfor
-            </tbody>
-          </table>
+            @endfor
+          `)
           @if(view.more() > 0)
             <p class="muted">and ${view.more()} more nodes</p>
           @endif

@@ -39,52 +39,42 @@
       </div>
     @endif
     @if(!copies.backups().isEmpty())
-      <table class="responsive">
-        <thead>
+      @template.table(head = @`
+        <th>Backup</th>
+        <th>Made on</th>
+        <th class="num">Size</th>
+      `, rows = @`
+        @for(var backup : copies.backups())
           <tr>
-            <th>Backup</th>
-            <th>Made on</th>
-            <th class="num">Size</th>
+            <th scope="row">@template.clock(time = backup.at())</th>
+            <td data-label="Made on">${backup.node()}</td>
+            <td class="num" data-label="Size">${backup.size()}</td>
           </tr>
-        </thead>
-        <tbody>
-          @for(var backup : copies.backups())
-            <tr>
-              <th scope="row">@template.clock(time = backup.at())</th>
-              <td data-label="Made on">${backup.node()}</td>
-              <td class="num" data-label="Size">${backup.size()}</td>
-            </tr>
-          @endfor
-        </tbody>
-      </table>
+        @endfor
+      `)
     @endif
   </div>
 </section>
 @if(!copies.operations().isEmpty())
   <section class="section">
     @template.heading(title = "Operations", note = where)
-    <table class="responsive">
-      <thead>
+    @template.table(head = @`
+      <th>What</th>
+      <th>State</th>
+      <th>Since</th>
+      <th><span class="sr-only">Action</span></th>
+    `, rows = @`
+      @for(var operation : copies.operations())
         <tr>
-          <th>What</th>
-          <th>State</th>
-          <th>Since</th>
-          <th><span class="sr-only">Action</span></th>
+          <th scope="row">${operation.title()}</th>
+          <td class="wide">@template.status(mark = operation.mark(), text = operation.status())</td>
+          <td data-label="Since">@template.age(age = operation.since())</td>
+          <td class="num">@if(may && operation.cancellable())
+            <button class="plain" data-dialog="cancel-${operation.id()}">Cancel…</button>
+          @endif</td>
         </tr>
-      </thead>
-      <tbody>
-        @for(var operation : copies.operations())
-          <tr>
-            <th scope="row">${operation.title()}</th>
-            <td class="wide">@template.status(mark = operation.mark(), text = operation.status())</td>
-            <td data-label="Since">@template.age(age = operation.since())</td>
-            <td class="num">@if(may && operation.cancellable())
-              <button class="plain" data-dialog="cancel-${operation.id()}">Cancel…</button>
-            @endif</td>
-          </tr>
-        @endfor
-      </tbody>
-    </table>
+      @endfor
+    `)
   </section>
 @endif
 @if(may)

@@ -8,31 +8,26 @@
     <div class="stack">
       @template.filter(filter = view.volumes().filter(), what = "name, service, node")
       @if(!view.volumes().rows().isEmpty())
-        <table class="responsive">
-          <thead>
+        @template.table(head = @`
+          <th>Name</th>
+          <th>Data on</th>
+          <th>Services</th>
+          <th>Driver</th>
+        `, rows = @`
+          @for(var row : view.volumes().rows())
             <tr>
-              <th>Name</th>
-              <th>Data on</th>
-              <th>Services</th>
-              <th>Driver</th>
+              <th scope="row"><a href="/volumes/${row.name()}">${row.name()}</a></th>
+              <td>
+                @template.volumeNodes(row = row)
+                @for(var problem : row.problems().stream().limit(2).toList())
+                  <div>@template.status(mark = problem.mark(), text = problem.text())</div>
+                @endfor
+              </td>
+              <td class="wide">@template.usedBy(users = row.users())</td>
+              <td class="secondary">${row.driver()}</td>
             </tr>
-          </thead>
-          <tbody>
-            @for(var row : view.volumes().rows())
-              <tr>
-                <th scope="row"><a href="/volumes/${row.name()}">${row.name()}</a></th>
-                <td>
-                  @template.volumeNodes(row = row)
-                  @for(var problem : row.problems().stream().limit(2).toList())
-                    <div>@template.status(mark = problem.mark(), text = problem.text())</div>
-                  @endfor
-                </td>
-                <td class="wide">@template.usedBy(users = row.users())</td>
-                <td class="secondary">${row.driver()}</td>
-              </tr>
-            @endfor
-          </tbody>
-        </table>
+          @endfor
+        `)
       @endif
       @template.pager(page = view.volumes(), what = "volumes")
       <p class="muted">
@@ -46,28 +41,23 @@
   @if(!view.clusterVolumes().isEmpty())
     <section class="section">
       @template.heading(title = "Cluster volumes", note = "A CSI driver keeps them outside the nodes.")
-      <table class="responsive">
-        <thead>
+      @template.table(head = @`
+        <th>Name</th>
+        <th>Status</th>
+        <th>Attached to</th>
+        <th>Services</th>
+        <th>Driver</th>
+      `, rows = @`
+        @for(var row : view.clusterVolumes())
           <tr>
-            <th>Name</th>
-            <th>Status</th>
-            <th>Attached to</th>
-            <th>Services</th>
-            <th>Driver</th>
+            <th scope="row">${row.name()}</th>
+            <td class="wide">@template.status(mark = row.mark(), text = row.status())</td>
+            <td data-label="Attached to">${row.nodes()}</td>
+            <td class="wide">@template.usedBy(users = row.users())</td>
+            <td class="secondary">${row.driver()}</td>
           </tr>
-        </thead>
-        <tbody>
-          @for(var row : view.clusterVolumes())
-            <tr>
-              <th scope="row">${row.name()}</th>
-              <td class="wide">@template.status(mark = row.mark(), text = row.status())</td>
-              <td data-label="Attached to">${row.nodes()}</td>
-              <td class="wide">@template.usedBy(users = row.users())</td>
-              <td class="secondary">${row.driver()}</td>
-            </tr>
-          @endfor
-        </tbody>
-      </table>
+        @endfor
+      `)
     </section>
   @endif
 `)

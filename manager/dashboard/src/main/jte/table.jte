@@ -1,0 +1,10 @@
+@import gg.jte.Content
+@param Content head
+@param Content rows
+@param String css = "responsive"
+<table class="${css}">
+  <thead>
+    <tr>${head}</tr>
+  </thead>
+  <tbody>${rows}</tbody>
+</table>
