@@ -22,13 +22,10 @@
       <div id="outdated" hidden>
         <section class="section">
           @template.heading(title = "Old draft")
-          <div class="diagnosis">
-            <i class="mark warn"></i>
-            <p>
-              <b>${view.stack()} was deployed or removed after you began this draft.</b> Deploying the draft may undo
-              that. Discard it to see the stack ${view.note().isEmpty() ? "as it is" : view.note()}.
-            </p>
-          </div>
+          @template.notice(text = @`
+            <b>${view.stack()} was deployed or removed after you began this draft.</b> Deploying the draft may undo
+            that. Discard it to see the stack ${view.note().isEmpty() ? "as it is" : view.note()}.
+          `)
         </section>
       </div>
       <div id="plan" aria-live="polite"></div>
@@ -46,10 +43,7 @@
               </div>
             </div>
             @if(!view.missing().isEmpty())
-              <div class="diagnosis">
-                <i class="mark warn"></i>
-                <p><b>${view.missing()}</b></p>
-              </div>
+              @template.notice(text = @`<b>${view.missing()}</b>`)
             @endif
             @for(var file : view.files())
               <input type="hidden" data-deployed="${file.getName()}" value="${file.getText()}">

@@ -39,10 +39,7 @@
         </header>
         <div class="stack">
           @if(update.paused())
-            <div class="diagnosis">
-              <i class="mark warn"></i>
-              <p><b>${update.message()}</b></p>
-            </div>
+            @template.notice(text = @`<b>${update.message()}</b>`)
           @endif
           <ol class="slots">
             @for(var slot : update.slots())

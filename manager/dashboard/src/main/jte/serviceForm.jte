@@ -15,13 +15,10 @@
       @template.fields(fields = view.fields())
       @template.warning(text = view.undone())
       @if(!view.stack().isEmpty() && view.undone().isEmpty())
-        <div class="diagnosis">
-          <i class="mark warn"></i>
-          <p>
-            The next deploy of the stack ${view.stack()} undoes what you change here.
-            <a href="/stacks/${view.stack()}/deploy">Edit the stack's file</a> for a change that lasts.
-          </p>
-        </div>
+        @template.notice(text = @`
+          The next deploy of the stack ${view.stack()} undoes what you change here.
+          <a href="/stacks/${view.stack()}/deploy">Edit the stack's file</a> for a change that lasts.
+        `)
       @endif
       @for(var section : view.sections())
         <section class="section" id="${section.id()}">

@@ -7,13 +7,10 @@
     <p>${plan.tasks()}</p>
     @template.differences(fields = plan.changes())
     @if(!plan.stack().isEmpty())
-      <div class="diagnosis">
-        <i class="mark warn"></i>
-        <p>
-          The next deploy of the stack ${plan.stack()} undoes this, unless its file says the same.
-          <a href="/stacks/${plan.stack()}/deploy" data-close>Edit the stack's file</a>
-        </p>
-      </div>
+      @template.notice(text = @`
+        The next deploy of the stack ${plan.stack()} undoes this, unless its file says the same.
+        <a href="/stacks/${plan.stack()}/deploy" data-close>Edit the stack's file</a>
+      `)
     @endif
     @for(var warning : plan.warnings())
       @template.warning(text = warning)

@@ -77,14 +77,11 @@
       </header>
       <div class="stack">
         @if(!view.changed().isEmpty())
-          <div class="diagnosis">
-            <i class="mark warn"></i>
-            <p>
-              <b>Changed manually since: ${String.join(", ", view.changed())}.</b>
-              <br>
-              <span class="muted">The next deploy undoes that.</span>
-            </p>
-          </div>
+          @template.notice(text = @`
+            <b>Changed manually since: ${String.join(", ", view.changed())}.</b>
+            <br>
+            <span class="muted">The next deploy undoes that.</span>
+          `)
         @endif
         @if(view.deployed().isEmpty())
           <p class="muted">

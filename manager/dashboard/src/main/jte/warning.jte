@@ -1,7 +1,4 @@
 @param String text
 @if(!text.isEmpty())
-  <div class="diagnosis">
-    <i class="mark warn"></i>
-    <p>${text}</p>
-  </div>
+  @template.notice(text = @`${text}`)
 @endif
