@@ -31,7 +31,7 @@ public final class LoginCommands {
                 LoginCommands::login);
     }
 
-    private static int login(Invocation invocation) {
+    private static void login(Invocation invocation) {
         String key = StoredCredentials.key(server(invocation));
         String user = user(invocation);
         String password = password(invocation);
@@ -52,7 +52,6 @@ public final class LoginCommands {
                                 + "'. A credential helper keeps them safer:"
                                 + " https://docs.docker.com/go/credential-store/"));
         invocation.print("Login Succeeded");
-        return 0;
     }
 
     private static String server(Invocation invocation) {
@@ -105,7 +104,6 @@ public final class LoginCommands {
             String key = StoredCredentials.key(server(invocation));
             boolean known = new StoredCredentials(invocation.console()).erase(key);
             invocation.print(known ? "Removing login credentials for " + key : "Not logged in to " + key);
-            return 0;
         });
     }
 }

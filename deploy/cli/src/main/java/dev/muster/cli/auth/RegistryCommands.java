@@ -65,7 +65,7 @@ public final class RegistryCommands {
                 .text("username", 'u', "User");
     }
 
-    private static int login(Invocation invocation) {
+    private static void login(Invocation invocation) {
         var request = SetRegistryLoginRequest.newBuilder()
                 .setName(invocation.arguments().first())
                 .setHelper(invocation.text("helper"))
@@ -84,11 +84,10 @@ public final class RegistryCommands {
                 .getLogin();
         invocation.print("The cluster logs in to " + login.getId() + " as " + login.getUsername()
                 + (request.getNoCheck() ? ". The login was not checked." : "."));
-        return 0;
     }
 
-    private static int logout(Invocation invocation) {
-        return EachOf.run(invocation, name -> {
+    private static void logout(Invocation invocation) {
+        EachOf.run(invocation, name -> {
             var removed = invocation.call(
                     ControlCalls.removeRegistryLogin(),
                     RemoveRegistryLoginRequest.newBuilder().setName(name).build());
@@ -102,10 +101,10 @@ public final class RegistryCommands {
         });
     }
 
-    private static int list(Invocation invocation) {
+    private static void list(Invocation invocation) {
         var found = invocation.call(ControlCalls.listRegistryLogins(), ListRegistryLoginsRequest.getDefaultInstance());
         Instant now = invocation.now();
-        return LISTING.list(invocation, "", found.getLoginsList(), ClusterLogin::getId, login -> row(login, now));
+        LISTING.list(invocation, "", found.getLoginsList(), ClusterLogin::getId, login -> row(login, now));
     }
 
     private static Row row(ClusterLogin login, Instant now) {

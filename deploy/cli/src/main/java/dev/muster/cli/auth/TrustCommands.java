@@ -35,10 +35,7 @@ final class TrustCommands {
                         .format()
                         .list("key", "File with a public key, or - for standard input; replaces the rule's keys")
                         .quiet("Show patterns only"),
-                invocation -> invocation.operands().isEmpty()
-                                && invocation.list("key").isEmpty()
-                        ? list(invocation)
-                        : set(invocation));
+                TrustCommands::listOrSet);
     }
 
     static Command untrust() {
@@ -58,7 +55,11 @@ final class TrustCommands {
                                 .getPattern())));
     }
 
-    private static int set(Invocation invocation) {
+    private static void listOrSet(Invocation invocation) {
+        if (invocation.operands().isEmpty() && invocation.list("key").isEmpty()) {
+            list(invocation);
+            return;
+        }
         if (invocation.operands().isEmpty() || invocation.list("key").isEmpty()) {
             throw new CommandFailure("a rule needs both a pattern and --key cosign.pub. To list the rules, omit both");
         }
@@ -81,7 +82,6 @@ final class TrustCommands {
                         : "These services keep running, and are checked when their image changes: "
                                 + String.join(", ", response.getServicesList()));
         response.getWarningsList().forEach(invocation.console()::warn);
-        return 0;
     }
 
     /** Only what was read as a public key leaves this host. */
@@ -106,10 +106,10 @@ final class TrustCommands {
         }
     }
 
-    private static int list(Invocation invocation) {
+    private static void list(Invocation invocation) {
         var found = invocation.call(TrustCalls.list(), ListTrustRulesRequest.getDefaultInstance());
         found.getWarningsList().forEach(invocation.console()::warn);
-        return LISTING.list(
+        LISTING.list(
                 invocation,
                 "",
                 found.getEntriesList(),

@@ -42,7 +42,7 @@ final class BackupList {
                 .alias("list");
     }
 
-    private static int print(Invocation invocation) {
+    private static void print(Invocation invocation) {
         var storage = StorageProgress.list(invocation);
         var names = invocation.operands();
         var volumes = storage.getVolumesList().stream()
@@ -67,7 +67,6 @@ final class BackupList {
             console.warn("Pruning or checking the backups has failed: "
                     + ShownText.line(storage.getTarget().getPruneFailure().getMessage()));
         }
-        return 0;
     }
 
     private static Stream<Row> rows(Volume volume) {

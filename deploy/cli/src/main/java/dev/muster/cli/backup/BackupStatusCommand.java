@@ -42,7 +42,7 @@ final class BackupStatusCommand {
                 BackupStatusCommand::print);
     }
 
-    private static int print(Invocation invocation) {
+    private static void print(Invocation invocation) {
         var status = invocation.call(StorageCalls.getBackupStatus(), GetBackupStatusRequest.getDefaultInstance());
         var all = Stream.concat(Stream.of(status.getState()), status.getVolumesList().stream())
                 .toList();
@@ -59,7 +59,6 @@ final class BackupStatusCommand {
             throw new CommandFailure(
                     "some backups or copies have failed, or are overdue or incomplete: " + String.join(", ", late));
         }
-        return 0;
     }
 
     private static Row row(CopyStatus status, Instant now) {

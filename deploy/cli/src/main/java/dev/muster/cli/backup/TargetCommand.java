@@ -33,7 +33,7 @@ final class TargetCommand {
                 .bool("rm", "Stop making backups; existing backups are kept");
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         if (!invocation.operands().isEmpty()) {
             if (invocation.is("rm")) {
                 throw new CommandFailure("--rm cannot be combined with an address");
@@ -50,7 +50,6 @@ final class TargetCommand {
         } else {
             show(invocation);
         }
-        return 0;
     }
 
     private static void set(Invocation invocation, String address) {

@@ -43,7 +43,7 @@ public final class BuildCommand {
                 BuildCommand::run);
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         List<ImageReference> names =
                 invocation.list("tag").stream().map(BuildFlags::name).distinct().toList();
         if (names.isEmpty() && invocation.is("push")) {
@@ -62,7 +62,6 @@ public final class BuildCommand {
             } else {
                 console.warn("Built " + id);
             }
-            return 0;
         } catch (IOException failure) {
             throw new CommandFailure("cannot build: " + failure);
         }

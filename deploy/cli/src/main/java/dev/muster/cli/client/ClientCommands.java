@@ -67,7 +67,7 @@ public final class ClientCommands {
                                 + " nodes and admin; admin: everything");
     }
 
-    private static int create(Invocation invocation) {
+    private static void create(Invocation invocation) {
         String name = invocation.operands().getFirst();
         String out = invocation.text("out").isEmpty() ? name : invocation.text("out");
         var files = new CertificateFiles(invocation.console().directory().resolve(out));
@@ -86,7 +86,6 @@ public final class ClientCommands {
         }
         files.complete(created.getCertificatePem(), created.getRootCaPem());
         invocation.print(invocation.is("quiet") ? files.directory().toString() : usage(created.getClient(), files));
-        return 0;
     }
 
     private static String usage(ApiClient client, CertificateFiles files) {
@@ -106,11 +105,11 @@ public final class ClientCommands {
         return new Flags().format().quiet("Show names only");
     }
 
-    private static int list(Invocation invocation) {
+    private static void list(Invocation invocation) {
         var found = invocation.call(ControlCalls.listClients(), ListClientsRequest.getDefaultInstance());
         List<ApiClient> clients = NaturalOrder.sort(found.getClientsList(), ApiClient::getName);
         Instant now = invocation.now();
-        return LISTING.list(invocation, "", clients, ApiClient::getName, client -> row(client, now));
+        LISTING.list(invocation, "", clients, ApiClient::getName, client -> row(client, now));
     }
 
     private static Row row(ApiClient client, Instant now) {
@@ -127,8 +126,8 @@ public final class ClientCommands {
                 : "expired " + DurationText.rough(left.negated()) + " ago";
     }
 
-    private static int remove(Invocation invocation) {
-        return EachOf.echo(invocation, name -> {
+    private static void remove(Invocation invocation) {
+        EachOf.echo(invocation, name -> {
             var request = RemoveClientRequest.newBuilder().setName(name).build();
             invocation.call(ControlCalls.removeClient(), request);
         });

@@ -33,8 +33,26 @@ public record Command(
         int run(Invocation invocation);
     }
 
+    /** The work of a command that ends with 0 unless it throws. */
+    @FunctionalInterface
+    public interface Work extends Action {
+        void perform(Invocation invocation);
+
+        @Override
+        default int run(Invocation invocation) {
+            perform(invocation);
+            return 0;
+        }
+    }
+
     /** The usage gives the number of operands: one in brackets is optional, and one with {@code ...} may be repeated. */
-    public static Command of(String name, String usage, String summary, Supplier<Flags> flags, Action action) {
+    public static Command of(String name, String usage, String summary, Supplier<Flags> flags, Work work) {
+        return withExitCode(name, usage, summary, flags, work);
+    }
+
+    /** As {@link #of}, for a command that chooses its exit code. */
+    public static Command withExitCode(
+            String name, String usage, String summary, Supplier<Flags> flags, Action action) {
         int min = 0;
         int max = 0;
         for (String word : usage.split(" ", -1)) {

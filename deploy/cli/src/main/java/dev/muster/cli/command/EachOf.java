@@ -11,12 +11,12 @@ public final class EachOf {
     private EachOf() {}
 
     /** As {@link #run}, and prints each operand for which the action succeeds. */
-    public static int echo(Invocation invocation, Consumer<String> action) {
-        return run(invocation, action.andThen(invocation::print));
+    public static void echo(Invocation invocation, Consumer<String> action) {
+        run(invocation, action.andThen(invocation::print));
     }
 
     /** Runs the action for each operand; fails at the end with all error messages, one per line. */
-    public static int run(Invocation invocation, Consumer<String> action) {
+    public static void run(Invocation invocation, Consumer<String> action) {
         List<String> messages = new ArrayList<>();
         for (String name : invocation.operands()) {
             try {
@@ -28,6 +28,5 @@ public final class EachOf {
         if (!messages.isEmpty()) {
             throw new CommandFailure(String.join("\n", messages));
         }
-        return 0;
     }
 }

@@ -19,7 +19,7 @@ public final class CompletionCommand {
                 "completion", "bash|zsh", "Print a completion script for a shell", Flags::none, CompletionCommand::run);
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         String shell = invocation.arguments().first();
         if (!shell.equals("bash") && !shell.equals("zsh")) {
             throw new CommandFailure("unknown shell " + shell + ": valid options are bash and zsh");
@@ -32,6 +32,5 @@ public final class CompletionCommand {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
-        return 0;
     }
 }

@@ -33,7 +33,7 @@ public final class ComposeCommand {
     private ComposeCommand() {}
 
     public static Command command() {
-        return Command.of(
+        return Command.withExitCode(
                         "compose",
                         "[ARG...]",
                         "Run Docker Compose, if it is installed, with this daemon",

@@ -23,7 +23,7 @@ final class CommitCommand {
                 CommitCommand::run);
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         var words = invocation.operands();
         var route = Route.to("/commit")
                 .with("container", words.getFirst())
@@ -32,7 +32,7 @@ final class CommitCommand {
                 .with("comment", invocation.text("message"))
                 .with("changes", String.join("\n", invocation.list("change")))
                 .with("pause", String.valueOf(invocation.is("pause")));
-        invocation.print(Json.read(invocation.daemon().json("POST", route, "")).text("Id"));
-        return 0;
+        invocation.print(
+                JsonValue.parse(invocation.daemon().json("POST", route, "")).text("Id"));
     }
 }

@@ -57,7 +57,7 @@ public final class ContainerCommands {
     }
 
     private static Command attach() {
-        return Command.of(
+        return Command.withExitCode(
                 "attach",
                 "[OPTIONS] " + ONE,
                 "Attach to a container's input and output",

@@ -35,8 +35,8 @@ final class ContainerLifecycle {
      *
      * @param what the last part of the route
      */
-    static int each(Invocation invocation, String what) {
-        return EachOf.echo(invocation, container -> {
+    static void each(Invocation invocation, String what) {
+        EachOf.echo(invocation, container -> {
             var route = ContainerRoutes.of(container, what)
                     .with("signal", invocation.arguments().find("signal").orElse(""))
                     .with("t", invocation.arguments().find("timeout").orElse(""));
@@ -45,8 +45,8 @@ final class ContainerLifecycle {
         });
     }
 
-    static int await(Invocation invocation) {
-        return EachOf.run(invocation, container -> invocation.print("" + exitCode(invocation, container)));
+    static void await(Invocation invocation) {
+        EachOf.run(invocation, container -> invocation.print("" + exitCode(invocation, container)));
     }
 
     /** Waits until the container ends, and returns its exit code. */
@@ -65,7 +65,7 @@ final class ContainerLifecycle {
                 .number("StatusCode");
     }
 
-    static int top(Invocation invocation) {
+    static void top(Invocation invocation) {
         List<String> words = invocation.operands();
         var path = ContainerRoutes.of(words.getFirst(), "top")
                 .with("ps_args", String.join(" ", words.subList(1, words.size())));
@@ -73,14 +73,12 @@ final class ContainerLifecycle {
         var table = new Table().row(processes.texts("Titles"));
         processes.items("Processes").forEach(process -> table.row(process.texts()));
         invocation.console().out().print(table.render());
-        return 0;
     }
 
-    static int changes(Invocation invocation) {
+    static void changes(Invocation invocation) {
         var path = ContainerRoutes.of(invocation.arguments().first(), "changes");
         for (var change : invocation.get(path).items()) {
             invocation.print("CAD".charAt((int) change.number("Kind")) + " " + change.text("Path"));
         }
-        return 0;
     }
 }

@@ -62,7 +62,7 @@ final class ContainerList {
         }
     }
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         int last = invocation.is("latest") ? 1 : Integer.parseInt(invocation.text("last"));
         var format = ClientSettings.format(invocation, "psFormat");
         boolean size = invocation.is("size") || format.contains(".Size");
@@ -75,14 +75,13 @@ final class ContainerList {
         boolean whole = invocation.is("no-trunc");
         if (invocation.is("quiet")) {
             containers.forEach(container -> invocation.print(id(container, whole)));
-            return 0;
+            return;
         }
         var now = invocation.now();
         List<Row> rows = containers.stream().map(one -> row(one, whole, now)).toList();
         (size ? LISTING.with("Size", "SIZE") : LISTING)
                 .also("CreatedAt", "CREATED AT", "Size", "SIZE")
                 .print(invocation.console(), format, rows);
-        return 0;
     }
 
     private static String filters(List<String> words) {

@@ -22,7 +22,7 @@ final class ContainerOutput {
                 .text("until", "Show output before this time");
     }
 
-    static int logs(Invocation invocation) {
+    static void logs(Invocation invocation) {
         var container = invocation.arguments().first();
         boolean terminal = hasTerminal(invocation, container);
         var path = ContainerRoutes.of(container, "logs")
@@ -35,7 +35,6 @@ final class ContainerOutput {
                 .with("tail", invocation.text("tail"))
                 .with("timestamps", invocation.is("timestamps"));
         invocation.daemon().streams().get(path.toString(), body -> print(invocation, body, terminal));
-        return 0;
     }
 
     /** Whether the container has a terminal, and therefore only one output stream. */

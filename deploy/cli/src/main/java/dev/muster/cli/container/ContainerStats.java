@@ -50,7 +50,7 @@ final class ContainerStats {
                 .bool("no-trunc", "Do not truncate the output");
     }
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         var format = ClientSettings.format(invocation, "statsFormat");
         var before = sample(invocation);
         while (pause()) {
@@ -69,7 +69,6 @@ final class ContainerStats {
             }
             before = now;
         }
-        return 0;
     }
 
     private static boolean pause() {

@@ -71,7 +71,7 @@ final class CopyCommand {
         }
     }
 
-    private int run() {
+    private void run() {
         var source = invocation.operands().getFirst();
         var destination = invocation.operands().getLast();
         var from = ContainerPath.of(source);
@@ -90,7 +90,6 @@ final class CopyCommand {
         } catch (IOException failure) {
             throw new CommandFailure(String.valueOf(failure.getMessage()));
         }
-        return 0;
     }
 
     private Optional<JsonValue> status(ContainerPath file) {

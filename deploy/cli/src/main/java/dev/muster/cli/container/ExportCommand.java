@@ -15,7 +15,7 @@ final class ExportCommand {
         return new Flags().text("output", 'o', "File to write, instead of standard output");
     }
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         var path = ContainerRoutes.of(invocation.arguments().first(), "export").toString();
         var output = invocation.text("output");
         if (output.isEmpty()) {
@@ -26,7 +26,7 @@ final class ExportCommand {
                     .daemon()
                     .streams()
                     .get(path, body -> body.transferTo(invocation.console().out()));
-            return 0;
+            return;
         }
         var file = invocation.console().directory().resolve(output);
         var beside = file.resolveSibling(file.getFileName() + ".part");
@@ -43,6 +43,5 @@ final class ExportCommand {
         } catch (IOException failure) {
             throw new CommandFailure("cannot write " + file + ": " + failure.getMessage());
         }
-        return 0;
     }
 }

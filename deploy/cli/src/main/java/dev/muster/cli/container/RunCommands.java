@@ -29,15 +29,12 @@ final class RunCommands {
                         OPERANDS,
                         "Create a stand-alone container on this node",
                         RunFlags::create,
-                        invocation -> {
-                            invocation.print(createContainer(invocation, true));
-                            return 0;
-                        })
+                        invocation -> invocation.print(createContainer(invocation, true)))
                 .flagsFirst();
     }
 
     static Command run() {
-        return Command.of(
+        return Command.withExitCode(
                         "run",
                         OPERANDS,
                         "Create and start a stand-alone container on this node",
@@ -52,7 +49,7 @@ final class RunCommands {
     }
 
     static Command start() {
-        return Command.of(
+        return Command.withExitCode(
                 "start",
                 "[OPTIONS] CONTAINER [CONTAINER...]",
                 "Start stand-alone containers",
@@ -134,7 +131,8 @@ final class RunCommands {
 
     private static int startEach(Invocation invocation) {
         if (!invocation.is("attach") && !invocation.is("interactive")) {
-            return ContainerLifecycle.each(invocation, "start");
+            ContainerLifecycle.each(invocation, "start");
+            return 0;
         }
         if (invocation.operands().size() > 1) {
             throw new CommandFailure("cannot start and attach to more than one container");

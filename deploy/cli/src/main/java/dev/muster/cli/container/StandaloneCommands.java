@@ -69,8 +69,8 @@ public final class StandaloneCommands {
                 StandaloneCommands::askAndPrune);
     }
 
-    private static int remove(Invocation invocation) {
-        return EachOf.run(invocation, container -> {
+    private static void remove(Invocation invocation) {
+        EachOf.run(invocation, container -> {
             try {
                 var route = ContainerRoutes.of(container)
                         .with("force", invocation.is("force"))
@@ -85,15 +85,14 @@ public final class StandaloneCommands {
         });
     }
 
-    private static int rename(Invocation invocation) {
+    private static void rename(Invocation invocation) {
         var words = invocation.operands();
         invocation
                 .daemon()
                 .json("POST", ContainerRoutes.of(words.getFirst(), "rename").with("name", words.getLast()), "");
-        return 0;
     }
 
-    private static int update(Invocation invocation) {
+    private static void update(Invocation invocation) {
         if (invocation.arguments().given().isEmpty()) {
             throw new CommandFailure("nothing to change: specify one or more options");
         }
@@ -106,12 +105,12 @@ public final class StandaloneCommands {
                 .limits()
                 .getAllFields()
                 .forEach((field, value) -> body.put(field.getJsonName(), value));
-        return EachOf.echo(invocation, container -> {
+        EachOf.echo(invocation, container -> {
             invocation.daemon().json("POST", ContainerRoutes.of(container, "update"), Json.compact(body));
         });
     }
 
-    private static int ports(Invocation invocation) {
+    private static void ports(Invocation invocation) {
         var words = invocation.operands();
         var ports = invocation.get(ContainerRoutes.of(words.getFirst(), "json")).at("NetworkSettings", "Ports");
         if (words.size() == 1) {
@@ -119,14 +118,13 @@ public final class StandaloneCommands {
                     .keySet()
                     .forEach(port ->
                             addresses(ports, "" + port).forEach(address -> invocation.print(port + " -> " + address)));
-            return 0;
+            return;
         }
         var found = addresses(ports, words.getLast().contains("/") ? words.getLast() : words.getLast() + "/tcp");
         if (found.isEmpty()) {
             throw new CommandFailure("no public port '" + words.getLast() + "' published for " + words.getFirst());
         }
         found.forEach(invocation::print);
-        return 0;
     }
 
     private static List<String> addresses(JsonValue ports, String port) {
@@ -135,10 +133,9 @@ public final class StandaloneCommands {
                 .toList();
     }
 
-    private static int askAndPrune(Invocation invocation) {
+    private static void askAndPrune(Invocation invocation) {
         Prune.confirm(invocation, "container", " all stopped containers on this node.");
         Prune.printSpace(invocation.console(), prune(invocation, invocation.list("filter")));
-        return 0;
     }
 
     /** Prints the removed containers, and returns the number of bytes freed. */

@@ -107,7 +107,7 @@ public final class ContextCommands {
         return choice.host().isEmpty() ? DaemonAddress.DEFAULT : choice.host();
     }
 
-    private static int create(Invocation invocation) {
+    private static void create(Invocation invocation) {
         var store = new ContextStore(invocation.console());
         String name = invocation.arguments().first();
         ContextStore.check(name);
@@ -125,10 +125,9 @@ public final class ContextCommands {
         store(invocation, name, model.map(Context::document).orElse(Map.of()), endpoint);
         invocation.print(name);
         invocation.console().warn("Successfully created context \"" + name + "\"");
-        return 0;
     }
 
-    private static int update(Invocation invocation) {
+    private static void update(Invocation invocation) {
         var store = new ContextStore(invocation.console());
         Context before = store.get(invocation.arguments().first());
         List<String> docker = invocation.list("docker");
@@ -136,7 +135,6 @@ public final class ContextCommands {
         store(invocation, before.name(), before.document(), endpoint);
         invocation.print(before.name());
         invocation.console().warn("Successfully updated context \"" + before.name() + "\"");
-        return 0;
     }
 
     private static void store(Invocation invocation, String name, Map<String, Object> before, Endpoint endpoint) {
@@ -152,7 +150,7 @@ public final class ContextCommands {
         new ContextStore(invocation.console()).put(name, document, endpoint.files());
     }
 
-    private static int list(Invocation invocation) {
+    private static void list(Invocation invocation) {
         String current = current(invocation);
         String format = invocation.text("format");
         List<Context> contexts = new ArrayList<>(new ContextStore(invocation.console()).list());
@@ -160,14 +158,13 @@ public final class ContextCommands {
         contexts = NaturalOrder.sort(contexts, Context::name);
         if (invocation.is("quiet") && format.isEmpty()) {
             contexts.forEach(context -> invocation.print(context.name()));
-            return 0;
+            return;
         }
         String mark = format.isEmpty() || format.equals("table") ? " *" : "";
         List<Row> rows = contexts.stream()
                 .map(context -> row(context, context.name().equals(current), mark))
                 .toList();
         LISTING.print(invocation.console(), format, rows);
-        return 0;
     }
 
     static Context ofThisHost(Invocation invocation) {
@@ -190,12 +187,11 @@ public final class ContextCommands {
                 used);
     }
 
-    private static int show(Invocation invocation) {
+    private static void show(Invocation invocation) {
         invocation.print(current(invocation));
-        return 0;
     }
 
-    private static int use(Invocation invocation) {
+    private static void use(Invocation invocation) {
         String name = invocation.arguments().first();
         if (!name.equals(ContextStore.DEFAULT)) {
             new ContextStore(invocation.console()).get(name);
@@ -210,13 +206,12 @@ public final class ContextCommands {
                                 + " environment variable overrides the active context. To use \""
                                 + name + "\", either set the global --context flag, or unset " + choice.source()
                                 + " environment variable."));
-        return 0;
     }
 
-    private static int remove(Invocation invocation) {
+    private static void remove(Invocation invocation) {
         var store = new ContextStore(invocation.console());
         String current = CurrentContext.read(invocation.console());
-        return EachOf.echo(invocation, name -> {
+        EachOf.echo(invocation, name -> {
             if (name.equals(ContextStore.DEFAULT)) {
                 throw new CommandFailure("context \"default\" cannot be removed");
             }

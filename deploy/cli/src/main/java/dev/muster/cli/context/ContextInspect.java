@@ -14,10 +14,10 @@ final class ContextInspect {
 
     private ContextInspect() {}
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         List<String> named = invocation.operands();
         List<String> names = named.isEmpty() ? List.of(ContextCommands.current(invocation)) : named;
-        return Inspection.print(
+        Inspection.print(
                 invocation,
                 invocation.text("format"),
                 names,

@@ -35,7 +35,7 @@ final class ContextTransfer {
 
     private ContextTransfer() {}
 
-    static int export(Invocation invocation) {
+    static void export(Invocation invocation) {
         String name = invocation.arguments().first();
         if (name.equals(ContextStore.DEFAULT)) {
             throw new CommandFailure("context \"default\" cannot be exported: it depends on the host");
@@ -51,11 +51,10 @@ final class ContextTransfer {
                 throw new CommandFailure("cowardly refusing to export to a terminal, specify a file path");
             }
             invocation.console().out().write(archive, 0, archive.length);
-            return 0;
+            return;
         }
         write(invocation.console().directory().resolve(target), archive);
         invocation.console().warn("Written file \"" + target + "\"");
-        return 0;
     }
 
     private static byte[] tar(Map<String, byte[]> files) {
@@ -86,7 +85,7 @@ final class ContextTransfer {
         }
     }
 
-    static int take(Invocation invocation) {
+    static void take(Invocation invocation) {
         String name = invocation.arguments().first();
         String source = invocation.operands().get(1);
         var store = new ContextStore(invocation.console());
@@ -105,7 +104,6 @@ final class ContextTransfer {
         store.put(name, document(source, files), tls(files));
         invocation.print(name);
         invocation.console().warn("Successfully imported context \"" + name + "\"");
-        return 0;
     }
 
     private static Map<String, byte[]> read(InputStream in) throws IOException {

@@ -44,7 +44,7 @@ public final class ExecCommand {
     }
 
     public static Command command() {
-        return Command.of(
+        return Command.withExitCode(
                         "exec",
                         "[OPTIONS] CONTAINER|SERVICE.SLOT|SERVICE COMMAND [ARG...]",
                         "Run a command in a container on any node",

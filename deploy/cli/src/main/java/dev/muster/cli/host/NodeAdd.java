@@ -57,7 +57,7 @@ public final class NodeAdd {
     }
 
     public static Command command() {
-        return Command.of(
+        return Command.withExitCode(
                         "add",
                         "[OPTIONS] [USER@]HOST[:PORT]...",
                         "Install Muster on hosts over ssh, and join them",

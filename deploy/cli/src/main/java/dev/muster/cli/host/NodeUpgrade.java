@@ -69,7 +69,7 @@ public final class NodeUpgrade {
                 .text("ssh-user", "SSH user (default: the user in -H ssh://, or in your ssh configuration)");
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         outliveOwnFiles();
         List<Target> targets =
                 invocation.operands().stream().map(Target::parse).distinct().toList();
@@ -90,7 +90,6 @@ public final class NodeUpgrade {
                 upgrade.upgrade(upgrade.check(ways, all, Nodes.managerIp(self)));
                 heartbeat.restore();
             }
-            return 0;
         }
     }
 

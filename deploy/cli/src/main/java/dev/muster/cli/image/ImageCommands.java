@@ -66,8 +66,8 @@ public final class ImageCommands {
         return commands;
     }
 
-    private static int inspect(Invocation invocation) {
-        return Inspection.print(invocation, "image", name -> IMAGES.name(name).part("json"));
+    private static void inspect(Invocation invocation) {
+        Inspection.print(invocation, "image", name -> IMAGES.name(name).part("json"));
     }
 
     private static Command tag() {
@@ -75,7 +75,6 @@ public final class ImageCommands {
             List<String> names = invocation.operands();
             Route route = IMAGES.name(names.getFirst()).part("tag").with("repo", names.getLast());
             invocation.daemon().json("POST", route, "");
-            return 0;
         });
     }
 
@@ -88,8 +87,8 @@ public final class ImageCommands {
                 ImageCommands::remove);
     }
 
-    private static int remove(Invocation invocation) {
-        return EachOf.run(invocation, name -> {
+    private static void remove(Invocation invocation) {
+        EachOf.run(invocation, name -> {
             Route route = IMAGES.name(name).with("force", invocation.is("force"));
             lines(Json.read(invocation.daemon().json("DELETE", route, "")).items())
                     .forEach(invocation::print);
@@ -111,15 +110,15 @@ public final class ImageCommands {
                 .bool("shared", "Remove the cluster's unused shared images instead, without waiting a day"));
     }
 
-    private static int prune(Invocation invocation) {
+    private static void prune(Invocation invocation) {
         if (invocation.is("shared")) {
-            return ShareCommands.prune(invocation);
+            ShareCommands.prune(invocation);
+            return;
         }
         boolean all = invocation.is("all");
         Prune.confirm(
                 invocation, "image", " all images on this node " + (all ? "that no task uses." : "without a tag."));
         Prune.printSpace(invocation.console(), prune(invocation, all, invocation.list("filter")));
-        return 0;
     }
 
     /**

@@ -43,11 +43,11 @@ final class ImageHistory {
                 .quiet("Show only IDs");
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         var route = ImageCommands.IMAGES.name(invocation.arguments().first()).part("history");
         List<JsonValue> steps = invocation.get(route).items();
         boolean whole = invocation.is("no-trunc");
-        return LISTING.list(
+        LISTING.list(
                 invocation,
                 "",
                 steps,

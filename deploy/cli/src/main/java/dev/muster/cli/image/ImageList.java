@@ -39,9 +39,10 @@ final class ImageList {
                 .bool("shared", "List the cluster's shared images, instead of this node's images");
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         if (invocation.is("shared")) {
-            return SharedList.run(invocation);
+            SharedList.run(invocation);
+            return;
         }
         var texts = new ArrayList<>(invocation.list("filter"));
         invocation.operands().forEach(name -> texts.add("reference=" + name));
@@ -53,7 +54,7 @@ final class ImageList {
         boolean whole = invocation.is("no-trunc");
         if (Listing.isQuiet(invocation)) {
             images.forEach(image -> invocation.print(id(image.text("Id"), whole)));
-            return 0;
+            return;
         }
         List<Row> rows = new ArrayList<>();
         for (JsonValue image : images) {
@@ -62,7 +63,6 @@ final class ImageList {
         (invocation.is("digests") ? NAMES.with("Digest", "DIGEST") : NAMES)
                 .with("ID", "IMAGE ID", "CreatedSince", "CREATED", "Size", "SIZE")
                 .print(invocation.console(), ClientSettings.format(invocation, "imagesFormat"), rows);
-        return 0;
     }
 
     /**

@@ -40,7 +40,7 @@ public final class ImageTransfers {
                 ImageTransfers::pull);
     }
 
-    private static int pull(Invocation invocation) {
+    private static void pull(Invocation invocation) {
         String name = invocation.arguments().first();
         ImageReference ref = reference(name);
         boolean all = invocation.is("all-tags");
@@ -57,7 +57,6 @@ public final class ImageTransfers {
                 .with("platform", invocation.text("platform"));
         follow(invocation, route, ref);
         invocation.print(all ? ref.name() : ref.toString());
-        return 0;
     }
 
     /** Pulls without printing on standard output, for commands whose standard output belongs to a container. */
@@ -101,7 +100,7 @@ public final class ImageTransfers {
                 ImageTransfers::push);
     }
 
-    private static int push(Invocation invocation) {
+    private static void push(Invocation invocation) {
         String name = invocation.arguments().first();
         ImageReference ref = reference(name);
         boolean all = invocation.is("all-tags");
@@ -122,7 +121,6 @@ public final class ImageTransfers {
         if (invocation.is("quiet")) {
             invocation.print(all ? ref.name() : ref.toString());
         }
-        return 0;
     }
 
     static Command save() {
@@ -136,7 +134,7 @@ public final class ImageTransfers {
                 ImageTransfers::save);
     }
 
-    private static int save(Invocation invocation) {
+    private static void save(Invocation invocation) {
         String file = invocation.text("output");
         if (file.isEmpty() && invocation.console().terminal().out()) {
             throw new CommandFailure("cowardly refusing to save to a terminal. Use the -o flag or redirect");
@@ -148,7 +146,7 @@ public final class ImageTransfers {
         if (file.isEmpty()) {
             OutputStream out = invocation.console().out();
             invocation.daemon().streams().get(route.toString(), body -> copy(body, out));
-            return 0;
+            return;
         }
         Path target = invocation.console().directory().resolve(file);
         Path beside = target.resolveSibling(target.getFileName() + ".new");
@@ -158,7 +156,6 @@ public final class ImageTransfers {
                 invocation.daemon().streams().get(from.toString(), body -> copy(body, out));
             }
             Files.move(beside, target, StandardCopyOption.REPLACE_EXISTING);
-            return 0;
         } catch (IOException failure) {
             throw new CommandFailure("cannot write " + target + ": " + failure);
         } finally {
@@ -215,23 +212,22 @@ public final class ImageTransfers {
                             .part("load")
                             .with("quiet", invocation.is("quiet"))
                             .with("platform", platformJson(invocation));
-                    return send(invocation, route, file.isEmpty() ? STANDARD_INPUT : file);
+                    send(invocation, route, file.isEmpty() ? STANDARD_INPUT : file);
                 });
     }
 
-    private static int send(Invocation invocation, Route route, String file) {
+    private static void send(Invocation invocation, Route route, String file) {
         var progress = new TransferProgress(invocation.console(), false);
         if (file.equals(STANDARD_INPUT)) {
             invocation
                     .daemon()
                     .streams()
                     .post(route.toString(), ARCHIVE, invocation.console().in(), progress::show);
-            return 0;
+            return;
         }
         Path path = invocation.console().directory().resolve(file);
         try (InputStream in = Files.newInputStream(path)) {
             invocation.daemon().streams().post(route.toString(), ARCHIVE, in, progress::show);
-            return 0;
         } catch (IOException failure) {
             throw new CommandFailure("cannot read " + path + ": " + failure);
         }
@@ -249,7 +245,7 @@ public final class ImageTransfers {
                 ImageTransfers::importFiles);
     }
 
-    private static int importFiles(Invocation invocation) {
+    private static void importFiles(Invocation invocation) {
         List<String> words = invocation.operands();
         String name = words.size() == 2 ? reference(words.getLast()).toString() : "";
         Route route = ImageCommands.IMAGES
@@ -261,6 +257,6 @@ public final class ImageTransfers {
         for (String change : invocation.list("change")) {
             route = route.with("changes", change);
         }
-        return send(invocation, route, words.getFirst());
+        send(invocation, route, words.getFirst());
     }
 }

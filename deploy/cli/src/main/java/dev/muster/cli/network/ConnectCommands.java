@@ -62,12 +62,11 @@ final class ConnectCommands {
                                 flags.list("link-local-ip")));
     }
 
-    private static int send(Invocation invocation, String verb, String field, Object value) {
+    private static void send(Invocation invocation, String verb, String field, Object value) {
         var words = invocation.operands();
         var body = new TreeMap<>(Map.of("Container", words.getLast(), field, value));
         invocation
                 .daemon()
                 .json("POST", Route.to("/networks").typed(words.getFirst()).part(verb), Json.compact(body));
-        return 0;
     }
 }

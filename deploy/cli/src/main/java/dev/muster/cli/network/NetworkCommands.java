@@ -85,7 +85,7 @@ public final class NetworkCommands {
                 .list("subnet", "strings", "Subnet: CIDR", _ -> {});
     }
 
-    private static int create(Invocation invocation) {
+    private static void create(Invocation invocation) {
         var flags = invocation.arguments();
         if (!flags.is("ipv4")) {
             throw new CommandFailure("--ipv4=false is not supported yet");
@@ -110,7 +110,6 @@ public final class NetworkCommands {
         var response = invocation.call(ControlCalls.createNetwork(), request);
         response.getWarningsList().forEach(invocation.console()::warn);
         invocation.print(response.getNetwork().getId());
-        return 0;
     }
 
     private static Flags listFlags() {
@@ -121,7 +120,7 @@ public final class NetworkCommands {
                 .quiet("Show only IDs");
     }
 
-    private static int list(Invocation invocation) {
+    private static void list(Invocation invocation) {
         var request = ListNetworksRequest.newBuilder()
                 .addAllFilters(invocation.filters())
                 .build();
@@ -130,7 +129,7 @@ public final class NetworkCommands {
                 found, network -> network.getSpec().getAnnotations().getName());
         Function<Network, String> id =
                 network -> invocation.is("no-trunc") ? network.getId() : Words.shortId(network.getId());
-        return LISTING.list(invocation, "networksFormat", networks, id, network -> row(network, id.apply(network)));
+        LISTING.list(invocation, "networksFormat", networks, id, network -> row(network, id.apply(network)));
     }
 
     private static Row row(Network network, String id) {
@@ -159,9 +158,9 @@ public final class NetworkCommands {
         return new Flags().formatWithShorthand().bool("verbose", 'v', "Show services and peers too");
     }
 
-    private static int inspect(Invocation invocation) {
+    private static void inspect(Invocation invocation) {
         String verbose = invocation.is("verbose") ? "true" : "";
-        return Inspection.print(
+        Inspection.print(
                 invocation, "network", name -> Route.to("/networks").typed(name).with("verbose", verbose));
     }
 
@@ -169,8 +168,8 @@ public final class NetworkCommands {
         return new Flags().bool("force", 'f', "No error if a network does not exist");
     }
 
-    private static int remove(Invocation invocation) {
-        return EachOf.run(invocation, name -> {
+    private static void remove(Invocation invocation) {
+        EachOf.run(invocation, name -> {
             try {
                 if (isIngress(invocation, name) && !confirmed(invocation)) {
                     return;

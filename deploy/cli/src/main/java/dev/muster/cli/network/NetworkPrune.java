@@ -19,10 +19,9 @@ public final class NetworkPrune {
                 "prune", "[OPTIONS]", "Remove unused networks", () -> Prune.flags(new Flags()), NetworkPrune::run);
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         Prune.confirm(invocation, "network", " all networks that are not used by a service or a running container.");
         prune(invocation, invocation.list("filter"));
-        return 0;
     }
 
     /** Removes the unused networks, and prints their names. */

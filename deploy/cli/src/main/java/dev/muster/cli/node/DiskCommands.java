@@ -21,7 +21,7 @@ final class DiskCommands {
 
     private DiskCommands() {}
 
-    static int list(Invocation invocation) {
+    static void list(Invocation invocation) {
         var request =
                 NodeContentsRequest.newBuilder().setNode(invocation.operands().getFirst());
         var contents = invocation.call(ControlCalls.nodeContents(), request.build());
@@ -38,7 +38,6 @@ final class DiskCommands {
                         + ", images " + SizeText.onDisk(contents.getImages().getBytes())
                         + ", volumes " + SizeText.onDisk(contents.getVolumes().getBytes())
                         + ", free " + SizeText.onDisk(contents.getFreeBytes()));
-        return 0;
     }
 
     private static void print(Invocation invocation, List<NodeItem> items) {

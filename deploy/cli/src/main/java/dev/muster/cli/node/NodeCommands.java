@@ -69,7 +69,7 @@ public final class NodeCommands {
                         .alias("list"),
                 Command.of(
                         "promote", "NODE [NODE...]", "Promote workers to managers", Flags::none, RoleCommands::promote),
-                Command.of(
+                Command.withExitCode(
                         "prune",
                         "[OPTIONS] NODE",
                         "Remove unused data from a node's disk",
@@ -96,7 +96,7 @@ public final class NodeCommands {
         return new Flags().filter().format().quiet("Show only IDs");
     }
 
-    private static int list(Invocation invocation) {
+    private static void list(Invocation invocation) {
         var request = ListNodesRequest.newBuilder()
                 .addAllFilters(invocation.filters())
                 .build();
@@ -105,7 +105,7 @@ public final class NodeCommands {
                 node -> node.getDescription().getHostname());
         if (Listing.isQuiet(invocation)) {
             nodes.forEach(node -> invocation.print(node.getId()));
-            return 0;
+            return;
         }
         String self = NodeNames.self(invocation).getNodeId();
         String format = ClientSettings.format(invocation, "nodesFormat");
@@ -136,7 +136,6 @@ public final class NodeCommands {
         if (table) {
             UnreachableManagers.warn(invocation, UnreachableManagers.among(nodes));
         }
-        return 0;
     }
 
     private static String problems(Node node) {
@@ -165,17 +164,19 @@ public final class NodeCommands {
                 .withLabels(node.getSpec().getAnnotations().getLabelsMap());
     }
 
-    private static int inspect(Invocation invocation) {
+    private static void inspect(Invocation invocation) {
         if (invocation.is("pretty")) {
-            return Inspection.pretty(invocation, name -> NodePretty.render(NodeNames.get(invocation, name)));
+            Inspection.pretty(invocation, name -> NodePretty.render(NodeNames.get(invocation, name)));
+        } else {
+            Inspection.print(
+                    invocation,
+                    "node",
+                    name -> Route.to("/nodes")
+                            .part(NodeNames.get(invocation, name).getId()));
         }
-        return Inspection.print(
-                invocation,
-                "node",
-                name -> Route.to("/nodes").part(NodeNames.get(invocation, name).getId()));
     }
 
-    private static int tasks(Invocation invocation) {
+    private static void tasks(Invocation invocation) {
         List<String> names = invocation.operands();
         List<String> ids = new ArrayList<>();
         List<String> problems = new ArrayList<>();
@@ -194,15 +195,14 @@ public final class NodeCommands {
         if (!problems.isEmpty()) {
             throw new CommandFailure(String.join("\n", problems));
         }
-        return 0;
     }
 
     private static Flags removeFlags() {
         return new Flags().bool("force", 'f', "Remove a node that is not down");
     }
 
-    private static int remove(Invocation invocation) {
-        return EachOf.echo(invocation, name -> {
+    private static void remove(Invocation invocation) {
+        EachOf.echo(invocation, name -> {
             DrainedVolumes.warnOfRemoval(invocation, name);
             var request = RemoveNodeRequest.newBuilder()
                     .setId(name)
@@ -221,7 +221,7 @@ public final class NodeCommands {
                 .text("role", "worker or manager");
     }
 
-    private static int update(Invocation invocation) {
+    private static void update(Invocation invocation) {
         String name = invocation.arguments().first();
         boolean drains = invocation
                 .arguments()
@@ -248,7 +248,6 @@ public final class NodeCommands {
         if (drains) {
             DrainedVolumes.warn(invocation, node, name);
         }
-        return 0;
     }
 
     private static UpdateNodeRequest changed(Invocation invocation, Node node) {

@@ -14,8 +14,8 @@ import dev.muster.cli.command.ReadModifyWrite;
 public final class RoleCommands {
     private RoleCommands() {}
 
-    static int promote(Invocation invocation) {
-        return EachOf.run(invocation, name -> {
+    static void promote(Invocation invocation) {
+        EachOf.run(invocation, name -> {
             Node before = change(invocation, name, NodeRole.ROLE_MANAGER);
             invocation.print(
                     before.getSpec().getRole() == NodeRole.ROLE_MANAGER
@@ -24,8 +24,8 @@ public final class RoleCommands {
         });
     }
 
-    static int demote(Invocation invocation) {
-        return EachOf.run(invocation, name -> {
+    static void demote(Invocation invocation) {
+        EachOf.run(invocation, name -> {
             Node before = change(invocation, name, NodeRole.ROLE_WORKER);
             invocation.print(
                     before.getSpec().getRole() == NodeRole.ROLE_WORKER

@@ -90,7 +90,7 @@ public final class PayloadCommands {
         return flags.list("label", 'l', "Labels").text("template-driver", "Template driver for the content: golang");
     }
 
-    private int create(Invocation invocation) {
+    private void create(Invocation invocation) {
         var annotations = Annotations.newBuilder()
                 .setName(invocation.operands().getFirst())
                 .putAllLabels(Pairs.map(invocation.list("label")));
@@ -99,7 +99,6 @@ public final class PayloadCommands {
                 .map(name -> Driver.newBuilder().setName(name).build());
         invocation.print(kind.create(invocation, annotations.build(), templating));
         warnOfLabels(invocation, annotations.getName(), "label");
-        return 0;
     }
 
     private static Flags listFlags() {
@@ -110,13 +109,13 @@ public final class PayloadCommands {
                 .quiet("Show only IDs");
     }
 
-    private int list(Invocation invocation) {
+    private void list(Invocation invocation) {
         var names = Listing.columns("ID", "ID", "Name", "NAME");
         var listing = (secret ? names.with("Driver", "DRIVER") : names)
                 .with("CreatedAt", "CREATED", "UpdatedAt", "UPDATED", "Version", "VERSION", "UsedBy", "USED BY");
         Instant now = invocation.now();
         List<Item> items = NaturalOrder.sort(kind.list(invocation), Item::name);
-        return listing.list(invocation, kind.word() + "Format", items, Item::id, item -> row(item, now));
+        listing.list(invocation, kind.word() + "Format", items, Item::id, item -> row(item, now));
     }
 
     private Row row(Item item, Instant now) {
@@ -139,12 +138,13 @@ public final class PayloadCommands {
         return Stream.concat(item.users().getServicesList().stream(), former).toList();
     }
 
-    private int inspect(Invocation invocation) {
+    private void inspect(Invocation invocation) {
         if (invocation.is("pretty")) {
-            return Inspection.pretty(invocation, name -> pretty(kind.get(invocation, name)));
+            Inspection.pretty(invocation, name -> pretty(kind.get(invocation, name)));
+            return;
         }
         String path = "/" + kind.word() + "s/";
-        return Inspection.print(
+        Inspection.print(
                 invocation, kind.word(), name -> Route.to(path + URLEncoder.encode(name, StandardCharsets.UTF_8)));
     }
 
@@ -164,8 +164,8 @@ public final class PayloadCommands {
         return out.toString();
     }
 
-    private int remove(Invocation invocation) {
-        return EachOf.echo(invocation, name -> kind.remove(invocation, name));
+    private void remove(Invocation invocation) {
+        EachOf.echo(invocation, name -> kind.remove(invocation, name));
     }
 
     private static Flags updateFlags() {
@@ -177,7 +177,7 @@ public final class PayloadCommands {
     }
 
     /** Changes the labels or the content. Services that use the object get the new content. */
-    private int update(Invocation invocation) {
+    private void update(Invocation invocation) {
         String name = invocation.operands().getFirst();
         ByteString data = newData(invocation);
         Map<String, String> services = ReadModifyWrite.make(() -> {
@@ -196,7 +196,6 @@ public final class PayloadCommands {
             StackProgress.shownBy(invocation, invocation.is("quiet"), "muster service ls")
                     .await(services);
         }
-        return 0;
     }
 
     /** Empty if only labels change. */

@@ -28,22 +28,22 @@ public final class Inspection {
     }
 
     /** {@code --pretty}: prints the text that {@code render} gives for each operand. */
-    public static int pretty(Invocation invocation, Function<String, String> render) {
+    public static void pretty(Invocation invocation, Function<String, String> render) {
         if (invocation.arguments().has("format")) {
             throw invocation.failure("--format is incompatible with human friendly format");
         }
-        return EachOf.run(invocation, name -> invocation.console().out().print(render.apply(name)));
+        EachOf.run(invocation, name -> invocation.console().out().print(render.apply(name)));
     }
 
     /** Prints the answer of the route for each operand, in the format of {@code --format}. */
-    public static int print(Invocation invocation, String kind, Function<String, Route> route) {
+    public static void print(Invocation invocation, String kind, Function<String, Route> route) {
         Function<String, Found> find = name ->
                 new Found(kind, invocation.daemon().json(route.apply(name).toString()));
-        return print(invocation, invocation.text("format"), invocation.operands(), find);
+        print(invocation, invocation.text("format"), invocation.operands(), find);
     }
 
     /** Prints what {@code find} gives for each name. Continues after a missing object, and fails at the end with all errors. */
-    public static int print(Invocation invocation, String format, List<String> names, Function<String, Found> find) {
+    public static void print(Invocation invocation, String format, List<String> names, Function<String, Found> find) {
         Template template = template(format);
         List<@Nullable Object> found = new ArrayList<>();
         List<String> problems = new ArrayList<>();
@@ -59,7 +59,6 @@ public final class Inspection {
         if (!problems.isEmpty()) {
             throw new CommandFailure(String.join("\n", problems));
         }
-        return 0;
     }
 
     private static Object typed(String kind, @Nullable Object json) {

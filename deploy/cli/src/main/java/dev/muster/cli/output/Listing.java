@@ -55,11 +55,11 @@ public record Listing(Map<String, String> columns, Map<String, String> headers) 
     }
 
     /**
-     * Prints the items as {@code --quiet} and {@code --format} say, and returns the exit code.
+     * Prints the items as {@code --quiet} and {@code --format} say.
      *
      * @param setting the name of the default format in the user's settings; empty if this list has none
      */
-    public <T> int list(
+    public <T> void list(
             Invocation invocation, String setting, List<T> items, Function<T, String> id, Function<T, Row> row) {
         if (isQuiet(invocation)) {
             items.forEach(item -> invocation.print(id.apply(item)));
@@ -67,7 +67,6 @@ public record Listing(Map<String, String> columns, Map<String, String> headers) 
             String format = setting.isEmpty() ? invocation.text("format") : ClientSettings.format(invocation, setting);
             print(invocation.console(), format, items.stream().map(row).toList());
         }
-        return 0;
     }
 
     /** An empty format is the default table. */

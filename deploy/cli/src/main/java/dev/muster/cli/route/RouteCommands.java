@@ -55,13 +55,12 @@ public final class RouteCommands {
         }
     }
 
-    private static int list(Invocation invocation) {
+    private static void list(Invocation invocation) {
         var routes = fetch(invocation, invocation.operands()).getRoutesList();
         LISTING.list(invocation, "", routes, RouteCommands::address, RouteCommands::row);
         if (!Listing.isQuiet(invocation)) {
             routes.forEach(status -> warn(invocation, status));
         }
-        return 0;
     }
 
     static void warn(Invocation invocation, RouteStatus status) {
@@ -102,13 +101,12 @@ public final class RouteCommands {
                 + (route.hasWeight() ? " (weight " + route.getWeight() + ")" : "");
     }
 
-    private static int root(Invocation invocation) {
+    private static void root(Invocation invocation) {
         String root = fetch(invocation, List.of()).getInternalRootPem();
         if (root.isEmpty()) {
             throw new CommandFailure(
                     "there is no internal root certificate yet: it is created for the first route with tls=internal");
         }
         invocation.print(root.strip());
-        return 0;
     }
 }

@@ -78,8 +78,8 @@ public final class ServiceCommands {
                         ServiceUpdateCommand::run));
     }
 
-    private static int remove(Invocation invocation) {
-        return EachOf.echo(invocation, name -> {
+    private static void remove(Invocation invocation) {
+        EachOf.echo(invocation, name -> {
             var request = RemoveServiceRequest.newBuilder().setId(name).build();
             try {
                 invocation.call(ControlCalls.removeService(), request);
@@ -117,7 +117,6 @@ public final class ServiceCommands {
                             + (done.getNewTaskId().isEmpty()
                                     ? " will get a new task"
                                     : " has the new task " + done.getNewTaskId()));
-                    return 0;
                 });
     }
 

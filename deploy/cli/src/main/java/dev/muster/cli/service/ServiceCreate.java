@@ -14,7 +14,7 @@ final class ServiceCreate {
 
     private ServiceCreate() {}
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         warnOfFlagsAfterTheImage(invocation);
         var spec = new SpecFromFlags(invocation.arguments(), invocation.console()).build();
         CreateServiceRequest.Builder request =
@@ -31,7 +31,6 @@ final class ServiceCreate {
             new Progress(invocation, invocation.is("quiet")).await(id);
         }
         RouteNotes.addresses(invocation, List.of(response.getService().getSpec()));
-        return 0;
     }
 
     /** Warns about {@code service create nginx --name web}: words after the image are arguments of the container. */

@@ -41,11 +41,11 @@ final class ServiceHistory {
                 .bool("show-values", "Also show values that may be passwords");
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         var service = ServiceCommands.named(invocation, invocation.arguments().first());
         if (invocation.is("runs")) {
             ServiceRuns.print(invocation, service);
-            return 0;
+            return;
         }
         var request = ServiceHistoryRequest.newBuilder()
                 .setId(service.getId())
@@ -58,7 +58,7 @@ final class ServiceHistory {
                     invocation.console(),
                     invocation.text("format"),
                     versions.stream().map(version -> row(version, now)).toList());
-            return 0;
+            return;
         }
         for (ServiceVersion version : versions) {
             invocation.print(ShownText.line(title(version, now)));
@@ -68,7 +68,6 @@ final class ServiceHistory {
             invocation.print("");
             ServiceRuns.print(invocation, service);
         }
-        return 0;
     }
 
     private static String title(ServiceVersion version, Instant now) {

@@ -12,14 +12,15 @@ final class ServiceInspect {
 
     private ServiceInspect() {}
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         if (invocation.is("pretty")) {
-            return Inspection.pretty(
+            Inspection.pretty(
                     invocation,
                     name -> new ServicePretty(invocation, ServiceCommands.named(invocation, name)).render());
+            return;
         }
         String format = ClientSettings.format(invocation, "serviceInspectFormat");
-        return Inspection.print(
+        Inspection.print(
                 invocation,
                 format,
                 invocation.operands(),

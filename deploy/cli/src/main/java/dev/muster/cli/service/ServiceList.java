@@ -32,9 +32,8 @@ public final class ServiceList {
         return new Flags().filter().format().quiet("Show only IDs");
     }
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         print(invocation, fetch(invocation, invocation.filters(), true));
-        return 0;
     }
 
     public static ListServicesResponse fetch(Invocation invocation, List<Filter> filters, boolean withProblems) {

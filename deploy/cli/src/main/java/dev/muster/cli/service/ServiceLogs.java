@@ -58,9 +58,8 @@ final class ServiceLogs {
                 .text("until", "Show logs before a timestamp, or a duration such as 42m");
     }
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         new ServiceLogs(invocation).print();
-        return 0;
     }
 
     private void print() {

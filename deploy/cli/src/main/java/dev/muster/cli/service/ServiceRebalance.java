@@ -20,7 +20,7 @@ final class ServiceRebalance {
                 ServiceRebalance::run);
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         String name = invocation.arguments().first();
         String id = ServiceCommands.named(invocation, name).getId();
         invocation.call(
@@ -30,6 +30,5 @@ final class ServiceRebalance {
         if (!invocation.is("detach")) {
             new Progress(invocation, false).awaitRebalance(id);
         }
-        return 0;
     }
 }

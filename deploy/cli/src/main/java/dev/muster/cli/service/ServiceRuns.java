@@ -48,7 +48,7 @@ final class ServiceRuns {
                 ServiceRuns::run);
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         String name = invocation.arguments().first();
         var request = RunJobRequest.newBuilder()
                 .setId(ServiceCommands.named(invocation, name).getId());
@@ -57,7 +57,6 @@ final class ServiceRuns {
         if (!invocation.is("detach")) {
             new Progress(invocation, false).awaitRun(job);
         }
-        return 0;
     }
 
     /** For the list of services; empty if the service has no schedule. */

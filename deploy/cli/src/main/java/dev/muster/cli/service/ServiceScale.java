@@ -27,7 +27,7 @@ final class ServiceScale {
         return new Flags().bool("detach", 'd', "Return immediately: do not wait until the tasks run");
     }
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         for (String argument : invocation.operands()) {
             int equals = argument.indexOf('=');
             if (equals < 1 || equals == argument.length() - 1) {
@@ -57,7 +57,6 @@ final class ServiceScale {
         if (!problems.isEmpty()) {
             throw new CommandFailure(String.join("\n", problems));
         }
-        return 0;
     }
 
     /** Why the service does not converge; empty if it does. The other services are waited for in any case. */

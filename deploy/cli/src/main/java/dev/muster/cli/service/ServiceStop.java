@@ -49,7 +49,7 @@ final class ServiceStop {
     }
 
     /** Changes all services before it waits for one, because they may depend on each other. */
-    private static int each(Invocation invocation, Consumer<String> change, Consumer<String> await) {
+    private static void each(Invocation invocation, Consumer<String> change, Consumer<String> await) {
         List<String> problems = new ArrayList<>();
         Map<String, String> changed = new LinkedHashMap<>();
         for (String name : invocation.operands()) {
@@ -66,7 +66,6 @@ final class ServiceStop {
         if (!problems.isEmpty()) {
             throw new CommandFailure(String.join("\n", problems));
         }
-        return 0;
     }
 
     private static void attempt(String name, List<String> problems, Runnable step) {

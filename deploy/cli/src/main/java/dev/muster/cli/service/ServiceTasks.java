@@ -18,7 +18,7 @@ final class ServiceTasks {
 
     private ServiceTasks() {}
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         List<String> ids = new ArrayList<>();
         List<Service> services = new ArrayList<>();
         List<String> problems = new ArrayList<>();
@@ -45,7 +45,6 @@ final class ServiceTasks {
         if (!problems.isEmpty()) {
             throw new CommandFailure(String.join("\n", problems));
         }
-        return 0;
     }
 
     private static List<String> canaryNotes(Service service) {

@@ -25,15 +25,16 @@ final class ServiceUpdateCommand {
 
     private ServiceUpdateCommand() {}
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         if (invocation.is("rollback")) {
             if (!ALLOWED_WITH_ROLLBACK.containsAll(
                     invocation.arguments().given().keySet())) {
                 throw invocation.failure("other flags may not be combined with --rollback");
             }
-            return rollback(invocation);
+            rollback(invocation);
+        } else {
+            finish(invocation, ReadModifyWrite.make(() -> send(invocation, changed(invocation))));
         }
-        return finish(invocation, ReadModifyWrite.make(() -> send(invocation, changed(invocation))));
     }
 
     private static UpdateServiceRequest changed(Invocation invocation) {
@@ -56,14 +57,13 @@ final class ServiceUpdateCommand {
         return request.build();
     }
 
-    static int pause(Invocation invocation) {
+    static void pause(Invocation invocation) {
         String name = invocation.arguments().first();
         String id = ServiceCommands.named(invocation, name).getId();
         invocation.call(
                 ControlCalls.pauseUpdate(),
                 PauseUpdateRequest.newBuilder().setId(id).build());
         invocation.print(name);
-        return 0;
     }
 
     static Command promoteCommand() {
@@ -75,7 +75,7 @@ final class ServiceUpdateCommand {
                 ServiceUpdateCommand::promote);
     }
 
-    private static int promote(Invocation invocation) {
+    private static void promote(Invocation invocation) {
         Service service =
                 ServiceCommands.named(invocation, invocation.arguments().first());
         var request = PromoteServiceRequest.newBuilder()
@@ -83,7 +83,7 @@ final class ServiceUpdateCommand {
                 .setRun(service.getCanary().getRun());
         var response = invocation.call(ReleaseCalls.promoteService(), request.build());
         response.getWarningsList().forEach(invocation.console()::warn);
-        return finish(invocation, response.getService());
+        finish(invocation, response.getService());
     }
 
     private static Flags waitFlags() {
@@ -97,7 +97,7 @@ final class ServiceUpdateCommand {
                 .count("to", "0", "Roll back to this revision (see `service history`); the replica count is kept");
     }
 
-    static int rollback(Invocation invocation) {
+    static void rollback(Invocation invocation) {
         Service service =
                 ServiceCommands.named(invocation, invocation.arguments().first());
         UpdateServiceRequest request = UpdateServiceRequest.newBuilder()
@@ -110,7 +110,7 @@ final class ServiceUpdateCommand {
                                 : 0)
                 .build();
         try {
-            return finish(invocation, send(invocation, request));
+            finish(invocation, send(invocation, request));
         } catch (DaemonFailure failure) {
             if (!failure.daemonMessage().endsWith("does not have a previous spec")) {
                 throw failure;
@@ -131,13 +131,12 @@ final class ServiceUpdateCommand {
         return response.getService();
     }
 
-    private static int finish(Invocation invocation, Service service) {
+    private static void finish(Invocation invocation, Service service) {
         invocation.print(invocation.arguments().first());
         if (!invocation.is("detach")) {
             new Progress(invocation, invocation.is("quiet")).await(service.getId());
             RouteNotes.problems(invocation, List.of(service.getSpec()));
         }
-        return 0;
     }
 
     private static String networkId(Invocation invocation, String name) {

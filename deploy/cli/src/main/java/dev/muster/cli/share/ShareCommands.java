@@ -45,16 +45,17 @@ public final class ShareCommands {
                 ShareCommands::share);
     }
 
-    private static int share(Invocation invocation) {
+    private static void share(Invocation invocation) {
         var sharing = new Sharing(invocation, invocation.is("quiet"));
         if (invocation.arguments().has("input")) {
-            return shareArchive(invocation, sharing);
+            shareArchive(invocation, sharing);
+            return;
         }
         if (invocation.operands().isEmpty()) {
             throw new UsageFailure("specify an image, or an archive with --input", UsageFailure.ARGUMENTS);
         }
         invocation.operands().forEach(sharing::check);
-        return EachOf.run(invocation, typed -> {
+        EachOf.run(invocation, typed -> {
             String name = Sharing.tagged(typed);
             // With its tag, or docker saves all tags. With the registry as typed, or Podman prefers localhost's.
             String local = typed.lastIndexOf(':') > typed.lastIndexOf('/') ? typed : typed + ":latest";
@@ -70,7 +71,7 @@ public final class ShareCommands {
         }
     }
 
-    private static int shareArchive(Invocation invocation, Sharing sharing) {
+    private static void shareArchive(Invocation invocation, Sharing sharing) {
         if (invocation.arguments().has("from")) {
             throw new UsageFailure("--from and --input cannot be combined", UsageFailure.FLAG);
         }
@@ -85,7 +86,6 @@ public final class ShareCommands {
             }
             images.forEach((name, image) -> printDigest(invocation, name, sharing.share(name, image)));
         }
-        return 0;
     }
 
     private static ImageArchive open(Console console, String file) {
@@ -105,7 +105,7 @@ public final class ShareCommands {
         }
     }
 
-    public static int prune(Invocation invocation) {
+    public static void prune(Invocation invocation) {
         if (invocation.is("all") || invocation.arguments().has("filter")) {
             throw new UsageFailure(
                     "--shared cannot be combined with --all or --filter. To remove a name, use `muster image unshare`",
@@ -127,7 +127,6 @@ public final class ShareCommands {
                     .console()
                     .warn("Kept " + pruned.getBusy() + " that a deploy may need soon: try again in a minute.");
         }
-        return 0;
     }
 
     public static Command unshare() {

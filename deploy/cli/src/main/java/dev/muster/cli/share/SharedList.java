@@ -49,7 +49,7 @@ public final class SharedList {
         }
     }
 
-    public static int run(Invocation invocation) {
+    public static void run(Invocation invocation) {
         Predicate<Line> wanted = filter(invocation);
         var list =
                 Sharing.call(invocation, ImageCalls.listSharedImages(), ListSharedImagesRequest.getDefaultInstance());
@@ -68,7 +68,7 @@ public final class SharedList {
                     .filter(line -> line.reference().isPresent())
                     .map(Line::name)
                     .forEach(invocation::print);
-            return 0;
+            return;
         }
         Listing.columns("Name", "NAME", "ID", "DIGEST", "Platforms", "PLATFORMS", "Size", "SIZE")
                 .with("SharedSince", "SHARED", "Copies", "COPIES", "UsedBy", "USED BY")
@@ -85,7 +85,6 @@ public final class SharedList {
                     .warn(
                             "WARNING: no manager has the layers of the images that are marked as lost. Share or build them again.");
         }
-        return 0;
     }
 
     private static Predicate<Line> filter(Invocation invocation) {

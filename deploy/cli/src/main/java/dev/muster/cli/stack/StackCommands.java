@@ -51,7 +51,7 @@ public final class StackCommands {
                                 StackDeploy::run)
                         .alias("up")
                         .exits(StackDeploy.EXIT_CODES),
-                Command.of(
+                Command.withExitCode(
                                 "diff",
                                 "[OPTIONS] STACK",
                                 "Show what a deploy would change, and which tasks would restart",
@@ -105,19 +105,18 @@ public final class StackCommands {
         return StackSources.flags().bool("skip-interpolation", "Do not substitute variables");
     }
 
-    private static int config(Invocation invocation) {
-        return switch (StackSources.read(invocation).config(!invocation.is("skip-interpolation"))) {
+    private static void config(Invocation invocation) {
+        switch (StackSources.read(invocation).config(!invocation.is("skip-interpolation"))) {
             case StackResult.Rendered(String yaml, List<String> warnings, List<Problem> refused) -> {
                 warnings.forEach(invocation.console()::warn);
                 invocation.console().out().print(yaml);
                 if (!refused.isEmpty()) {
                     throw StackSources.failure(refused);
                 }
-                yield 0;
             }
             case StackResult.Invalid(List<Problem> problems) -> throw StackSources.failure(problems);
             case StackResult.Parsed _ -> throw new IllegalStateException("a text was asked for");
-        };
+        }
     }
 
     static ListServicesResponse servicesOf(Invocation invocation, String stack) {
@@ -136,18 +135,17 @@ public final class StackCommands {
                 .toList();
     }
 
-    private static int services(Invocation invocation) {
+    private static void services(Invocation invocation) {
         String stack = invocation.arguments().first();
         var found = ServiceList.fetch(invocation, inStack(stack, invocation.list("filter")), true);
         if (found.getServicesCount() == 0) {
             invocation.console().warn("Nothing found in stack: " + stack);
-            return 0;
+        } else {
+            ServiceList.print(invocation, found);
         }
-        ServiceList.print(invocation, found);
-        return 0;
     }
 
-    private static int tasks(Invocation invocation) {
+    private static void tasks(Invocation invocation) {
         String stack = invocation.arguments().first();
         List<Service> services = servicesOf(invocation, stack).getServicesList();
         List<String> ids = services.stream().map(Service::getId).toList();
@@ -163,14 +161,13 @@ public final class StackCommands {
             RouteNotes.problems(
                     invocation, services.stream().map(Service::getSpec).toList());
         }
-        return 0;
     }
 
     private static Flags removeFlags() {
         return new Flags().boolTrue("detach", 'd', "Do not wait for the tasks to stop");
     }
 
-    private static int remove(Invocation invocation) {
+    private static void remove(Invocation invocation) {
         List<String> failed = new ArrayList<>();
         for (String stack : invocation.operands()) {
             List<String> services = invocation.is("detach") ? List.of() : serviceIds(invocation, stack);
@@ -185,7 +182,6 @@ public final class StackCommands {
         if (!failed.isEmpty()) {
             throw new CommandFailure(String.join("\n", failed));
         }
-        return 0;
     }
 
     private static void remove(Invocation invocation, String stack) {

@@ -40,7 +40,7 @@ final class StackDeploy {
                 .text("format", "With --dry-run: 'json' prints one line of JSON per change");
     }
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         Optional<Duration> timeout = timeout(invocation);
         checkFlags(invocation);
         StackRequest written = StackRequest.read(invocation);
@@ -50,7 +50,7 @@ final class StackDeploy {
             if (!changes && invocation.text("format").isEmpty()) {
                 invocation.print("Nothing would change");
             }
-            return 0;
+            return;
         }
         ApplyStackResponse response = request.send(invocation);
         response.getActionsList().forEach(action -> print(invocation, action));
@@ -67,7 +67,6 @@ final class StackDeploy {
                             + " --detach=false waits until they run");
         }
         RouteNotes.addresses(invocation, request.request().getStack().getServicesList());
-        return 0;
     }
 
     private static void checkFlags(Invocation invocation) {

@@ -26,7 +26,7 @@ final class StackFollow {
                 .bool("prune", "Remove the stack's objects that are no longer in the files, except volumes");
     }
 
-    static int follow(Invocation invocation) {
+    static void follow(Invocation invocation) {
         String stack = StackDeploy.checkedName(invocation.arguments().first());
         var request = FollowStackRequest.newBuilder().setName(stack).setSource(source(invocation));
         var response = invocation.call(FollowCalls.follow(), request.build());
@@ -42,7 +42,6 @@ final class StackFollow {
                     .warn("The webhook needs the dashboard. To enable it and get its address, run `muster"
                             + " dashboard`.");
         }
-        return 0;
     }
 
     private static GitSource.Builder source(Invocation invocation) {
@@ -71,12 +70,11 @@ final class StackFollow {
         return variable;
     }
 
-    static int unfollow(Invocation invocation) {
+    static void unfollow(Invocation invocation) {
         String stack = StackDeploy.checkedName(invocation.arguments().first());
         invocation.call(
                 FollowCalls.unfollow(),
                 UnfollowStackRequest.newBuilder().setName(stack).build());
         invocation.print(stack);
-        return 0;
     }
 }

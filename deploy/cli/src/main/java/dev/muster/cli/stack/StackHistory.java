@@ -38,7 +38,7 @@ final class StackHistory {
 
     private StackHistory() {}
 
-    static int list(Invocation invocation) {
+    static void list(Invocation invocation) {
         String stack = StackDeploy.checkedName(invocation.arguments().first());
         var request = StackHistoryRequest.newBuilder().setName(stack).build();
         var deploys = invocation.call(ReleaseCalls.stackHistory(), request).getDeploysList();
@@ -57,7 +57,6 @@ final class StackHistory {
                     .forEach(deploy -> invocation.print(
                             ShownText.line("Deploy " + deploy.getNumber() + ": " + deploy.getDetail())));
         }
-        return 0;
     }
 
     private static Row row(DeployRecord deploy, Instant now) {
@@ -87,7 +86,7 @@ final class StackHistory {
     }
 
     /** Does exactly what the plan has shown, or nothing. */
-    static int rollBack(Invocation invocation) {
+    static void rollBack(Invocation invocation) {
         String stack = StackDeploy.checkedName(invocation.arguments().first());
         var request = RollBackStackRequest.newBuilder().setName(stack);
         if (invocation.arguments().has("to")) {
@@ -107,7 +106,7 @@ final class StackHistory {
                 .forEach(invocation::print);
         shown.getPlan().getWarningsList().forEach(invocation.console()::warn);
         if (invocation.is("dry-run")) {
-            return 0;
+            return;
         }
         request.setTo(shown.getTo()).setPlanId(shown.getPlan().getPlanId());
         var done =
@@ -118,6 +117,5 @@ final class StackHistory {
         } else if (!changes.isEmpty()) {
             invocation.print("The rollback has started. `muster stack history " + stack + "` shows its result");
         }
-        return 0;
     }
 }

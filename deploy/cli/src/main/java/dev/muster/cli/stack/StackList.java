@@ -24,7 +24,7 @@ final class StackList {
 
     private StackList() {}
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         Map<String, Integer> stacks = new TreeMap<>(NaturalOrder.INSTANCE);
         var found = ServiceList.fetch(invocation, List.of(Filters.filter("label", StackCommands.NAMESPACE)), false);
         for (Service service : found.getServicesList()) {
@@ -51,7 +51,6 @@ final class StackList {
                     .forEach(warning ->
                             invocation.console().warn("stack " + name + ", at its last deploy: " + warning)));
         }
-        return 0;
     }
 
     private static List<Entry> followed(Invocation invocation) {

@@ -35,7 +35,7 @@ final class SwarmBackup {
                 .bool("to-target", "Send it to the backup target, instead of a file");
     }
 
-    static int backup(Invocation invocation) {
+    static void backup(Invocation invocation) {
         if (invocation.is("to-target") != invocation.operands().isEmpty()) {
             throw new CommandFailure("specify either a file, - for standard output, or --to-target");
         }
@@ -44,7 +44,7 @@ final class SwarmBackup {
             if (!invocation.is("quiet")) {
                 invocation.print("The cluster's state is saved at " + sent.getAddress() + ".");
             }
-            return 0;
+            return;
         }
         String name = invocation.arguments().first();
         if (name.equals(STDOUT)) {
@@ -56,7 +56,7 @@ final class SwarmBackup {
                 throw new CommandFailure("the backup is incomplete: cannot write to standard output");
             }
             confirm(invocation);
-            return 0;
+            return;
         }
         Path file = Path.of(name);
         Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
@@ -69,7 +69,6 @@ final class SwarmBackup {
                         + ". Anyone who has this file controls the cluster, its secrets"
                         + " included, unless managers are locked: then the unlock key is needed too.");
             }
-            return 0;
         } catch (IOException failure) {
             throw new CommandFailure("cannot write " + file + ": " + failure);
         } catch (UncheckedIOException failure) {

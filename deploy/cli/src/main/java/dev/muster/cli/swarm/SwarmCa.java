@@ -33,7 +33,7 @@ final class SwarmCa {
                 .bool("rotate", "Replace the root certificate with a new one, or with the one in --ca-cert"));
     }
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         Arguments flags = invocation.arguments();
         if (!flags.is("rotate")) {
             for (String flag : ROTATION_FLAGS) {
@@ -42,18 +42,17 @@ final class SwarmCa {
                 }
             }
             show(invocation);
-            return 0;
+            return;
         }
         check(flags);
         ReadModifyWrite.make(() -> rotate(invocation));
         if (flags.is("detach")) {
-            return 0;
+            return;
         }
         new RotationProgress(invocation, flags.is("quiet")).await();
         if (!flags.is("quiet")) {
             show(invocation);
         }
-        return 0;
     }
 
     private static void check(Arguments flags) {

@@ -72,7 +72,7 @@ public final class SwarmCommands {
                 .text("token-file", "file", "", "File with the token, which keeps it out of the process list");
     }
 
-    private static int join(Invocation invocation) {
+    private static void join(Invocation invocation) {
         JoinRequest request = JoinRequest.newBuilder()
                 .setListenAddress(invocation.text("listen-addr"))
                 .setAdvertiseAddress(invocation.text("advertise-addr"))
@@ -87,25 +87,23 @@ public final class SwarmCommands {
         if (response.getRole() == NodeRole.ROLE_MANAGER) {
             UnreachableManagers.warn(invocation, UnreachableManagers.known(invocation));
         }
-        return 0;
     }
 
     private static Flags leaveFlags() {
         return new Flags().bool("force", 'f', "Leave even if the cluster may lose its majority or its state");
     }
 
-    private static int leave(Invocation invocation) {
+    private static void leave(Invocation invocation) {
         var request = LeaveRequest.newBuilder().setForce(invocation.is("force")).build();
         invocation.call(NodeCalls.leave(), request);
         invocation.print("Node left the swarm.");
-        return 0;
     }
 
     private static Flags tokenFlags() {
         return new Flags().quiet("Show the token only").bool("rotate", "Create a new token, and revoke the old one");
     }
 
-    private static int joinToken(Invocation invocation) {
+    private static void joinToken(Invocation invocation) {
         String role = invocation.arguments().first();
         boolean worker = role.equals("worker");
         if (!worker && !role.equals("manager")) {
@@ -120,10 +118,9 @@ public final class SwarmCommands {
         String token = token(invocation, worker);
         if (invocation.is("quiet")) {
             invocation.print(token);
-            return 0;
+        } else {
+            invocation.print(joinText(role, token, managerAddress(invocation)) + "\n");
         }
-        invocation.print(joinText(role, token, managerAddress(invocation)) + "\n");
-        return 0;
     }
 
     private static UpdateClusterResponse rotateToken(Invocation invocation, boolean worker) {

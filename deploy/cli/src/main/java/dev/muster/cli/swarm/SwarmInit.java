@@ -76,7 +76,7 @@ final class SwarmInit {
         return info.getState() != LocalNodeState.LOCAL_INACTIVE;
     }
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         Arguments flags = invocation.arguments();
         long port = flags.number("data-path-port");
         if (port != 0 && (port < 1024 || port > 49_151)) {
@@ -122,7 +122,6 @@ final class SwarmInit {
                 SwarmLock.show(invocation);
             }
         }
-        return 0;
     }
 
     private static ClusterSpec spec(Arguments flags) {

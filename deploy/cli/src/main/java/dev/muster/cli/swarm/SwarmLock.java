@@ -32,7 +32,7 @@ final class SwarmLock {
                 .bool("rotate", "Create a new key; managers that are unreachable now still need the old one");
     }
 
-    static int unlock(Invocation invocation) {
+    static void unlock(Invocation invocation) {
         var info = invocation.call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
         if (info.getState() == LocalNodeState.LOCAL_INACTIVE) {
             throw new CommandFailure("this node is not part of a swarm");
@@ -46,10 +46,9 @@ final class SwarmLock {
                                 + " work here)"));
         var request = UnlockRequest.newBuilder().setKey(key).build();
         invocation.call(NodeCalls.unlock(), request);
-        return 0;
     }
 
-    static int key(Invocation invocation) {
+    static void key(Invocation invocation) {
         boolean quiet = invocation.is("quiet");
         if (invocation.is("rotate")) {
             ReadModifyWrite.make(() -> rotate(invocation));
@@ -66,7 +65,6 @@ final class SwarmLock {
             throw new CommandFailure("no unlock key is set");
         }
         invocation.print(quiet ? key : text(key));
-        return 0;
     }
 
     private static UpdateClusterResponse rotate(Invocation invocation) {

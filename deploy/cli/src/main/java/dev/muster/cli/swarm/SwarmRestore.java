@@ -55,7 +55,7 @@ final class SwarmRestore {
                 .quiet("Print nothing but errors");
     }
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         RestoreRequest request = RestoreRequest.newBuilder()
                 .setListenAddress(invocation.text("listen-addr"))
                 .setAdvertiseAddress(invocation.text("advertise-addr"))
@@ -72,7 +72,6 @@ final class SwarmRestore {
                     + " others must join again.");
         }
         response.getWarningsList().forEach(invocation.console()::warn);
-        return 0;
     }
 
     private static RestoreResponse restore(Invocation invocation, RestoreRequest request) {

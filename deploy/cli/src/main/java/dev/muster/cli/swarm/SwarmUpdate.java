@@ -37,10 +37,10 @@ final class SwarmUpdate {
                 .addAll(RouteFlags.flags());
     }
 
-    static int run(Invocation invocation) {
+    static void run(Invocation invocation) {
         if (invocation.arguments().given().isEmpty()) {
             invocation.printHelp();
-            return 0;
+            return;
         }
         boolean lockedNow = ReadModifyWrite.make(() -> change(invocation));
         invocation.print("Swarm updated.");
@@ -54,7 +54,6 @@ final class SwarmUpdate {
             // An earlier attempt may have locked them without getting its answer.
             invocation.console().warn("Managers were already locked. 'muster swarm unlock-key' shows the key.");
         }
-        return 0;
     }
 
     /** Whether managers are locked from now on. */

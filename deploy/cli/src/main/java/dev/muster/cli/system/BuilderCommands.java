@@ -22,7 +22,6 @@ public final class BuilderCommands {
                 invocation -> {
                     Prune.confirm(invocation, "builder", " the build cache of this node.");
                     Prune.printSpace(invocation.console(), prune(invocation));
-                    return 0;
                 }));
     }
 

@@ -19,7 +19,7 @@ public final class DashboardCommand {
                 DashboardCommand::run);
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         var dashboard = invocation.call(NodeCalls.dashboard(), DashboardRequest.getDefaultInstance());
         invocation.print(dashboard.getUrl());
         invocation
@@ -33,6 +33,5 @@ public final class DashboardCommand {
         if (!dashboard.getWarning().isEmpty()) {
             invocation.console().warn("WARNING: " + dashboard.getWarning());
         }
-        return 0;
     }
 }

@@ -20,13 +20,12 @@ final class DialCommand {
                 DialCommand::run);
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         try {
             Relay.run(
                     invocation.daemon().address(),
                     invocation.console().in(),
                     invocation.console().out());
-            return 0;
         } catch (IOException failure) {
             throw invocation.failure("the connection to the daemon was lost: " + failure.getMessage());
         }

@@ -46,11 +46,11 @@ final class DiskUseCommand {
                 DiskUseCommand::run);
     }
 
-    private static int run(Invocation invocation) {
-        JsonValue use = Json.read(invocation.daemon().json("/system/df"));
+    private static void run(Invocation invocation) {
+        JsonValue use = JsonValue.parse(invocation.daemon().json("/system/df"));
         if (!invocation.is("verbose")) {
             SUMMARY.print(invocation.console(), invocation.text("format"), summary(use));
-            return 0;
+            return;
         }
         print(
                 invocation,
@@ -70,7 +70,6 @@ final class DiskUseCommand {
         if (invocation.text("format").isEmpty()) {
             invocation.print("Build cache usage: " + SizeText.onDisk(cacheBytes(use, _ -> true)));
         }
-        return 0;
     }
 
     private static void print(Invocation invocation, String title, Listing listing, List<Row> rows) {

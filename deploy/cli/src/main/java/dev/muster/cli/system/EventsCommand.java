@@ -42,7 +42,7 @@ public final class EventsCommand {
                 .text("until", "Show events until this time");
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         var route = Route.to("/events")
                 .with("since", TimeFlag.seconds(invocation, "since"))
                 .with("until", TimeFlag.seconds(invocation, "until"))
@@ -59,7 +59,6 @@ public final class EventsCommand {
                 }
             }
         });
-        return 0;
     }
 
     private static String inWords(JsonValue event) {

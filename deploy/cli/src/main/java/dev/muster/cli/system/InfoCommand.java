@@ -45,12 +45,12 @@ public final class InfoCommand {
                 InfoCommand::run);
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         String format = invocation.text("format");
         if (!format.isEmpty()) {
             invocation.print(Inspection.render(
                     format, "info", Json.parse(invocation.daemon().json("/info"))));
-            return 0;
+            return;
         }
         Build build = Build.ofThisProgram();
         Outline client = new Outline().plain("Client: Muster");
@@ -75,7 +75,6 @@ public final class InfoCommand {
                         invocation.console().warn(warning.startsWith("WARNING") ? warning : "WARNING: " + warning));
         HeartbeatPlan.warning(node.getCluster().getSpec())
                 .ifPresent(warning -> invocation.console().warn("WARNING: " + warning));
-        return 0;
     }
 
     private static void engine(Outline out, NodeInfoResponse node) {

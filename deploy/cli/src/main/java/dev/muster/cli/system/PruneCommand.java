@@ -30,7 +30,7 @@ final class PruneCommand {
                 .bool("volumes", "Also remove anonymous volumes");
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         boolean all = invocation.is("all");
         boolean volumes = invocation.is("volumes");
         List<String> filters = invocation.list("filter");
@@ -52,7 +52,6 @@ final class PruneCommand {
         bytes += ImageCommands.prune(invocation, all, filters);
         bytes += BuilderCommands.prune(invocation);
         Prune.printSpace(invocation.console(), bytes);
-        return 0;
     }
 
     /** Only managers know which networks are unused, and this node may not be a manager. */

@@ -35,7 +35,7 @@ public final class StatusCommand {
     private StatusCommand() {}
 
     public static Command command() {
-        return Command.of(
+        return Command.withExitCode(
                         "status",
                         "[OPTIONS]",
                         "Show what is wrong in the cluster, worst first",

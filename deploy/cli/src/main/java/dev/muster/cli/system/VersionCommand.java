@@ -36,11 +36,11 @@ public final class VersionCommand {
         return new Flags().formatWithShorthand().bool("client", "Show only the client version");
     }
 
-    private static int run(Invocation invocation) {
+    private static void run(Invocation invocation) {
         Build build = Build.ofThisProgram();
         if (invocation.is("client")) {
             invocation.print("Muster version " + build.version() + ", build " + build.commit());
-            return 0;
+            return;
         }
         String format = invocation.text("format");
         if (!format.isEmpty()) {
@@ -48,7 +48,7 @@ public final class VersionCommand {
             both.put("Client", client(invocation, build));
             both.put("Server", Json.parse(invocation.daemon().json("/version")));
             invocation.print(Inspection.render(format, both));
-            return 0;
+            return;
         }
         Outline out = new Outline().plain("Client: Muster");
         line(out, "Version", build.version());
@@ -65,7 +65,6 @@ public final class VersionCommand {
         } catch (UnreachableFailure failure) {
             throw new CommandFailure(String.valueOf(failure.getMessage()));
         }
-        return 0;
     }
 
     private static String context(Invocation invocation) {

@@ -36,7 +36,7 @@ public final class AuditCommand {
                 .text("since", "Show logs since a timestamp, or a duration such as 42m");
     }
 
-    private static int list(Invocation invocation) {
+    private static void list(Invocation invocation) {
         var request = ListAuditRequest.newBuilder()
                 .setLimit(
                         (int) Math.min(Integer.MAX_VALUE, invocation.arguments().number("last")))
@@ -53,7 +53,6 @@ public final class AuditCommand {
                 invocation.console(),
                 invocation.text("format"),
                 entries.stream().map(AuditCommand::row).toList());
-        return 0;
     }
 
     private static Row row(AuditEntry entry) {

@@ -71,7 +71,7 @@ public final class UserCommands {
                                 + " nodes and admin; admin: everything");
     }
 
-    private static int add(Invocation invocation) {
+    private static void add(Invocation invocation) {
         var request = CreateUserRequest.newBuilder()
                 .setName(invocation.operands().getFirst())
                 .setRole(invocation.text("role"))
@@ -79,20 +79,18 @@ public final class UserCommands {
                 .build();
         var created = invocation.call(ControlCalls.createUser(), request);
         invocation.print(created.getUser().getName());
-        return 0;
     }
 
-    private static int token(Invocation invocation) {
+    private static void token(Invocation invocation) {
         var request = CreateUserRequest.newBuilder()
                 .setName(invocation.arguments().first())
                 .setRole("metrics")
                 .build();
         invocation.print(invocation.call(ControlCalls.createUser(), request).getToken());
-        return 0;
     }
 
-    private static int changePassword(Invocation invocation) {
-        return update(
+    private static void changePassword(Invocation invocation) {
+        update(
                 invocation,
                 UpdateUserRequest.newBuilder()
                         .setName(invocation.operands().getFirst())
@@ -119,21 +117,20 @@ public final class UserCommands {
                                 + " not work here)"));
     }
 
-    private static int changeRole(Invocation invocation) {
+    private static void changeRole(Invocation invocation) {
         var words = invocation.operands();
-        return update(
+        update(
                 invocation,
                 UpdateUserRequest.newBuilder().setName(words.getFirst()).setRole(words.getLast()));
     }
 
-    private static int update(Invocation invocation, UpdateUserRequest.Builder request) {
+    private static void update(Invocation invocation, UpdateUserRequest.Builder request) {
         var updated = invocation.call(ControlCalls.updateUser(), request.build());
         invocation.print(updated.getUser().getName());
-        return 0;
     }
 
-    private static int signOut(Invocation invocation) {
-        return EachOf.run(
+    private static void signOut(Invocation invocation) {
+        EachOf.run(
                 invocation,
                 name -> update(
                         invocation, UpdateUserRequest.newBuilder().setName(name).setEndSessions(true)));
@@ -143,11 +140,11 @@ public final class UserCommands {
         return new Flags().format().quiet("Show names only");
     }
 
-    private static int list(Invocation invocation) {
+    private static void list(Invocation invocation) {
         var found = invocation.call(ControlCalls.listUsers(), ListUsersRequest.getDefaultInstance());
         List<User> users = NaturalOrder.sort(found.getUsersList(), User::getName);
         Instant now = invocation.now();
-        return LISTING.list(invocation, "", users, User::getName, user -> row(user, now));
+        LISTING.list(invocation, "", users, User::getName, user -> row(user, now));
     }
 
     private static Row row(User user, Instant now) {
@@ -158,8 +155,8 @@ public final class UserCommands {
                 "LastLogin", user.hasLastLogin() ? RelativeTime.ago(user.getLastLogin(), now) : "never");
     }
 
-    private static int remove(Invocation invocation) {
-        return EachOf.echo(invocation, name -> {
+    private static void remove(Invocation invocation) {
+        EachOf.echo(invocation, name -> {
             var request = RemoveUserRequest.newBuilder().setName(name).build();
             invocation.call(ControlCalls.removeUser(), request);
         });

@@ -119,7 +119,7 @@ final class ClusterCommands {
                 .with("Status", cluster ? volume.text("Status", "Message") : "N/A");
     }
 
-    private static int update(Invocation invocation) {
+    private static void update(Invocation invocation) {
         var name = invocation.arguments().first();
         if (!invocation.arguments().has("availability")) {
             throw invocation.failure("only the availability of a volume can be changed: add --availability");
@@ -133,10 +133,9 @@ final class ClusterCommands {
                         .setAvailability(availability)
                         .build());
         invocation.print(name);
-        return 0;
     }
 
-    private static int detach(Invocation invocation) {
+    private static void detach(Invocation invocation) {
         var name = invocation.arguments().first();
         invocation.call(
                 ClusterVolumeCalls.detach(),
@@ -145,6 +144,5 @@ final class ClusterCommands {
                         .setForce(invocation.is("force"))
                         .build());
         invocation.print(name);
-        return 0;
     }
 }

@@ -76,32 +76,31 @@ final class DataCommands {
         return new Flags().bool("detach", 'd', "Print the operation ID, and do not wait");
     }
 
-    private static int await(Invocation invocation, StorageResponse begun) {
+    private static void await(Invocation invocation, StorageResponse begun) {
         StorageProgress.await(invocation, begun, invocation.is("detach"));
-        return 0;
     }
 
-    private static int backup(Invocation invocation) {
+    private static void backup(Invocation invocation) {
         var request = BackupVolumeRequest.newBuilder()
                 .setName(invocation.arguments().first())
                 .setNode(invocation.text("node"));
-        return await(invocation, invocation.call(StorageCalls.backupVolume(), request.build()));
+        await(invocation, invocation.call(StorageCalls.backupVolume(), request.build()));
     }
 
-    private static int move(Invocation invocation) {
+    private static void move(Invocation invocation) {
         var operands = invocation.operands();
         var request = MoveVolumeRequest.newBuilder()
                 .setName(operands.getFirst())
                 .setForce(invocation.is("force"))
                 .setNode(operands.size() > 1 ? operands.getLast() : "");
-        return await(invocation, invocation.call(StorageCalls.moveVolume(), request.build()));
+        await(invocation, invocation.call(StorageCalls.moveVolume(), request.build()));
     }
 
-    private static int promote(Invocation invocation) {
+    private static void promote(Invocation invocation) {
         var request = PromoteVolumeRequest.newBuilder()
                 .setName(invocation.arguments().first())
                 .setForce(invocation.is("force"));
-        return await(invocation, invocation.call(StorageCalls.promoteVolume(), request.build()));
+        await(invocation, invocation.call(StorageCalls.promoteVolume(), request.build()));
     }
 
     private static Flags restoreFlags() {
@@ -112,7 +111,7 @@ final class DataCommands {
                 .text("node", "The node that gets the data");
     }
 
-    private static int restore(Invocation invocation) {
+    private static void restore(Invocation invocation) {
         boolean missing = invocation.is("missing");
         if (missing != invocation.operands().isEmpty()) {
             throw new CommandFailure("specify either a volume or --missing");
@@ -132,19 +131,19 @@ final class DataCommands {
         if (begun.getOperationsCount() + begun.getRefusalsCount() == 0) {
             invocation.console().warn("No recorded volume is on a node that is down or removed.");
         }
-        return await(invocation, begun);
+        await(invocation, begun);
     }
 
-    private static int cancel(Invocation invocation) {
-        return EachOf.echo(
+    private static void cancel(Invocation invocation) {
+        EachOf.echo(
                 invocation,
                 id -> invocation.call(
                         StorageCalls.cancelStorageOperation(),
                         CancelStorageOperationRequest.newBuilder().setId(id).build()));
     }
 
-    private static int forget(Invocation invocation) {
-        return EachOf.echo(
+    private static void forget(Invocation invocation) {
+        EachOf.echo(
                 invocation,
                 name -> invocation
                         .call(

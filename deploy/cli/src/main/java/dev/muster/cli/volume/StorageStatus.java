@@ -28,7 +28,7 @@ final class StorageStatus {
 
     private StorageStatus() {}
 
-    static int print(Invocation invocation) {
+    static void print(Invocation invocation) {
         var storage = StorageProgress.list(invocation);
         var now = invocation.now();
         VOLUMES.print(
@@ -54,7 +54,6 @@ final class StorageStatus {
             invocation.print("");
             OPERATIONS.print(invocation.console(), "", operations);
         }
-        return 0;
     }
 
     private static Row row(ListStorageResponse storage, Volume volume, Instant now) {

@@ -87,7 +87,7 @@ public final class VolumeCommands {
                 .sort();
     }
 
-    private static int create(Invocation invocation) {
+    private static void create(Invocation invocation) {
         var flags = invocation.arguments();
         Map<String, Object> volume = new LinkedHashMap<>();
         volume.put("Name", flags.rest().isEmpty() ? "" : flags.first());
@@ -101,19 +101,18 @@ public final class VolumeCommands {
                 .warnings("volume " + name, Pairs.map(flags.list("label")).keySet())
                 .forEach(invocation.console()::warn);
         invocation.print(name);
-        return 0;
     }
 
-    private static int inspect(Invocation invocation) {
-        return Inspection.print(invocation, "volume", VOLUMES::name);
+    private static void inspect(Invocation invocation) {
+        Inspection.print(invocation, "volume", VOLUMES::name);
     }
 
-    private static int list(Invocation invocation) {
+    private static void list(Invocation invocation) {
         var found = invocation.get(VOLUMES.filters(invocation.filters())).items("Volumes").stream()
                 .filter(volume -> !invocation.is("cluster") || ClusterCommands.isOfCluster(volume))
                 .toList();
         Function<JsonValue, String> name = volume -> volume.text("Name");
-        return (invocation.is("cluster") ? ClusterCommands.LISTING : LISTING)
+        (invocation.is("cluster") ? ClusterCommands.LISTING : LISTING)
                 .list(
                         invocation,
                         invocation.is("cluster") ? "" : "volumesFormat",
@@ -141,7 +140,7 @@ public final class VolumeCommands {
                 .bool("force", 'f', "Do not ask for confirmation");
     }
 
-    private static int prune(Invocation invocation) {
+    private static void prune(Invocation invocation) {
         boolean all = invocation.is("all");
         Prune.confirm(
                 invocation,
@@ -152,7 +151,6 @@ public final class VolumeCommands {
                                 + " services refer to."
                         : " anonymous volumes on this node that no task uses.");
         Prune.printSpace(invocation.console(), prune(invocation, all, invocation.list("filter")));
-        return 0;
     }
 
     /**
@@ -172,8 +170,8 @@ public final class VolumeCommands {
         return answer.number("SpaceReclaimed");
     }
 
-    private static int remove(Invocation invocation) {
-        return EachOf.echo(invocation, name -> {
+    private static void remove(Invocation invocation) {
+        EachOf.echo(invocation, name -> {
             invocation.daemon().json("DELETE", VOLUMES.name(name).with("force", invocation.is("force")), "");
         });
     }
