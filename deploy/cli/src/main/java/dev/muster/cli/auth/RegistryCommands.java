@@ -18,17 +18,8 @@ import java.util.List;
 
 /** The commands of {@code muster registry}: the logins that the cluster keeps. */
 public final class RegistryCommands {
-    private static final Listing LISTING = Listing.columns(
-            "Registry",
-            "REGISTRY",
-            "User",
-            "USER",
-            "Helper",
-            "HELPER",
-            "LastSuccess",
-            "LAST SUCCESS",
-            "LastError",
-            "LAST ERROR");
+    private static final Listing LISTING =
+            Listing.columns("Registry", "User", "Helper", "LastSuccess=LAST SUCCESS", "LastError=LAST ERROR");
 
     private RegistryCommands() {}
 

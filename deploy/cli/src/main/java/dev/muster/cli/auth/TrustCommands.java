@@ -21,8 +21,7 @@ import java.util.List;
 
 /** The commands of {@code muster registry} that say which images must be signed. */
 final class TrustCommands {
-    private static final Listing LISTING =
-            Listing.columns("Pattern", "PATTERN", "Keys", "KEYS", "Services", "SERVICES");
+    private static final Listing LISTING = Listing.columns("Pattern", "Keys", "Services");
 
     private TrustCommands() {}
 

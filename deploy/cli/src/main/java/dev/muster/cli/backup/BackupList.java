@@ -15,19 +15,7 @@ import java.util.stream.Stream;
 
 /** {@code muster backup ls}: the backups that managers know of, with the last attempt if it has failed. */
 final class BackupList {
-    private static final Listing LISTING = Listing.columns(
-            "Volume",
-            "VOLUME",
-            "Time",
-            "TIME",
-            "Node",
-            "NODE",
-            "Size",
-            "SIZE",
-            "Snapshot",
-            "SNAPSHOT",
-            "Result",
-            "RESULT");
+    private static final Listing LISTING = Listing.columns("Volume", "Time", "Node", "Size", "Snapshot", "Result");
     private static final int SHORT_ID = 8;
 
     private BackupList() {}

@@ -18,18 +18,7 @@ import java.util.stream.Stream;
 /** {@code muster backup status}: what would be lost if a host, or all hosts, were lost now. */
 final class BackupStatusCommand {
     private static final Listing LISTING = Listing.columns(
-            "Name",
-            "DATA",
-            "Services",
-            "SERVICES",
-            "Node",
-            "NODE",
-            "OtherHost",
-            "ON ANOTHER HOST",
-            "Outside",
-            "OUTSIDE THE CLUSTER",
-            "Notes",
-            "NOTES");
+            "Name=DATA", "Services", "Node", "OtherHost=ON ANOTHER HOST", "Outside=OUTSIDE THE CLUSTER", "Notes");
 
     private BackupStatusCommand() {}
 

@@ -29,8 +29,7 @@ import java.util.List;
 /** The commands of {@code muster client}. */
 public final class ClientCommands {
 
-    private static final Listing LISTING =
-            Listing.columns("Name", "NAME", "Role", "ROLE", "CreatedAt", "CREATED", "Expires", "EXPIRES");
+    private static final Listing LISTING = Listing.columns("Name", "Role", "CreatedAt=CREATED", "Expires");
 
     private ClientCommands() {}
 

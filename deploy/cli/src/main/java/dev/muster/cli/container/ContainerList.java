@@ -29,18 +29,8 @@ final class ContainerList {
     private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss Z 'UTC'").withZone(ZoneOffset.UTC);
 
-    private static final Listing LISTING = Listing.columns("ID", "CONTAINER ID", "Image", "IMAGE")
-            .with(
-                    "Command",
-                    "COMMAND",
-                    "RunningFor",
-                    "CREATED",
-                    "Status",
-                    "STATUS",
-                    "Ports",
-                    "PORTS",
-                    "Names",
-                    "NAMES");
+    private static final Listing LISTING = Listing.columns("ID=CONTAINER ID", "Image")
+            .with("Command", "RunningFor=CREATED", "Status", "Ports", "Names");
 
     private ContainerList() {}
 
@@ -79,8 +69,8 @@ final class ContainerList {
         }
         var now = invocation.now();
         List<Row> rows = containers.stream().map(one -> row(one, whole, now)).toList();
-        (size ? LISTING.with("Size", "SIZE") : LISTING)
-                .also("CreatedAt", "CREATED AT", "Size", "SIZE")
+        (size ? LISTING.with("Size") : LISTING)
+                .also("CreatedAt=CREATED AT", "Size")
                 .print(invocation.console(), format, rows);
     }
 

@@ -20,22 +20,14 @@ import org.jspecify.annotations.Nullable;
 /** {@code stats}: the resource usage of containers, shown once or refreshed every second. */
 final class ContainerStats {
     private static final Listing LISTING = Listing.columns(
-            "ID",
-            "CONTAINER ID",
+            "ID=CONTAINER ID",
             "Name",
-            "NAME",
-            "CPUPerc",
-            "CPU %",
-            "MemUsage",
-            "MEM USAGE / LIMIT",
-            "MemPerc",
-            "MEM %",
-            "NetIO",
-            "NET I/O",
-            "BlockIO",
-            "BLOCK I/O",
-            "PIDs",
-            "PIDS");
+            "CPUPerc=CPU %",
+            "MemUsage=MEM USAGE / LIMIT",
+            "MemPerc=MEM %",
+            "NetIO=NET I/O",
+            "BlockIO=BLOCK I/O",
+            "PIDs");
 
     /** Moves the cursor to the upper left corner and clears the screen. */
     private static final String CLEAR = "\u001b[H\u001b[J";

@@ -22,8 +22,8 @@ public final class ContextCommands {
     private static final String DEFAULT_DESCRIPTION = "The daemon on this host";
 
     private static final Listing LISTING = Listing.columns(
-                    "Name", "NAME", "Description", "DESCRIPTION", "DockerEndpoint", "DOCKER ENDPOINT", "Error", "ERROR")
-            .also("Current", "CURRENT");
+                    "Name", "Description", "DockerEndpoint=DOCKER ENDPOINT", "Error")
+            .also("Current");
 
     private ContextCommands() {}
 

@@ -16,17 +16,8 @@ final class ImageHistory {
 
     private static final int MAX_COMMAND = 45;
     private static final Listing LISTING = Listing.columns(
-                    "ID",
-                    "IMAGE",
-                    "CreatedSince",
-                    "CREATED",
-                    "CreatedBy",
-                    "CREATED BY",
-                    "Size",
-                    "SIZE",
-                    "Comment",
-                    "COMMENT")
-            .also("CreatedAt", "CREATED AT");
+                    "ID=IMAGE", "CreatedSince=CREATED", "CreatedBy=CREATED BY", "Size", "Comment")
+            .also("CreatedAt=CREATED AT");
 
     private ImageHistory() {}
 

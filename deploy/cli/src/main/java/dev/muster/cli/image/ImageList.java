@@ -20,7 +20,7 @@ import java.util.List;
 final class ImageList {
 
     private static final String NONE = "<none>";
-    private static final Listing NAMES = Listing.columns("Repository", "REPOSITORY", "Tag", "TAG");
+    private static final Listing NAMES = Listing.columns("Repository", "Tag");
 
     private ImageList() {}
 
@@ -60,8 +60,8 @@ final class ImageList {
         for (JsonValue image : images) {
             names(image).forEach(name -> rows.add(row(invocation, image, name, whole)));
         }
-        (invocation.is("digests") ? NAMES.with("Digest", "DIGEST") : NAMES)
-                .with("ID", "IMAGE ID", "CreatedSince", "CREATED", "Size", "SIZE")
+        (invocation.is("digests") ? NAMES.with("Digest") : NAMES)
+                .with("ID=IMAGE ID", "CreatedSince=CREATED", "Size")
                 .print(invocation.console(), ClientSettings.format(invocation, "imagesFormat"), rows);
     }
 

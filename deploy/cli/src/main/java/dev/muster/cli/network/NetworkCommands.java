@@ -31,8 +31,7 @@ import java.util.function.Function;
 /** The commands of {@code muster network}. */
 public final class NetworkCommands {
 
-    private static final Listing LISTING =
-            Listing.columns("ID", "NETWORK ID", "Name", "NAME", "Driver", "DRIVER", "Scope", "SCOPE");
+    private static final Listing LISTING = Listing.columns("ID=NETWORK ID", "Name", "Driver", "Scope");
 
     private NetworkCommands() {}
 

@@ -17,7 +17,7 @@ import java.util.List;
 
 /** {@code muster node df} and {@code muster node prune}: the disk of any node, through a manager. */
 final class DiskCommands {
-    private static final Listing ITEMS = Listing.columns("Type", "TYPE", "Name", "NAME", "Size", "SIZE", "Use", "USE");
+    private static final Listing ITEMS = Listing.columns("Type", "Name", "Size", "Use");
 
     private DiskCommands() {}
 

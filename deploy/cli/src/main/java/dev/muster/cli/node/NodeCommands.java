@@ -40,13 +40,13 @@ import java.util.function.Function;
 public final class NodeCommands {
 
     private static final Listing LISTING = Listing.columns(
-                    "ID", "ID",
-                    "Hostname", "HOSTNAME",
-                    "Status", "STATUS",
-                    "Availability", "AVAILABILITY",
-                    "ManagerStatus", "MANAGER STATUS",
-                    "EngineVersion", "ENGINE VERSION")
-            .also("Self", "", "TLSStatus", "TLS STATUS");
+                    "ID",
+                    "Hostname",
+                    "Status",
+                    "Availability",
+                    "ManagerStatus=MANAGER STATUS",
+                    "EngineVersion=ENGINE VERSION")
+            .also("Self=", "TLSStatus=TLS STATUS");
 
     /** A star marks the node that answers the request. */
     private static final String TABLE = "table {{.ID}} {{if .Self}}*{{else}} {{end}}\t{{.Hostname}}\t{{.Status}}"

@@ -110,9 +110,9 @@ public final class PayloadCommands {
     }
 
     private void list(Invocation invocation) {
-        var names = Listing.columns("ID", "ID", "Name", "NAME");
-        var listing = (secret ? names.with("Driver", "DRIVER") : names)
-                .with("CreatedAt", "CREATED", "UpdatedAt", "UPDATED", "Version", "VERSION", "UsedBy", "USED BY");
+        var names = Listing.columns("ID", "Name");
+        var listing = (secret ? names.with("Driver") : names)
+                .with("CreatedAt=CREATED", "UpdatedAt=UPDATED", "Version", "UsedBy=USED BY");
         Instant now = invocation.now();
         List<Item> items = NaturalOrder.sort(kind.list(invocation), Item::name);
         listing.list(invocation, kind.word() + "Format", items, Item::id, item -> row(item, now));

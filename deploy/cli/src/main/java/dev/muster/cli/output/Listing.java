@@ -26,25 +26,26 @@ public record Listing(Map<String, String> columns, Map<String, String> headers) 
 
     private static final String TABLE = "table";
 
-    /** Creates a listing from alternating fields and headers. */
-    public static Listing columns(String... fieldsAndHeaders) {
-        return new Listing(Map.of(), Map.of()).with(fieldsAndHeaders);
+    /** Creates a listing. A column is {@code Field=HEADER}, or only the field if its header is its name in upper case. */
+    public static Listing columns(String... fields) {
+        return new Listing(Map.of(), Map.of()).with(fields);
     }
 
     /** Further columns of the default table. */
-    public Listing with(String... fieldsAndHeaders) {
-        return new Listing(plus(columns, fieldsAndHeaders), plus(headers, fieldsAndHeaders));
+    public Listing with(String... fields) {
+        return new Listing(plus(columns, fields), plus(headers, fields));
     }
 
     /** Further fields and headers, for templates only. */
-    public Listing also(String... fieldsAndHeaders) {
-        return new Listing(columns, plus(headers, fieldsAndHeaders));
+    public Listing also(String... fields) {
+        return new Listing(columns, plus(headers, fields));
     }
 
-    private static Map<String, String> plus(Map<String, String> known, String... fieldsAndHeaders) {
+    private static Map<String, String> plus(Map<String, String> known, String... fields) {
         Map<String, String> all = new LinkedHashMap<>(known);
-        for (int i = 0; i < fieldsAndHeaders.length; i += 2) {
-            all.put(fieldsAndHeaders[i], fieldsAndHeaders[i + 1]);
+        for (String column : fields) {
+            String[] parts = column.split("=", 2);
+            all.put(parts[0], parts.length == 2 ? parts[1] : LetterCase.upper(column));
         }
         return all;
     }

@@ -18,8 +18,7 @@ import java.util.List;
 
 /** The commands of {@code muster route}. They only read: a route is a label of its service. */
 public final class RouteCommands {
-    private static final Listing LISTING =
-            Listing.columns("Route", "ROUTE", "Service", "SERVICE", "Tasks", "TASKS", "Certificate", "CERTIFICATE");
+    private static final Listing LISTING = Listing.columns("Route", "Service", "Tasks", "Certificate");
 
     private RouteCommands() {}
 

@@ -20,8 +20,7 @@ import java.util.stream.Collectors;
 /** {@code service history}: the revisions of a service, and what each of them changed. */
 final class ServiceHistory {
 
-    private static final Listing LISTING = Listing.columns(
-            "Revision", "REVISION", "CreatedAt", "CREATED", "User", "USER", "From", "FROM", "Changes", "CHANGES");
+    private static final Listing LISTING = Listing.columns("Revision", "CreatedAt=CREATED", "User", "From", "Changes");
 
     private ServiceHistory() {}
 

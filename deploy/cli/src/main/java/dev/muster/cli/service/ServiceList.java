@@ -23,8 +23,7 @@ import java.util.Map;
 /** {@code service ls}, and the list that {@code stack services} prints. */
 public final class ServiceList {
 
-    private static final Listing LISTING = Listing.columns(
-            "ID", "ID", "Name", "NAME", "Mode", "MODE", "Replicas", "REPLICAS", "Image", "IMAGE", "Ports", "PORTS");
+    private static final Listing LISTING = Listing.columns("ID", "Name", "Mode", "Replicas", "Image", "Ports");
 
     private ServiceList() {}
 
@@ -61,8 +60,8 @@ public final class ServiceList {
                         .with("Build", build(service))
                         .with("Problem", found.getProblemsOrDefault(service.getId(), "")))
                 .toList();
-        var listing = needsBuilds(services) ? LISTING.with("Build", "BUILD") : LISTING;
-        (found.getProblemsCount() > 0 ? listing.with("Problem", "PROBLEM") : listing)
+        var listing = needsBuilds(services) ? LISTING.with("Build") : LISTING;
+        (found.getProblemsCount() > 0 ? listing.with("Problem") : listing)
                 .print(invocation.console(), ClientSettings.format(invocation, "servicesFormat"), rows);
     }
 

@@ -21,21 +21,8 @@ import java.time.Instant;
 
 /** {@code service run}, and the runs of a scheduled job as other commands show them. */
 final class ServiceRuns {
-    private static final Listing LISTING = Listing.columns(
-            "Run",
-            "RUN",
-            "Due",
-            "DUE",
-            "Started",
-            "STARTED",
-            "Duration",
-            "DURATION",
-            "Revision",
-            "REVISION",
-            "Result",
-            "RESULT",
-            "Message",
-            "MESSAGE");
+    private static final Listing LISTING =
+            Listing.columns("Run", "Due", "Started", "Duration", "Revision", "Result", "Message");
 
     private ServiceRuns() {}
 

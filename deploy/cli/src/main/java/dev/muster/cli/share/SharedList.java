@@ -70,9 +70,9 @@ public final class SharedList {
                     .forEach(invocation::print);
             return;
         }
-        Listing.columns("Name", "NAME", "ID", "DIGEST", "Platforms", "PLATFORMS", "Size", "SIZE")
-                .with("SharedSince", "SHARED", "Copies", "COPIES", "UsedBy", "USED BY")
-                .also("SharedAt", "SHARED AT", "SharedBy", "SHARED BY")
+        Listing.columns("Name", "ID=DIGEST", "Platforms", "Size")
+                .with("SharedSince=SHARED", "Copies", "UsedBy=USED BY")
+                .also("SharedAt=SHARED AT", "SharedBy=SHARED BY")
                 .print(
                         invocation.console(),
                         invocation.text("format"),

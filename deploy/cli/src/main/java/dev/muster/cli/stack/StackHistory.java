@@ -22,19 +22,8 @@ import java.util.Optional;
 
 /** {@code stack history} and {@code stack rollback}. */
 final class StackHistory {
-    private static final Listing LISTING = Listing.columns(
-            "Number",
-            "DEPLOY",
-            "CreatedAt",
-            "CREATED",
-            "User",
-            "USER",
-            "Commit",
-            "COMMIT",
-            "Result",
-            "RESULT",
-            "Changes",
-            "CHANGES");
+    private static final Listing LISTING =
+            Listing.columns("Number=DEPLOY", "CreatedAt=CREATED", "User", "Commit", "Result", "Changes");
 
     private StackHistory() {}
 

@@ -18,9 +18,8 @@ import java.util.TreeMap;
 
 /** {@code stack ls}. While no stack follows a repository, it prints what Docker prints. */
 final class StackList {
-    private static final Listing PLAIN = Listing.columns("Name", "NAME", "Services", "SERVICES");
-    private static final Listing FOLLOWED =
-            PLAIN.with("Follows", "FOLLOWS", "Commit", "COMMIT", "Drift", "DRIFT", "Error", "ERROR");
+    private static final Listing PLAIN = Listing.columns("Name", "Services");
+    private static final Listing FOLLOWED = PLAIN.with("Follows", "Commit", "Drift", "Error");
 
     private StackList() {}
 

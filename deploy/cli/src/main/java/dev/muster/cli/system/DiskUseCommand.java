@@ -16,24 +16,12 @@ import java.util.function.ToLongFunction;
 /** {@code muster system df}: the disk usage of this node's images, containers, volumes and build cache. */
 final class DiskUseCommand {
 
-    private static final Listing SUMMARY = Listing.columns(
-            "Type", "TYPE", "TotalCount", "TOTAL", "Active", "ACTIVE", "Size", "SIZE", "Reclaimable", "RECLAIMABLE");
+    private static final Listing SUMMARY = Listing.columns("Type", "TotalCount=TOTAL", "Active", "Size", "Reclaimable");
     private static final Listing IMAGES = Listing.columns(
-            "Names",
-            "IMAGE",
-            "ID",
-            "IMAGE ID",
-            "Size",
-            "SIZE",
-            "Shared",
-            "SHARED SIZE",
-            "Unique",
-            "UNIQUE SIZE",
-            "Containers",
-            "CONTAINERS");
-    private static final Listing CONTAINERS = Listing.columns(
-            "ID", "CONTAINER ID", "Image", "IMAGE", "Size", "SIZE", "State", "STATUS", "Names", "NAMES");
-    private static final Listing VOLUMES = Listing.columns("Name", "VOLUME NAME", "Links", "LINKS", "Size", "SIZE");
+            "Names=IMAGE", "ID=IMAGE ID", "Size", "Shared=SHARED SIZE", "Unique=UNIQUE SIZE", "Containers");
+    private static final Listing CONTAINERS =
+            Listing.columns("ID=CONTAINER ID", "Image", "Size", "State=STATUS", "Names");
+    private static final Listing VOLUMES = Listing.columns("Name=VOLUME NAME", "Links", "Size");
 
     private DiskUseCommand() {}
 

@@ -33,14 +33,14 @@ public final class TaskTable {
     private static final int MAX_ERROR = 30;
 
     private static final Listing LISTING = Listing.columns(
-            "ID", "ID",
-            "Name", "NAME",
-            "Image", "IMAGE",
-            "Node", "NODE",
-            "DesiredState", "DESIRED STATE",
-            "CurrentState", "CURRENT STATE",
-            "Error", "ERROR",
-            "Ports", "PORTS");
+            "ID",
+            "Name",
+            "Image",
+            "Node",
+            "DesiredState=DESIRED STATE",
+            "CurrentState=CURRENT STATE",
+            "Error",
+            "Ports");
 
     private final Invocation invocation;
     private final boolean resolve;

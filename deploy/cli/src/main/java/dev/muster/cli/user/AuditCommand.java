@@ -18,9 +18,8 @@ import dev.muster.stack.grammar.Moment;
 /** {@code muster audit}: shows the audit log. */
 public final class AuditCommand {
 
-    private static final Listing LISTING = Listing.columns(
-            "Time", "TIME", "User", "USER", "From", "FROM", "Action", "ACTION", "Object", "OBJECT", "Result", "RESULT",
-            "Detail", "DETAIL");
+    private static final Listing LISTING =
+            Listing.columns("Time", "User", "From", "Action", "Object", "Result", "Detail");
 
     private AuditCommand() {}
 

@@ -22,8 +22,7 @@ import java.util.List;
 /** The commands of {@code muster user}. */
 public final class UserCommands {
 
-    private static final Listing LISTING =
-            Listing.columns("Name", "NAME", "Role", "ROLE", "CreatedAt", "CREATED", "LastLogin", "LAST LOGIN");
+    private static final Listing LISTING = Listing.columns("Name", "Role", "CreatedAt=CREATED", "LastLogin=LAST LOGIN");
 
     private UserCommands() {}
 

@@ -21,17 +21,7 @@ import java.util.TreeMap;
 
 /** The commands and options of {@code muster volume} for cluster volumes. */
 final class ClusterCommands {
-    static final Listing LISTING = Listing.columns(
-            "Name",
-            "VOLUME NAME",
-            "Group",
-            "GROUP",
-            "Driver",
-            "DRIVER",
-            "Availability",
-            "AVAILABILITY",
-            "Status",
-            "STATUS");
+    static final Listing LISTING = Listing.columns("Name=VOLUME NAME", "Group", "Driver", "Availability", "Status");
 
     private ClusterCommands() {}
 

@@ -18,10 +18,9 @@ import java.util.List;
 
 /** {@code muster volume status}: the records of volumes, and the operations that are under way. */
 final class StorageStatus {
-    private static final Listing VOLUMES = Listing.columns(
-            "Name", "VOLUME", "Node", "NODE", "Backup", "LAST BACKUP", "Standby", "STANDBY COPY", "Problem", "PROBLEM");
-    private static final Listing OPERATIONS =
-            Listing.columns("ID", "OPERATION", "Title", "WHAT", "Since", "SINCE", "Status", "STATUS");
+    private static final Listing VOLUMES =
+            Listing.columns("Name=VOLUME", "Node", "Backup=LAST BACKUP", "Standby=STANDBY COPY", "Problem");
+    private static final Listing OPERATIONS = Listing.columns("ID=OPERATION", "Title=WHAT", "Since", "Status");
 
     /** How long the end of an operation that a user has asked for is shown. */
     private static final Duration RECENT = Duration.ofHours(1);

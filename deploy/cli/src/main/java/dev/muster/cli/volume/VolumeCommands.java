@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class VolumeCommands {
 
     private static final Route VOLUMES = Route.to("/volumes");
-    private static final Listing LISTING = Listing.columns("Driver", "DRIVER", "Name", "VOLUME NAME");
+    private static final Listing LISTING = Listing.columns("Driver", "Name=VOLUME NAME");
 
     private VolumeCommands() {}
 

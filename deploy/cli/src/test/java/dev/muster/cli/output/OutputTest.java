@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OutputTest {
 
-    private static final Listing LISTING = Listing.columns("ID", "ID", "Name", "NAME", "Image", "IMAGE");
+    private static final Listing LISTING = Listing.columns("ID", "Name", "Image");
 
     private static final List<Row> ROWS = List.of(
             Row.of("ID", "abc", "Name", "web", "Image", "nginx").withLabels(Map.of("a", "b")),
