@@ -46,16 +46,14 @@ public final class LoginCommands {
         invocation.daemon().json("POST", Route.to("/auth"), Json.compact(credentials));
         new StoredCredentials(invocation.console())
                 .store(key, user, password)
-                .ifPresent(file -> invocation
-                        .console()
-                        .warn("WARNING! Your credentials are stored unencrypted in '" + file
-                                + "'. A credential helper keeps them safer:"
-                                + " https://docs.docker.com/go/credential-store/"));
+                .ifPresent(file -> invocation.warn("WARNING! Your credentials are stored unencrypted in '" + file
+                        + "'. A credential helper keeps them safer:"
+                        + " https://docs.docker.com/go/credential-store/"));
         invocation.print("Login Succeeded");
     }
 
     private static String server(Invocation invocation) {
-        return invocation.operands().isEmpty() ? "" : invocation.arguments().first();
+        return invocation.operands().isEmpty() ? "" : invocation.first();
     }
 
     static String user(Invocation invocation) {
@@ -77,7 +75,7 @@ public final class LoginCommands {
         if (invocation.is("password-stdin")) {
             throw new CommandFailure("--password and --password-stdin are mutually exclusive");
         }
-        invocation.console().warn("WARNING! Using --password via the CLI is insecure. Use --password-stdin.");
+        invocation.warn("WARNING! Using --password via the CLI is insecure. Use --password-stdin.");
         return given;
     }
 

@@ -58,7 +58,7 @@ public final class RegistryCommands {
 
     private static void login(Invocation invocation) {
         var request = SetRegistryLoginRequest.newBuilder()
-                .setName(invocation.arguments().first())
+                .setName(invocation.first())
                 .setHelper(invocation.text("helper"))
                 .setNoCheck(invocation.is("no-check"));
         if (request.getHelper().isEmpty()) {
@@ -84,10 +84,8 @@ public final class RegistryCommands {
                     RemoveRegistryLoginRequest.newBuilder().setName(name).build());
             invocation.print(removed.getRegistry());
             if (removed.getServicesCount() > 0) {
-                invocation
-                        .console()
-                        .warn("These services keep running, but can now pull only public images from "
-                                + removed.getRegistry() + ": " + String.join(", ", removed.getServicesList()));
+                invocation.warn("These services keep running, but can now pull only public images from "
+                        + removed.getRegistry() + ": " + String.join(", ", removed.getServicesList()));
             }
         });
     }

@@ -65,8 +65,7 @@ final class TrustCommands {
         if (invocation.arguments().hasAny("format", "quiet")) {
             throw new CommandFailure("--format and --quiet are only for listing the rules");
         }
-        var request =
-                SetTrustRuleRequest.newBuilder().setName(invocation.arguments().first());
+        var request = SetTrustRuleRequest.newBuilder().setName(invocation.first());
         for (var file : invocation.list("key")) {
             keys(invocation, file).forEach(key -> request.addKeys(SigningKeys.pem(key)));
         }
@@ -80,7 +79,7 @@ final class TrustCommands {
                         ? "No service uses a matching image."
                         : "These services keep running, and are checked when their image changes: "
                                 + String.join(", ", response.getServicesList()));
-        response.getWarningsList().forEach(invocation.console()::warn);
+        response.getWarningsList().forEach(invocation::warn);
     }
 
     /** Only what was read as a public key leaves this host. */
@@ -107,7 +106,7 @@ final class TrustCommands {
 
     private static void list(Invocation invocation) {
         var found = invocation.call(TrustCalls.list(), ListTrustRulesRequest.getDefaultInstance());
-        found.getWarningsList().forEach(invocation.console()::warn);
+        found.getWarningsList().forEach(invocation::warn);
         LISTING.list(
                 invocation,
                 "",

@@ -38,7 +38,7 @@ final class TargetCommand {
             if (invocation.is("rm")) {
                 throw new CommandFailure("--rm cannot be combined with an address");
             }
-            set(invocation, invocation.arguments().first());
+            set(invocation, invocation.first());
         } else if (invocation.is("password-stdin")
                 || !invocation.text("credentials").isEmpty()) {
             throw new CommandFailure("--credentials and --password-stdin need the target's address");
@@ -67,9 +67,9 @@ final class TargetCommand {
                     + " without them.");
         }
         if (address.startsWith("/")) {
-            invocation.console().warn("Every node must have the same shared directory mounted at " + address + ".");
+            invocation.warn("Every node must have the same shared directory mounted at " + address + ".");
         } else if (address.startsWith("sftp:")) {
-            invocation.console().warn("On every node, root must be able to log in there with ssh, without a prompt.");
+            invocation.warn("On every node, root must be able to log in there with ssh, without a prompt.");
         }
     }
 

@@ -7,8 +7,8 @@ import dev.muster.api.ListSharedImagesRequest;
 import dev.muster.api.UnshareImageRequest;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.console.Console;
-import dev.muster.cli.node.NodeNames;
 import dev.muster.cli.share.ImageTool;
 import dev.muster.cli.share.Sharing;
 import dev.muster.cli.transport.DaemonFailure;
@@ -49,7 +49,7 @@ final class BuildSession {
                 all.nanos());
         invocation = new Invocation(
                 command.path(), command.command(), command.global(), command.arguments(), console, command.daemon());
-        node = new NodeImages(invocation, NodeNames.self(invocation));
+        node = new NodeImages(invocation, Queries.self(invocation.daemon()));
         builder = builder(invocation, workspace, node);
     }
 

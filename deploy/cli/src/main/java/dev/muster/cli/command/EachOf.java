@@ -25,8 +25,6 @@ public final class EachOf {
                 messages.add(failure.getMessage());
             }
         }
-        if (!messages.isEmpty()) {
-            throw new CommandFailure(String.join("\n", messages));
-        }
+        CommandFailure.throwIfAny(messages);
     }
 }

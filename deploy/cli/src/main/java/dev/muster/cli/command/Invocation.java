@@ -8,6 +8,7 @@ import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.Daemon;
+import dev.muster.cli.transport.DockerStreams;
 import dev.muster.cli.transport.Route;
 import dev.muster.rpc.Call;
 import java.time.Instant;
@@ -28,6 +29,16 @@ public record Invocation(
         console.print(line);
     }
 
+    /** Prints a line on standard error. */
+    public void warn(String line) {
+        console.warn(line);
+    }
+
+    /** Whether the flag was given. */
+    public boolean has(String flag) {
+        return arguments.has(flag);
+    }
+
     public boolean is(String flag) {
         return arguments.is(flag);
     }
@@ -43,6 +54,11 @@ public record Invocation(
     /** The arguments that are not flags. */
     public List<String> operands() {
         return arguments.rest();
+    }
+
+    /** The first operand. */
+    public String first() {
+        return arguments.first();
     }
 
     /** The values of {@code --filter}. */
@@ -62,6 +78,15 @@ public record Invocation(
     /** The answer of a Docker-compatible route. */
     public JsonValue get(Route route) {
         return Json.read(daemon.json(route.toString()));
+    }
+
+    /** Asks a Docker-compatible route to do something, and returns its answer. The body is JSON, or empty. */
+    public JsonValue post(Route route, String body) {
+        return JsonValue.parse(daemon.json("POST", route, body));
+    }
+
+    public DockerStreams streams() {
+        return daemon.streams();
     }
 
     /** Prints the command's help. For commands that do nothing without options. */

@@ -4,9 +4,15 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
 import dev.muster.api.GetClusterRequest;
+import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.ListNodesRequest;
+import dev.muster.api.Network;
 import dev.muster.api.Node;
+import dev.muster.api.NodeCalls;
+import dev.muster.api.NodeInfoRequest;
+import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.Task;
+import dev.muster.cli.transport.Daemon;
 import java.util.List;
 
 /** What the commands of several groups ask the daemon. */
@@ -34,9 +40,18 @@ public final class Queries {
                 : invocation.call(ControlCalls.listNodes(), request.build()).getNodesList();
     }
 
-    public static List<Node> nodes(Invocation invocation) {
-        return invocation
-                .call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
+    public static List<Node> nodes(Daemon daemon) {
+        return daemon.call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
                 .getNodesList();
+    }
+
+    public static List<Network> networks(Daemon daemon) {
+        return daemon.call(ControlCalls.listNetworks(), ListNetworksRequest.getDefaultInstance())
+                .getNetworksList();
+    }
+
+    /** What the daemon knows about its own node. */
+    public static NodeInfoResponse self(Daemon daemon) {
+        return daemon.call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
     }
 }

@@ -16,11 +16,15 @@ public final class TimeFlag {
                 .orElse("");
     }
 
+    /** Empty if the flag is not given, or is empty. */
     public static Optional<Instant> instant(Invocation invocation, String flag) {
+        return invocation.text(flag).isEmpty() ? Optional.empty() : given(invocation, flag);
+    }
+
+    /** Empty if the flag is not given. An empty value is refused. */
+    public static Optional<Instant> given(Invocation invocation, String flag) {
         try {
-            return Optional.of(invocation.text(flag))
-                    .filter(text -> !text.isEmpty())
-                    .map(text -> Moment.parse(text, invocation.now()));
+            return invocation.arguments().find(flag).map(text -> Moment.parse(text, invocation.now()));
         } catch (SyntaxFailure e) {
             throw new CommandFailure("invalid value for \"" + flag + "\": " + e.getMessage());
         }

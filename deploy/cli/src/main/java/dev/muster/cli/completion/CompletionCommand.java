@@ -20,7 +20,7 @@ public final class CompletionCommand {
     }
 
     private static void run(Invocation invocation) {
-        String shell = invocation.arguments().first();
+        String shell = invocation.first();
         if (!shell.equals("bash") && !shell.equals("zsh")) {
             throw new CommandFailure("unknown shell " + shell + ": valid options are bash and zsh");
         }

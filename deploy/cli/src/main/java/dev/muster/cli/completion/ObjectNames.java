@@ -7,8 +7,6 @@ import dev.muster.api.ImageCalls;
 import dev.muster.api.ImageReference;
 import dev.muster.api.ListClientsRequest;
 import dev.muster.api.ListConfigsRequest;
-import dev.muster.api.ListNetworksRequest;
-import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListRegistryLoginsRequest;
 import dev.muster.api.ListSecretsRequest;
 import dev.muster.api.ListServicesRequest;
@@ -16,12 +14,12 @@ import dev.muster.api.ListSharedImagesRequest;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.Service;
 import dev.muster.api.User;
-import dev.muster.cli.json.Json;
+import dev.muster.cli.command.Queries;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** The names of the cluster's and the node's objects; empty if the daemon does not answer. */
@@ -44,10 +42,12 @@ final class ObjectNames {
                 case "context" -> contexts.get();
                 case "service" -> services().stream().map(ObjectNames::name).toList();
                 case "stack" ->
-                    List.copyOf(new TreeSet<>(services().stream()
+                    services().stream()
                             .map(service -> service.getSpec().getAnnotations().getLabelsOrDefault(NAMESPACE, ""))
                             .filter(name -> !name.isEmpty())
-                            .toList()));
+                            .distinct()
+                            .sorted()
+                            .toList();
                 case "client" ->
                     daemon
                             .call(ControlCalls.listClients(), ListClientsRequest.getDefaultInstance())
@@ -67,14 +67,11 @@ final class ObjectNames {
                             .map(User::getName)
                             .toList();
                 case "node" ->
-                    daemon.call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance()).getNodesList().stream()
+                    Queries.nodes(daemon).stream()
                             .map(node -> node.getDescription().getHostname())
                             .toList();
                 case "network" ->
-                    daemon
-                            .call(ControlCalls.listNetworks(), ListNetworksRequest.getDefaultInstance())
-                            .getNetworksList()
-                            .stream()
+                    Queries.networks(daemon).stream()
                             .map(network -> network.getSpec().getAnnotations().getName())
                             .toList();
                 case "secret" ->

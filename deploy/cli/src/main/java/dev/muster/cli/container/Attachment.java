@@ -47,7 +47,7 @@ final class Attachment {
 
     /** {@code muster attach}. */
     static int attach(Invocation invocation) {
-        var attachment = new Attachment(invocation, invocation.arguments().first(), !invocation.is("no-stdin"));
+        var attachment = new Attachment(invocation, invocation.first(), !invocation.is("no-stdin"));
         if (!attachment.container.is("State", "Running")) {
             throw new CommandFailure("cannot attach to a stopped container: start it first");
         }
@@ -60,7 +60,7 @@ final class Attachment {
      * @param start runs after attaching, so that neither output nor the container's exit is missed
      */
     int follow(Runnable start) {
-        var streams = invocation.daemon().streams();
+        var streams = invocation.streams();
         var path = ContainerRoutes.of(id, "attach")
                 .with("stream", true)
                 .with("stdout", true)
@@ -110,7 +110,7 @@ final class Attachment {
 
     private void post(Route route) {
         try {
-            invocation.daemon().streams().post(route.toString(), _ -> {});
+            invocation.streams().post(route.toString(), _ -> {});
         } catch (DaemonFailure _) {
             // The container has ended; its output stream shows that.
         }

@@ -3,7 +3,6 @@ package dev.muster.cli.container;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.Route;
 
 /** {@code commit}: makes an image of a container. */
@@ -32,7 +31,6 @@ final class CommitCommand {
                 .with("comment", invocation.text("message"))
                 .with("changes", String.join("\n", invocation.list("change")))
                 .with("pause", String.valueOf(invocation.is("pause")));
-        invocation.print(
-                JsonValue.parse(invocation.daemon().json("POST", route, "")).text("Id"));
+        invocation.print(invocation.post(route, "").text("Id"));
     }
 }

@@ -41,7 +41,7 @@ final class ContainerLifecycle {
                     .with("signal", invocation.arguments().find("signal").orElse(""))
                     .with("t", invocation.arguments().find("timeout").orElse(""));
             // No timeout: the container's grace period may have any length.
-            invocation.daemon().streams().post(route.toString(), _ -> {});
+            invocation.streams().post(route.toString(), _ -> {});
         });
     }
 
@@ -52,10 +52,7 @@ final class ContainerLifecycle {
     /** Waits until the container ends, and returns its exit code. */
     static int exitCode(Invocation invocation, String container) {
         var code = new int[1];
-        invocation
-                .daemon()
-                .streams()
-                .post(ContainerRoutes.of(container, "wait").toString(), body -> code[0] = exitCode(body));
+        invocation.streams().post(ContainerRoutes.of(container, "wait").toString(), body -> code[0] = exitCode(body));
         return code[0];
     }
 
@@ -76,7 +73,7 @@ final class ContainerLifecycle {
     }
 
     static void changes(Invocation invocation) {
-        var path = ContainerRoutes.of(invocation.arguments().first(), "changes");
+        var path = ContainerRoutes.of(invocation.first(), "changes");
         for (var change : invocation.get(path).items()) {
             invocation.print("CAD".charAt((int) change.number("Kind")) + " " + change.text("Path"));
         }

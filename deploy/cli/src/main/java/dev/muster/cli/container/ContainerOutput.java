@@ -23,7 +23,7 @@ final class ContainerOutput {
     }
 
     static void logs(Invocation invocation) {
-        var container = invocation.arguments().first();
+        var container = invocation.first();
         boolean terminal = hasTerminal(invocation, container);
         var path = ContainerRoutes.of(container, "logs")
                 .with("stdout", true)
@@ -34,7 +34,7 @@ final class ContainerOutput {
                 .with("until", TimeFlag.seconds(invocation, "until"))
                 .with("tail", invocation.text("tail"))
                 .with("timestamps", invocation.is("timestamps"));
-        invocation.daemon().streams().get(path.toString(), body -> print(invocation, body, terminal));
+        invocation.streams().get(path.toString(), body -> print(invocation, body, terminal));
     }
 
     /** Whether the container has a terminal, and therefore only one output stream. */

@@ -85,7 +85,7 @@ final class CopyCommand {
         try {
             long bytes = from.isPresent() ? read(from.get(), destination) : write(source, to.orElseThrow());
             if (!invocation.is("quiet") && !destination.equals(STREAM) && !source.equals(STREAM)) {
-                invocation.console().warn("Successfully copied " + SizeText.onDisk(bytes) + " to " + destination);
+                invocation.warn("Successfully copied " + SizeText.onDisk(bytes) + " to " + destination);
             }
         } catch (IOException failure) {
             throw new CommandFailure(String.valueOf(failure.getMessage()));
@@ -94,8 +94,8 @@ final class CopyCommand {
 
     private Optional<JsonValue> status(ContainerPath file) {
         try {
-            var status = invocation.daemon().streams().head(file.archive().toString(), "x-docker-container-path-stat");
-            return Optional.of(Json.read(new String(Base64.getDecoder().decode(status), StandardCharsets.UTF_8)));
+            var status = invocation.streams().head(file.archive().toString(), "x-docker-container-path-stat");
+            return Optional.of(JsonValue.parse(new String(Base64.getDecoder().decode(status), StandardCharsets.UTF_8)));
         } catch (DaemonFailure failure) {
             if (failure.isNotFound()) {
                 return Optional.empty();
@@ -120,7 +120,6 @@ final class CopyCommand {
         var source = invocation.is("follow-link") ? followed(asked) : asked;
         if (destination.equals(STREAM)) {
             invocation
-                    .daemon()
                     .streams()
                     .get(
                             source.archive().toString(),
@@ -136,7 +135,6 @@ final class CopyCommand {
         var name = into ? asked.name() : String.valueOf(local.getFileName());
         var files = new LocalFiles();
         invocation
-                .daemon()
                 .streams()
                 .get(source.archive().toString(), body -> files.unpack(body, directory, source.name(), name));
         return files.bytes();
@@ -156,7 +154,7 @@ final class CopyCommand {
                 throw new CommandFailure("destination \"" + destination.container() + ":" + destination.path()
                         + "\" must be a directory");
             }
-            invocation.daemon().streams().put(path, ARCHIVE, body -> {
+            invocation.streams().put(path, ARCHIVE, body -> {
                 invocation.console().in().transferTo(body);
                 body.flush();
             });
@@ -175,7 +173,7 @@ final class CopyCommand {
         var name = into ? LocalFiles.lastPart(source) : destination.name();
         var files = new LocalFiles();
         var packed = local.normalize();
-        invocation.daemon().streams().put(path, ARCHIVE, body -> files.pack(packed, name, body));
+        invocation.streams().put(path, ARCHIVE, body -> files.pack(packed, name, body));
         return files.bytes();
     }
 }

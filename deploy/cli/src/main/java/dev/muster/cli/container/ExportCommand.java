@@ -16,14 +16,13 @@ final class ExportCommand {
     }
 
     static void run(Invocation invocation) {
-        var path = ContainerRoutes.of(invocation.arguments().first(), "export").toString();
+        var path = ContainerRoutes.of(invocation.first(), "export").toString();
         var output = invocation.text("output");
         if (output.isEmpty()) {
             if (invocation.console().terminal().out()) {
                 throw new CommandFailure("cowardly refusing to save to a terminal. Use the -o flag or redirect");
             }
             invocation
-                    .daemon()
                     .streams()
                     .get(path, body -> body.transferTo(invocation.console().out()));
             return;
@@ -32,10 +31,7 @@ final class ExportCommand {
         var beside = file.resolveSibling(file.getFileName() + ".part");
         try {
             try {
-                invocation
-                        .daemon()
-                        .streams()
-                        .get(path, body -> Files.copy(body, beside, StandardCopyOption.REPLACE_EXISTING));
+                invocation.streams().get(path, body -> Files.copy(body, beside, StandardCopyOption.REPLACE_EXISTING));
                 Files.move(beside, file, StandardCopyOption.REPLACE_EXISTING);
             } finally {
                 Files.deleteIfExists(beside);

@@ -70,7 +70,7 @@ final class RunCommands {
             throw new CommandFailure("--cidfile " + file.get() + " exists: another container may be using it");
         }
         var made = withImage(invocation, spec);
-        made.getWarningsList().forEach(invocation.console()::warn);
+        made.getWarningsList().forEach(invocation::warn);
         try {
             if (file.isPresent()) {
                 Files.writeString(file.get(), made.getId(), StandardOpenOption.CREATE_NEW);
@@ -92,7 +92,7 @@ final class RunCommands {
                     throw failure;
                 }
                 if (!invocation.is("quiet")) {
-                    invocation.console().warn("Image " + image + " is not on this node: pulling it");
+                    invocation.warn("Image " + image + " is not on this node: pulling it");
                 }
             }
         }
@@ -137,7 +137,7 @@ final class RunCommands {
         if (invocation.operands().size() > 1) {
             throw new CommandFailure("cannot start and attach to more than one container");
         }
-        return follow(invocation, invocation.arguments().first());
+        return follow(invocation, invocation.first());
     }
 
     private static int follow(Invocation invocation, String container) {
@@ -146,9 +146,6 @@ final class RunCommands {
     }
 
     private static void launch(Invocation invocation, String container) {
-        invocation
-                .daemon()
-                .streams()
-                .post(ContainerRoutes.of(container, "start").toString(), _ -> {});
+        invocation.streams().post(ContainerRoutes.of(container, "start").toString(), _ -> {});
     }
 }

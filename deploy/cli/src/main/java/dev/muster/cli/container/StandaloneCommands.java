@@ -140,9 +140,7 @@ public final class StandaloneCommands {
 
     /** Prints the removed containers, and returns the number of bytes freed. */
     public static long prune(Invocation invocation, List<String> filters) {
-        var answer = Json.read(
-                invocation.daemon().json("POST", Route.to("/containers/prune").filters(Filters.of(filters)), ""));
-        Prune.print(invocation.console(), "Deleted Containers:", answer.texts("ContainersDeleted"));
-        return answer.number("SpaceReclaimed");
+        var route = Route.to("/containers/prune").filters(Filters.of(filters));
+        return Prune.run(invocation, route, "ContainersDeleted", "Deleted Containers:");
     }
 }

@@ -109,7 +109,7 @@ public final class ContextCommands {
 
     private static void create(Invocation invocation) {
         var store = new ContextStore(invocation.console());
-        String name = invocation.arguments().first();
+        String name = invocation.first();
         ContextStore.check(name);
         if (store.has(name)) {
             throw new CommandFailure("context \"" + name + "\" already exists");
@@ -124,17 +124,17 @@ public final class ContextCommands {
                 : Endpoint.parse(invocation, docker);
         store(invocation, name, model.map(Context::document).orElse(Map.of()), endpoint);
         invocation.print(name);
-        invocation.console().warn("Successfully created context \"" + name + "\"");
+        invocation.warn("Successfully created context \"" + name + "\"");
     }
 
     private static void update(Invocation invocation) {
         var store = new ContextStore(invocation.console());
-        Context before = store.get(invocation.arguments().first());
+        Context before = store.get(invocation.first());
         List<String> docker = invocation.list("docker");
         Endpoint endpoint = docker.isEmpty() ? Endpoint.of(before) : Endpoint.parse(invocation, docker);
         store(invocation, before.name(), before.document(), endpoint);
         invocation.print(before.name());
-        invocation.console().warn("Successfully updated context \"" + before.name() + "\"");
+        invocation.warn("Successfully updated context \"" + before.name() + "\"");
     }
 
     private static void store(Invocation invocation, String name, Map<String, Object> before, Endpoint endpoint) {
@@ -192,20 +192,18 @@ public final class ContextCommands {
     }
 
     private static void use(Invocation invocation) {
-        String name = invocation.arguments().first();
+        String name = invocation.first();
         if (!name.equals(ContextStore.DEFAULT)) {
             new ContextStore(invocation.console()).get(name);
         }
         CurrentContext.write(invocation.console(), name);
         invocation.print(name);
-        invocation.console().warn("Current context is now \"" + name + "\"");
+        invocation.warn("Current context is now \"" + name + "\"");
         DaemonChoice.ofEnvironment(invocation.console())
-                .ifPresent(choice -> invocation
-                        .console()
-                        .warn("Warning: " + choice.source()
-                                + " environment variable overrides the active context. To use \""
-                                + name + "\", either set the global --context flag, or unset " + choice.source()
-                                + " environment variable."));
+                .ifPresent(choice -> invocation.warn("Warning: " + choice.source()
+                        + " environment variable overrides the active context. To use \""
+                        + name + "\", either set the global --context flag, or unset " + choice.source()
+                        + " environment variable."));
     }
 
     private static void remove(Invocation invocation) {

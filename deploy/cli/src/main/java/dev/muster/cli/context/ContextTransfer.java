@@ -36,7 +36,7 @@ final class ContextTransfer {
     private ContextTransfer() {}
 
     static void export(Invocation invocation) {
-        String name = invocation.arguments().first();
+        String name = invocation.first();
         if (name.equals(ContextStore.DEFAULT)) {
             throw new CommandFailure("context \"default\" cannot be exported: it depends on the host");
         }
@@ -54,7 +54,7 @@ final class ContextTransfer {
             return;
         }
         write(invocation.console().directory().resolve(target), archive);
-        invocation.console().warn("Written file \"" + target + "\"");
+        invocation.warn("Written file \"" + target + "\"");
     }
 
     private static byte[] tar(Map<String, byte[]> files) {
@@ -86,7 +86,7 @@ final class ContextTransfer {
     }
 
     static void take(Invocation invocation) {
-        String name = invocation.arguments().first();
+        String name = invocation.first();
         String source = invocation.operands().get(1);
         var store = new ContextStore(invocation.console());
         ContextStore.check(name);
@@ -103,7 +103,7 @@ final class ContextTransfer {
         }
         store.put(name, document(source, files), tls(files));
         invocation.print(name);
-        invocation.console().warn("Successfully imported context \"" + name + "\"");
+        invocation.warn("Successfully imported context \"" + name + "\"");
     }
 
     private static Map<String, byte[]> read(InputStream in) throws IOException {

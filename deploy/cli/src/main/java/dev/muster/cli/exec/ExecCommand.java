@@ -114,11 +114,10 @@ public final class ExecCommand {
             }
             throw new CommandFailure("the connection to the command was lost: " + failure.getMessage());
         } catch (DaemonFailure failure) {
-            throw LikelyService.explained(
-                    invocation, failure, invocation.arguments().first());
+            throw LikelyService.explained(invocation, failure, invocation.first());
         }
         if (!end.getError().isEmpty()) {
-            invocation.console().warn(end.getError());
+            invocation.warn(end.getError());
         }
         return end.getExitCode();
     }

@@ -2,9 +2,8 @@ package dev.muster.cli.host;
 
 import dev.muster.api.JoinRequest;
 import dev.muster.api.NodeCalls;
-import dev.muster.api.NodeInfoRequest;
-import dev.muster.api.NodeInfoResponse;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.Subprocess;
 import dev.muster.cli.host.Packages.Deb;
 import dev.muster.cli.transport.Daemon;
@@ -54,7 +53,7 @@ record Host(Optional<Target> target, LongSupplier nanos) {
             return facts;
         }
         try (Daemon daemon = daemon()) {
-            return new HostFacts(lines, Optional.of(status(daemon)));
+            return new HostFacts(lines, Optional.of(Queries.self(daemon)));
         } catch (UnreachableFailure _) {
             return facts;
         }
@@ -76,10 +75,6 @@ record Host(Optional<Target> target, LongSupplier nanos) {
         return new Daemon(() -> address, nanos, ANSWER_LIMIT);
     }
 
-    static NodeInfoResponse status(Daemon daemon) {
-        return daemon.call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
-    }
-
     /**
      * Joins, and returns the id of the new node. If the cluster has admitted the host but the join is slow, the daemon
      * reports a timeout and keeps trying. That is only a warning.
@@ -88,7 +83,8 @@ record Host(Optional<Target> target, LongSupplier nanos) {
         try {
             return daemon.call(NodeCalls.join(), request).getNodeId();
         } catch (DaemonFailure failure) {
-            String id = failure.code().equals("unavailable") ? status(daemon).getNodeId() : "";
+            String id =
+                    failure.code().equals("unavailable") ? Queries.self(daemon).getNodeId() : "";
             if (id.isEmpty()) {
                 throw failure;
             }

@@ -80,7 +80,7 @@ public final class NodeAdd {
         List<Target> targets =
                 invocation.operands().stream().map(Target::parse).distinct().toList();
         var labels = Pairs.map(invocation.list("label"));
-        LabelPlace.NODE.warnings("--label", labels.keySet()).forEach(invocation.console()::warn);
+        LabelPlace.NODE.warnings("--label", labels.keySet()).forEach(invocation::warn);
         if (labels.containsKey("")) {
             throw new CommandFailure("invalid --label: expected KEY=VALUE");
         }

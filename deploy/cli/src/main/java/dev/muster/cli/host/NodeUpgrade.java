@@ -185,7 +185,7 @@ public final class NodeUpgrade {
 
     /** Empty once the new daemon works. Unlocks it if needed. */
     private Optional<String> problemAfterRestart(Daemon daemon, Node before) {
-        NodeInfoResponse status = Host.status(daemon);
+        NodeInfoResponse status = Queries.self(daemon);
         if (status.getState() == LocalNodeState.LOCAL_LOCKED && !unlockKey.isEmpty()) {
             daemon.call(
                     NodeCalls.unlock(),

@@ -5,7 +5,6 @@ import dev.muster.api.ClusterSpec;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetNodeRequest;
-import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
@@ -14,6 +13,7 @@ import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.output.Words;
 import dev.muster.cli.transport.Daemon;
@@ -61,8 +61,7 @@ final class Nodes implements AutoCloseable {
     }
 
     synchronized List<Node> all() {
-        return shared.call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
-                .getNodesList();
+        return Queries.nodes(shared);
     }
 
     synchronized Node get(String id) {

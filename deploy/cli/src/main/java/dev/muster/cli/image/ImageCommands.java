@@ -130,8 +130,7 @@ public final class ImageCommands {
     public static long prune(Invocation invocation, boolean all, List<String> filterTexts) {
         var filters = new ArrayList<>(Filters.of(filterTexts));
         filters.add(Filters.filter("dangling", all ? "false" : "true"));
-        var answer =
-                Json.read(invocation.daemon().json("POST", IMAGES.part("prune").filters(filters), ""));
+        var answer = invocation.post(IMAGES.part("prune").filters(filters), "");
         Prune.print(invocation.console(), "Deleted Images:", lines(answer.items("ImagesDeleted")));
         return answer.number("SpaceReclaimed");
     }

@@ -35,7 +35,7 @@ final class ImageHistory {
     }
 
     private static void run(Invocation invocation) {
-        var route = ImageCommands.IMAGES.name(invocation.arguments().first()).part("history");
+        var route = ImageCommands.IMAGES.name(invocation.first()).part("history");
         List<JsonValue> steps = invocation.get(route).items();
         boolean whole = invocation.is("no-trunc");
         LISTING.list(

@@ -41,7 +41,7 @@ public final class ImageTransfers {
     }
 
     private static void pull(Invocation invocation) {
-        String name = invocation.arguments().first();
+        String name = invocation.first();
         ImageReference ref = reference(name);
         boolean all = invocation.is("all-tags");
         if (all && hasTag(name)) {
@@ -86,7 +86,7 @@ public final class ImageTransfers {
     private static void follow(Invocation invocation, Route route, ImageReference ref, boolean quiet) {
         String auth = RegistryCredentials.load(invocation.console()).header(ref.registry());
         var progress = new TransferProgress(invocation.console(), quiet);
-        invocation.daemon().streams().post(route.toString(), auth, progress::show);
+        invocation.streams().post(route.toString(), auth, progress::show);
     }
 
     static Command push() {
@@ -101,7 +101,7 @@ public final class ImageTransfers {
     }
 
     private static void push(Invocation invocation) {
-        String name = invocation.arguments().first();
+        String name = invocation.first();
         ImageReference ref = reference(name);
         boolean all = invocation.is("all-tags");
         if (all && hasTag(name)) {
@@ -145,7 +145,7 @@ public final class ImageTransfers {
         }
         if (file.isEmpty()) {
             OutputStream out = invocation.console().out();
-            invocation.daemon().streams().get(route.toString(), body -> copy(body, out));
+            invocation.streams().get(route.toString(), body -> copy(body, out));
             return;
         }
         Path target = invocation.console().directory().resolve(file);
@@ -153,7 +153,7 @@ public final class ImageTransfers {
         try {
             Route from = route;
             try (OutputStream out = Files.newOutputStream(beside)) {
-                invocation.daemon().streams().get(from.toString(), body -> copy(body, out));
+                invocation.streams().get(from.toString(), body -> copy(body, out));
             }
             Files.move(beside, target, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException failure) {
@@ -220,14 +220,13 @@ public final class ImageTransfers {
         var progress = new TransferProgress(invocation.console(), false);
         if (file.equals(STANDARD_INPUT)) {
             invocation
-                    .daemon()
                     .streams()
                     .post(route.toString(), ARCHIVE, invocation.console().in(), progress::show);
             return;
         }
         Path path = invocation.console().directory().resolve(file);
         try (InputStream in = Files.newInputStream(path)) {
-            invocation.daemon().streams().post(route.toString(), ARCHIVE, in, progress::show);
+            invocation.streams().post(route.toString(), ARCHIVE, in, progress::show);
         } catch (IOException failure) {
             throw new CommandFailure("cannot read " + path + ": " + failure);
         }

@@ -107,7 +107,7 @@ public final class NetworkCommands {
         IpamFlags.of(flags).ifPresent(spec::setIpam);
         var request = CreateNetworkRequest.newBuilder().setSpec(spec).build();
         var response = invocation.call(ControlCalls.createNetwork(), request);
-        response.getWarningsList().forEach(invocation.console()::warn);
+        response.getWarningsList().forEach(invocation::warn);
         invocation.print(response.getNetwork().getId());
     }
 

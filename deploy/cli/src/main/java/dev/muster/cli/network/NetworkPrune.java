@@ -4,7 +4,6 @@ import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.Json;
 import dev.muster.cli.output.Prune;
 import dev.muster.cli.transport.Route;
 import java.util.List;
@@ -27,7 +26,6 @@ public final class NetworkPrune {
     /** Removes the unused networks, and prints their names. */
     public static void prune(Invocation invocation, List<String> filters) {
         Route route = Route.to("/networks/prune").filters(Filters.of(filters));
-        String answer = invocation.daemon().json("POST", route, "");
-        Prune.print(invocation.console(), "Deleted Networks:", Json.read(answer).texts("NetworksDeleted"));
+        Prune.run(invocation, route, "NetworksDeleted", "Deleted Networks:");
     }
 }

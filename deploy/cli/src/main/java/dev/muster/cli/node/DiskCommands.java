@@ -31,7 +31,7 @@ final class DiskCommands {
                 + contents.getVolumes().getCount()
                 - contents.getItemsCount();
         if (more > 0) {
-            invocation.console().warn(more + " smaller items are not listed");
+            invocation.warn(more + " smaller items are not listed");
         }
         invocation.print(
                 "\nContainers " + SizeText.onDisk(contents.getContainers().getBytes())
@@ -83,7 +83,7 @@ final class DiskCommands {
         print(invocation, plan.getItemsList());
         invocation.print("\nReclaimable space: " + SizeText.onDisk(plan.getBytes()));
         if (plan.getMore() > 0) {
-            invocation.console().warn(plan.getMore() + " more items are unused: prune again afterwards");
+            invocation.warn(plan.getMore() + " more items are unused: prune again afterwards");
         }
         if (invocation.is("dry-run")) {
             return 0;
@@ -92,7 +92,7 @@ final class DiskCommands {
         var order = PruneNodeRequest.newBuilder().setNode(node).addAllItems(plan.getItemsList());
         var result = invocation.call(ControlCalls.pruneNode(), order.build());
         for (var skipped : result.getSkippedList()) {
-            invocation.console().warn("Skipped " + skipped.getItem().getName() + ": " + skipped.getReason());
+            invocation.warn("Skipped " + skipped.getItem().getName() + ": " + skipped.getReason());
         }
         Prune.printSpace(invocation.console(), result.getBytes());
         return result.getSkippedList().stream().anyMatch(PruneNodeResponse.Skipped::getFailed) ? 1 : 0;

@@ -43,15 +43,13 @@ final class DrainedVolumes {
                             .setDryRun(true)
                             .build());
             if (left.getOperationsCount() + left.getRefusalsCount() > 0) {
-                invocation
-                        .console()
-                        .warn("Tasks are waiting for their volumes on " + name
-                                + ". To move the volumes, run: muster node update --availability drain --move-volumes "
-                                + name);
+                invocation.warn("Tasks are waiting for their volumes on " + name
+                        + ". To move the volumes, run: muster node update --availability drain --move-volumes "
+                        + name);
             }
         } catch (DaemonFailure _) {
             // A manager of an earlier version does not know the call.
-            invocation.console().warn("The volumes on " + name + " stay there, and tasks that use them may wait.");
+            invocation.warn("The volumes on " + name + " stay there, and tasks that use them may wait.");
         }
     }
 
@@ -63,12 +61,10 @@ final class DrainedVolumes {
                 volumes.removeAll(atHomeElsewhere(invocation, node));
             }
             if (!volumes.isEmpty()) {
-                invocation
-                        .console()
-                        .warn(ShownText.line(name + " has data in the volumes " + String.join(", ", volumes)
-                                + ". Without that node, their tasks wait if `muster volume status`"
-                                + " lists the volumes. Other tasks start on a node that has volumes"
-                                + " with the same names, or with empty volumes"));
+                invocation.warn(ShownText.line(name + " has data in the volumes " + String.join(", ", volumes)
+                        + ". Without that node, their tasks wait if `muster volume status`"
+                        + " lists the volumes. Other tasks start on a node that has volumes"
+                        + " with the same names, or with empty volumes"));
             }
         } catch (DaemonFailure _) {
             // The removal fails in the same way, and says so.

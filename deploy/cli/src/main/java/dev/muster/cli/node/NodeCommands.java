@@ -107,7 +107,7 @@ public final class NodeCommands {
             nodes.forEach(node -> invocation.print(node.getId()));
             return;
         }
-        String self = NodeNames.self(invocation).getNodeId();
+        String self = Queries.self(invocation.daemon()).getNodeId();
         String format = ClientSettings.format(invocation, "nodesFormat");
         // The nodes' TLS status needs an additional call.
         boolean asked = format.contains("TLSStatus") || format.contains("json");
@@ -192,9 +192,7 @@ public final class NodeCommands {
             filters.add(Filters.filter("node", ids));
             TaskTable.print(invocation, TaskTable.fetch(invocation, filters));
         }
-        if (!problems.isEmpty()) {
-            throw new CommandFailure(String.join("\n", problems));
-        }
+        CommandFailure.throwIfAny(problems);
     }
 
     private static Flags removeFlags() {
@@ -222,7 +220,7 @@ public final class NodeCommands {
     }
 
     private static void update(Invocation invocation) {
-        String name = invocation.arguments().first();
+        String name = invocation.first();
         boolean drains = invocation
                 .arguments()
                 .find("availability")
@@ -244,7 +242,7 @@ public final class NodeCommands {
         LabelPlace.NODE
                 .warnings(
                         "node " + name, Pairs.map(invocation.list("label-add")).keySet())
-                .forEach(invocation.console()::warn);
+                .forEach(invocation::warn);
         if (drains) {
             DrainedVolumes.warn(invocation, node, name);
         }

@@ -4,10 +4,8 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
 import dev.muster.api.GetNodeRequest;
 import dev.muster.api.Node;
-import dev.muster.api.NodeCalls;
-import dev.muster.api.NodeInfoRequest;
-import dev.muster.api.NodeInfoResponse;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Filters;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,16 +18,12 @@ public final class NodeNames {
     private NodeNames() {}
 
     public static Node get(Invocation invocation, String name) {
-        String reference = name.equals(SELF) ? self(invocation).getNodeId() : name;
+        String reference = name.equals(SELF) ? Queries.self(invocation.daemon()).getNodeId() : name;
         if (reference.isEmpty()) {
             throw invocation.failure("node ID not found in /info: this node is not part of a swarm");
         }
         var request = GetNodeRequest.newBuilder().setId(reference).build();
         return invocation.call(ControlCalls.getNode(), request).getNode();
-    }
-
-    public static NodeInfoResponse self(Invocation invocation) {
-        return invocation.call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
     }
 
     /** The filter with ids instead of names. */

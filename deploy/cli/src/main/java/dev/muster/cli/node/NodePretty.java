@@ -3,17 +3,12 @@ package dev.muster.cli.node;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Node;
 import dev.muster.api.NodeProblems;
-import dev.muster.api.Plugin;
 import dev.muster.api.Reachability;
 import dev.muster.cli.output.Outline;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Words;
 import dev.muster.host.SizeText;
 import dev.muster.stack.grammar.NanoCpus;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** {@code node inspect --pretty}: one node in a readable form. */
 final class NodePretty {
@@ -70,11 +65,7 @@ final class NodePretty {
     }
 
     private static void plugins(Outline out, Node node) {
-        Map<String, TreeSet<String>> byType = node.getDescription().getPluginsList().stream()
-                .collect(Collectors.groupingBy(
-                        Plugin::getType,
-                        TreeMap::new,
-                        Collectors.mapping(Plugin::getName, Collectors.toCollection(TreeSet::new))));
+        var byType = Words.plugins(node.getDescription().getPluginsList());
         if (byType.isEmpty()) {
             return;
         }

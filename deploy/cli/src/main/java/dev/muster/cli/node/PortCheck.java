@@ -1,12 +1,9 @@
 package dev.muster.cli.node;
 
 import dev.muster.api.ControlCalls;
-import dev.muster.api.ListNetworksRequest;
-import dev.muster.api.ListNodesRequest;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.Node;
 import dev.muster.api.NodeCalls;
-import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.PortReport;
@@ -14,6 +11,7 @@ import dev.muster.api.ProbeClusterRequest;
 import dev.muster.api.ProbeClusterResponse;
 import dev.muster.api.ProbeNewHostRequest;
 import dev.muster.api.Reachability;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
@@ -60,20 +58,13 @@ public final class PortCheck {
      * @param address the IPv4 address that the host will advertise; not a name
      */
     public static Findings run(Daemon manager, Daemon host, String address, NodeRole role) {
-        var nodes =
-                manager.call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance()).getNodesList().stream()
-                        .sorted(Comparator.comparing(PortFindings::name))
-                        .toList();
-        int configured = manager.call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance())
-                .getCluster()
-                .getDataPathPort();
+        var nodes = Queries.nodes(manager).stream()
+                .sorted(Comparator.comparing(PortFindings::name))
+                .toList();
+        int configured = Queries.self(manager).getCluster().getDataPathPort();
         int port = configured == 0 ? DEFAULT_DATA_PATH_PORT : configured;
         boolean encrypts =
-                manager
-                        .call(ControlCalls.listNetworks(), ListNetworksRequest.getDefaultInstance())
-                        .getNetworksList()
-                        .stream()
-                        .anyMatch(network -> NetworkFeatures.encrypted(network.getSpec()));
+                Queries.networks(manager).stream().anyMatch(network -> NetworkFeatures.encrypted(network.getSpec()));
         var findings = new PortFindings(port, encrypts);
         nodes.stream().filter(node -> !isUp(node)).forEach(node -> findings.notTested(node, "down or unreachable"));
         var chosen = choose(nodes);

@@ -26,7 +26,7 @@ public final class UnreachableManagers {
      */
     public static List<Node> known(Invocation invocation) {
         try {
-            return among(Queries.nodes(invocation));
+            return among(Queries.nodes(invocation.daemon()));
         } catch (DaemonFailure | UnreachableFailure _) {
             return List.of();
         }
@@ -39,7 +39,7 @@ public final class UnreachableManagers {
                     + ") does not respond, but still counts toward the majority. If it is permanently lost, remove"
                     + " it:\n    muster node demote "
                     + node.getId() + " && muster node rm " + node.getId();
-            invocation.console().warn(warning);
+            invocation.warn(warning);
         }
     }
 }

@@ -70,7 +70,7 @@ final class Configs implements PayloadKind {
                 .setReplace(true)
                 .setSpec(ConfigSpec.newBuilder().setData(data).setAnnotations(annotations));
         var response = invocation.call(ControlCalls.updateConfig(), request.build());
-        response.getWarningsList().forEach(invocation.console()::warn);
+        response.getWarningsList().forEach(invocation::warn);
         return new Updated(response.getConfig().getMeta(), response.getServicesMap());
     }
 

@@ -193,8 +193,7 @@ public final class PayloadCommands {
         });
         services.values().stream().sorted().forEach(service -> invocation.print("Updating service " + service));
         if (!invocation.is("detach")) {
-            StackProgress.shownBy(invocation, invocation.is("quiet"), "muster service ls")
-                    .await(services);
+            new StackProgress(invocation, invocation.is("quiet"), "muster service ls").await(services);
         }
     }
 
@@ -214,6 +213,6 @@ public final class PayloadCommands {
                 .warnings(
                         kind.word() + " " + name,
                         Pairs.map(invocation.list(flag)).keySet())
-                .forEach(invocation.console()::warn);
+                .forEach(invocation::warn);
     }
 }

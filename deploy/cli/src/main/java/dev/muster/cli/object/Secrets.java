@@ -81,7 +81,7 @@ final class Secrets implements PayloadKind {
                 .setReplace(true)
                 .setSpec(SecretSpec.newBuilder().setData(data).setAnnotations(annotations));
         var response = invocation.call(ControlCalls.updateSecret(), request.build());
-        response.getWarningsList().forEach(invocation.console()::warn);
+        response.getWarningsList().forEach(invocation::warn);
         return new Updated(response.getSecret().getMeta(), response.getServicesMap());
     }
 

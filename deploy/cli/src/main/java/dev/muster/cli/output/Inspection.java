@@ -29,7 +29,7 @@ public final class Inspection {
 
     /** {@code --pretty}: prints the text that {@code render} gives for each operand. */
     public static void pretty(Invocation invocation, Function<String, String> render) {
-        if (invocation.arguments().has("format")) {
+        if (invocation.has("format")) {
             throw invocation.failure("--format is incompatible with human friendly format");
         }
         EachOf.run(invocation, name -> invocation.console().out().print(render.apply(name)));
@@ -56,9 +56,7 @@ public final class Inspection {
             }
         }
         invocation.console().out().print(render(format, template, found));
-        if (!problems.isEmpty()) {
-            throw new CommandFailure(String.join("\n", problems));
-        }
+        CommandFailure.throwIfAny(problems);
     }
 
     private static Object typed(String kind, @Nullable Object json) {

@@ -52,7 +52,7 @@ public record Listing(Map<String, String> columns, Map<String, String> headers) 
 
     /** Whether a command prints only ids: {@code --format} wins over {@code --quiet}. */
     public static boolean isQuiet(Invocation invocation) {
-        return invocation.is("quiet") && !invocation.arguments().has("format");
+        return invocation.is("quiet") && !invocation.has("format");
     }
 
     /**

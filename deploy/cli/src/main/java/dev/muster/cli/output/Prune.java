@@ -5,6 +5,7 @@ import dev.muster.cli.console.Console;
 import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.transport.Route;
 import dev.muster.host.SizeText;
 import java.util.List;
 
@@ -24,6 +25,13 @@ public final class Prune {
         if (!invocation.is("force") && !Question.ask(invocation.console(), question)) {
             throw invocation.failure(group + " prune has been cancelled");
         }
+    }
+
+    /** Posts to a route that prunes, prints the names in the answer's field, and returns the number of bytes freed. */
+    public static long run(Invocation invocation, Route route, String field, String heading) {
+        var answer = invocation.post(route, "");
+        print(invocation.console(), heading, answer.texts(field));
+        return answer.number("SpaceReclaimed");
     }
 
     /** Prints the names under a heading such as {@code Deleted Volumes:}. Prints nothing if nothing was removed. */

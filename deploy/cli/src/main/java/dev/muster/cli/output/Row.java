@@ -6,8 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One object of a list: its fields as text, in order, and its labels for {@code .Label "key"}. */
@@ -36,8 +34,7 @@ public record Row(Map<String, Object> values, Map<String, String> labels) implem
 
     /** As {@link #withLabels}, and adds the field {@code Labels}, sorted by key. */
     public Row withLabelsField(Map<String, String> more) {
-        var pairs = new TreeMap<>(more).entrySet().stream().map(label -> label.getKey() + "=" + label.getValue());
-        return with("Labels", pairs.collect(Collectors.joining(","))).withLabels(more);
+        return with("Labels", Words.pairs(more)).withLabels(more);
     }
 
     String text(String field) {

@@ -3,6 +3,7 @@ package dev.muster.cli.output;
 import dev.muster.api.Availability;
 import dev.muster.api.LetterCase;
 import dev.muster.api.NodeState;
+import dev.muster.api.Plugin;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
@@ -12,6 +13,10 @@ import dev.muster.stack.grammar.Vocabulary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The texts that users read for the model's enums and ports. */
 public final class Words {
@@ -63,6 +68,22 @@ public final class Words {
         };
     }
 
+    /** {@code KEY=VALUE,KEY=VALUE}, sorted by key. */
+    public static String pairs(Map<String, String> values) {
+        return new TreeMap<>(values)
+                .entrySet().stream()
+                        .map(pair -> pair.getKey() + "=" + pair.getValue())
+                        .collect(Collectors.joining(","));
+    }
+
+    /** The names of the plugins by type, both sorted. */
+    public static Map<String, TreeSet<String>> plugins(List<Plugin> plugins) {
+        Map<String, TreeSet<String>> byType = new TreeMap<>();
+        plugins.forEach(plugin ->
+                byType.computeIfAbsent(plugin.getType(), _ -> new TreeSet<>()).add(plugin.getName()));
+        return byType;
+    }
+
     public static String mode(ServiceSpec spec) {
         return switch (spec.getModeCase()) {
             case GLOBAL -> "global";
@@ -111,8 +132,7 @@ public final class Words {
         return ports.stream()
                 .map(port -> where(port) + port.getPublishedPort() + "->" + port.getTargetPort() + "/"
                         + Vocabulary.PORT_PROTOCOL.word(port.getProtocol()))
-                .reduce((one, other) -> one + "," + other)
-                .orElse("");
+                .collect(Collectors.joining(","));
     }
 
     private static String where(PortConfig port) {

@@ -148,12 +148,16 @@ public final class Progress {
     private Snapshot snapshot(String serviceId, boolean onlyUpToDate) {
         var answer = service(invocation, serviceId);
         Service service = answer.getService();
-        var tasks = ListTasksRequest.newBuilder().addFilters(Filters.filter("service", service.getId()));
-        if (onlyUpToDate && !Snapshot.needsAllTasks(service)) {
-            tasks.addFilters(Filters.filter("_up-to-date", "true"));
-        }
-        var found = invocation.call(ControlCalls.listTasks(), tasks.build()).getTasksList();
+        var found = tasks(invocation, List.of(service.getId()), onlyUpToDate && !Snapshot.needsAllTasks(service));
         return new Snapshot(service, found, activeNodes(invocation, found), answer.getMatchesNoNode());
+    }
+
+    static List<Task> tasks(Invocation invocation, List<String> services, boolean onlyUpToDate) {
+        var request = ListTasksRequest.newBuilder().addFilters(Filters.filter("service", services));
+        if (onlyUpToDate) {
+            request.addFilters(Filters.filter("_up-to-date", "true"));
+        }
+        return invocation.call(ControlCalls.listTasks(), request.build()).getTasksList();
     }
 
     /** The ids of those nodes of the tasks that are not down. */

@@ -26,7 +26,7 @@ public final class RotationProgress {
 
     /** Returns when every node has the new root. Ctrl-C ends the wait, not the rotation. */
     public void await() {
-        new Watch(invocation, quiet).until(() -> view(Queries.cluster(invocation), Queries.nodes(invocation)));
+        new Watch(invocation, quiet).until(() -> view(Queries.cluster(invocation), Queries.nodes(invocation.daemon())));
     }
 
     static View view(Cluster cluster, List<Node> nodes) {

@@ -2,14 +2,11 @@ package dev.muster.cli.progress;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceResponse;
-import dev.muster.api.ListTasksRequest;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.flag.Filters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,23 +32,15 @@ public final class StackProgress {
     private final boolean quiet;
     private final String command;
 
-    public StackProgress(Invocation invocation, boolean quiet, String stack) {
-        this(quiet, "muster stack ps " + stack, invocation);
-    }
-
-    private StackProgress(boolean quiet, String command, Invocation invocation) {
+    /**
+     * Creates the progress of one wait.
+     *
+     * @param command the command that shows the services' progress, for a user who stops waiting
+     */
+    public StackProgress(Invocation invocation, boolean quiet, String command) {
         this.invocation = invocation;
         this.quiet = quiet;
         this.command = command;
-    }
-
-    /**
-     * Creates the progress for services that do not belong to a single stack.
-     *
-     * @param command the command that shows their progress, for a user who stops waiting
-     */
-    public static StackProgress shownBy(Invocation invocation, boolean quiet, String command) {
-        return new StackProgress(quiet, command, invocation);
     }
 
     /**
@@ -108,7 +97,7 @@ public final class StackProgress {
         services.stream()
                 .collect(Collectors.groupingBy(
                         Snapshot::needsAllTasks, Collectors.mapping(Service::getId, Collectors.toList())))
-                .forEach((needsAll, ids) -> all.addAll(tasks(ids, !needsAll)));
+                .forEach((needsAll, ids) -> all.addAll(Progress.tasks(invocation, ids, !needsAll)));
         Set<String> active = Progress.activeNodes(invocation, all);
         Map<String, List<Task>> tasks = all.stream().collect(Collectors.groupingBy(Task::getServiceId));
         services.stream()
@@ -127,13 +116,5 @@ public final class StackProgress {
         if (waitedFor.stream().anyMatch(id -> requireNonNull(progresses.get(id)).done())) {
             progresses.values().forEach(ServiceProgress::retry);
         }
-    }
-
-    private List<Task> tasks(List<String> services, boolean onlyUpToDate) {
-        var request = ListTasksRequest.newBuilder().addFilters(Filters.filter("service", services));
-        if (onlyUpToDate) {
-            request.addFilters(Filters.filter("_up-to-date", "true"));
-        }
-        return invocation.call(ControlCalls.listTasks(), request.build()).getTasksList();
     }
 }

@@ -22,7 +22,7 @@ public final class StorageProgress {
 
     /** Fails if an operation fails, or if some of what was asked for is refused. */
     public static void await(Invocation invocation, StorageResponse begun, boolean detach) {
-        begun.getWarningsList().forEach(invocation.console()::warn);
+        begun.getWarningsList().forEach(invocation::warn);
         var ids =
                 begun.getOperationsList().stream().map(StorageOperation::getId).toList();
         var problems = new ArrayList<>(begun.getRefusalsList());
@@ -36,9 +36,7 @@ public final class StorageProgress {
                 problems.add(failure.getMessage());
             }
         }
-        if (!problems.isEmpty()) {
-            throw new CommandFailure(String.join("\n", problems));
-        }
+        CommandFailure.throwIfAny(problems);
     }
 
     private static View view(ListStorageResponse storage, List<String> ids) {

@@ -79,7 +79,7 @@ final class Watch {
                     invocation.print(message);
                 }
             }
-            case View.End.Held(String message) -> invocation.console().warn(message);
+            case View.End.Held(String message) -> invocation.warn(message);
             case View.End.Failed failed -> throw new CommandFailure(failed.message());
         }
     }

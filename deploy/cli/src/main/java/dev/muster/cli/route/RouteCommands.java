@@ -64,10 +64,8 @@ public final class RouteCommands {
 
     static void warn(Invocation invocation, RouteStatus status) {
         for (String problem : status.getProblemsList()) {
-            invocation
-                    .console()
-                    .warn(ShownText.line("route " + address(status) + " ("
-                            + status.getRoute().getServiceName() + "): " + problem));
+            invocation.warn(ShownText.line(
+                    "route " + address(status) + " (" + status.getRoute().getServiceName() + "): " + problem));
         }
     }
 

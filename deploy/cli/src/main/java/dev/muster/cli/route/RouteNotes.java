@@ -25,12 +25,10 @@ public final class RouteNotes {
     /** Names the address of each route, with what it still waits for. */
     public static void addresses(Invocation invocation, List<ServiceSpec> services) {
         for (var status : routes(invocation, services)) {
-            invocation
-                    .console()
-                    .warn((status.getRoute().getPreview() ? "Preview of " : "Route of ")
-                            + status.getRoute().getServiceName() + ": " + status.getUrl()
-                            + (status.getWorks() ? "" : " (not ready yet; see `muster route ls`)"));
-            status.getProblemsList().forEach(problem -> invocation.console().warn("  " + ShownText.line(problem)));
+            invocation.warn((status.getRoute().getPreview() ? "Preview of " : "Route of ")
+                    + status.getRoute().getServiceName() + ": " + status.getUrl()
+                    + (status.getWorks() ? "" : " (not ready yet; see `muster route ls`)"));
+            status.getProblemsList().forEach(problem -> invocation.warn("  " + ShownText.line(problem)));
         }
     }
 
@@ -53,7 +51,7 @@ public final class RouteNotes {
                     ? List.of()
                     : RouteCommands.fetch(invocation, names).getRoutesList();
         } catch (CommandFailure | DaemonFailure | UnreachableFailure failure) {
-            invocation.console().warn("warning: cannot show the routes: " + failure.getMessage());
+            invocation.warn("warning: cannot show the routes: " + failure.getMessage());
             return List.of();
         }
     }

@@ -58,7 +58,7 @@ final class LogPrefixes {
     private String host(String nodeId) {
         if (!hosts.containsKey(nodeId)) {
             try {
-                Queries.nodes(invocation)
+                Queries.nodes(invocation.daemon())
                         .forEach(node ->
                                 hosts.put(node.getId(), node.getDescription().getHostname()));
             } catch (DaemonFailure | UnreachableFailure _) {

@@ -110,8 +110,7 @@ public final class ServiceCommands {
                 "Replace one task, such as web.2, without waiting for the new one",
                 Flags::none,
                 invocation -> {
-                    var request = ReplaceTaskRequest.newBuilder()
-                            .setId(invocation.arguments().first());
+                    var request = ReplaceTaskRequest.newBuilder().setId(invocation.first());
                     var done = invocation.call(ControlCalls.replaceTask(), request.build());
                     invocation.print(done.getName()
                             + (done.getNewTaskId().isEmpty()

@@ -24,7 +24,7 @@ final class ServiceCreate {
                     registryAuth(invocation, spec.getTask().getContainer().getImage()));
         }
         var response = invocation.call(ControlCalls.createService(), request.build());
-        response.getWarningsList().forEach(invocation.console()::warn);
+        response.getWarningsList().forEach(invocation::warn);
         String id = response.getService().getId();
         invocation.print(id);
         if (!invocation.is("detach")) {
@@ -41,10 +41,8 @@ final class ServiceCreate {
         }
         String name = words.get(1).substring(2).replaceFirst("=.*", "");
         if (invocation.arguments().flags().named(name).isPresent()) {
-            invocation
-                    .console()
-                    .warn("warning: --" + name + " comes after the image, so the container gets it as an argument;"
-                            + " put flags for the service before the image");
+            invocation.warn("warning: --" + name + " comes after the image, so the container gets it as an argument;"
+                    + " put flags for the service before the image");
         }
     }
 

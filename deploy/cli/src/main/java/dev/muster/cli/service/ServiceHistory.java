@@ -41,7 +41,7 @@ final class ServiceHistory {
     }
 
     private static void run(Invocation invocation) {
-        var service = ServiceCommands.named(invocation, invocation.arguments().first());
+        var service = ServiceCommands.named(invocation, invocation.first());
         if (invocation.is("runs")) {
             ServiceRuns.print(invocation, service);
             return;
@@ -52,7 +52,7 @@ final class ServiceHistory {
                 .build();
         var versions = invocation.call(ControlCalls.serviceHistory(), request).getVersionsList();
         Instant now = invocation.now();
-        if (invocation.arguments().has("format")) {
+        if (invocation.has("format")) {
             LISTING.print(
                     invocation.console(),
                     invocation.text("format"),

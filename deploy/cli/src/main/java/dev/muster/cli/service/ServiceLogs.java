@@ -1,27 +1,22 @@
 package dev.muster.cli.service;
 
-import com.google.protobuf.Timestamp;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.LogMessage;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogStream;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.Timestamps;
 import dev.muster.api.log.LogOrder;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.TimeFlag;
 import dev.muster.cli.flag.Flags;
-import dev.muster.stack.grammar.Moment;
+import dev.muster.cli.output.Words;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** {@code service logs}: the output of all tasks of a service, or of one task, each line prefixed with its source. */
 final class ServiceLogs {
@@ -63,7 +58,7 @@ final class ServiceLogs {
     }
 
     private void print() {
-        var target = LogTarget.named(invocation, invocation.arguments().first());
+        var target = LogTarget.named(invocation, invocation.first());
         if (target.tty() && !invocation.is("raw")) {
             throw new CommandFailure("tty service logs only supported with --raw");
         }
@@ -85,8 +80,8 @@ final class ServiceLogs {
         } else if (!tail.equals("all")) {
             throw new CommandFailure("invalid --tail \"" + tail + "\": expected a number of lines, or all");
         }
-        invocation.arguments().find("since").ifPresent(since -> options.setSince(time("since", since)));
-        invocation.arguments().find("until").ifPresent(until -> options.setUntil(time("until", until)));
+        TimeFlag.given(invocation, "since").map(Timestamps::of).ifPresent(options::setSince);
+        TimeFlag.given(invocation, "until").map(Timestamps::of).ifPresent(options::setUntil);
         if (options.getFollow() && options.hasUntil()) {
             throw new CommandFailure("--follow and --until cannot be combined");
         }
@@ -98,14 +93,6 @@ final class ServiceLogs {
         return options.setPattern(pattern)
                 .setAround((int) Math.min(around, Integer.MAX_VALUE))
                 .build();
-    }
-
-    private Timestamp time(String flag, String text) {
-        try {
-            return Timestamps.of(Moment.parse(text, invocation.now()));
-        } catch (SyntaxFailure e) {
-            throw new CommandFailure("invalid value for \"" + flag + "\": " + e.getMessage());
-        }
     }
 
     private void print(ServiceLogsResponse response) {
@@ -127,9 +114,8 @@ final class ServiceLogs {
             print(message, out);
         }
         if (!response.getWarning().isEmpty()) {
-            invocation
-                    .console()
-                    .warn("warning: incomplete log stream. some logs could not be retrieved for the following reasons: "
+            invocation.warn(
+                    "warning: incomplete log stream. some logs could not be retrieved for the following reasons: "
                             + response.getWarning());
         }
         invocation.console().out().flush();
@@ -144,8 +130,7 @@ final class ServiceLogs {
         }
         begun = true;
         if (invocation.is("timestamps")) {
-            Timestamp time = message.getTimestamp();
-            before.append(TIME_FORMAT.format(Instant.ofEpochSecond(time.getSeconds(), time.getNanos())))
+            before.append(TIME_FORMAT.format(Timestamps.instant(message.getTimestamp())))
                     .append(' ');
         }
         boolean raw = invocation.is("raw");
@@ -153,7 +138,7 @@ final class ServiceLogs {
             before.append(prefixes.of(message.getContext())).append("    | ");
         }
         if (invocation.is("details") && message.getAttributesCount() > 0) {
-            before.append(details(message.getAttributesMap())).append(' ');
+            before.append(Words.pairs(message.getAttributesMap())).append(' ');
         }
         byte[] line = message.getLine().toByteArray();
         byte[] start = before.toString().getBytes(StandardCharsets.UTF_8);
@@ -162,12 +147,5 @@ final class ServiceLogs {
         if (!raw && (line.length == 0 || line[line.length - 1] != '\n')) {
             out.write('\n');
         }
-    }
-
-    private static String details(Map<String, String> attributes) {
-        return new TreeMap<>(attributes)
-                .entrySet().stream()
-                        .map(attribute -> attribute.getKey() + "=" + attribute.getValue())
-                        .collect(Collectors.joining(","));
     }
 }

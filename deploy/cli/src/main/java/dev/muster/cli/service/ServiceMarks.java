@@ -1,11 +1,8 @@
 package dev.muster.cli.service;
 
 import dev.muster.api.Canaries;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.Explained;
-import dev.muster.api.Filter;
 import dev.muster.api.ListServicesResponse;
-import dev.muster.api.ListTasksRequest;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
@@ -17,6 +14,8 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateStatus;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Filters;
+import dev.muster.cli.task.TaskTable;
 import dev.muster.cli.transport.DaemonFailure;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -42,12 +41,10 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
         if (ids.isEmpty()) {
             return new ServiceMarks(Map.of());
         }
-        var request = ListTasksRequest.newBuilder()
-                .addFilters(Filter.newBuilder().setKey("service").addAllValues(ids))
-                .build();
+
         try {
-            return new ServiceMarks(invocation.call(ControlCalls.listTasks(), request).getTasksList().stream()
-                    .collect(Collectors.groupingBy(Task::getServiceId)));
+            var tasks = TaskTable.fetch(invocation, List.of(Filters.filter("service", ids)));
+            return new ServiceMarks(tasks.getTasksList().stream().collect(Collectors.groupingBy(Task::getServiceId)));
         } catch (DaemonFailure failure) {
             if (!failure.isNotFound()) {
                 throw failure;

@@ -1,11 +1,9 @@
 package dev.muster.cli.service;
 
 import dev.muster.api.ContainerSpec;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.Durations;
 import dev.muster.api.HealthConfig;
 import dev.muster.api.LetterCase;
-import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.Network;
 import dev.muster.api.Placement;
 import dev.muster.api.PortAddresses;
@@ -17,6 +15,7 @@ import dev.muster.api.TaskSpec;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.output.Outline;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.host.DurationText;
@@ -232,9 +231,7 @@ final class ServicePretty {
 
     private Map<String, String> networkNames() {
         Map<String, String> names = new HashMap<>();
-        for (Network network : invocation
-                .call(ControlCalls.listNetworks(), ListNetworksRequest.getDefaultInstance())
-                .getNetworksList()) {
+        for (Network network : Queries.networks(invocation.daemon())) {
             names.put(network.getId(), network.getSpec().getAnnotations().getName());
         }
         return names;

@@ -21,7 +21,7 @@ final class ServiceRebalance {
     }
 
     private static void run(Invocation invocation) {
-        String name = invocation.arguments().first();
+        String name = invocation.first();
         String id = ServiceCommands.named(invocation, name).getId();
         invocation.call(
                 ReleaseCalls.rebalanceService(),

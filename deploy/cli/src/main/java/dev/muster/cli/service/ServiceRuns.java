@@ -36,7 +36,7 @@ final class ServiceRuns {
     }
 
     private static void run(Invocation invocation) {
-        String name = invocation.arguments().first();
+        String name = invocation.first();
         var request = RunJobRequest.newBuilder()
                 .setId(ServiceCommands.named(invocation, name).getId());
         Service job = invocation.call(ReleaseCalls.runJob(), request.build()).getService();

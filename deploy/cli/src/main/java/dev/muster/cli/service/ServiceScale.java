@@ -54,9 +54,7 @@ final class ServiceScale {
             scaled.forEach(
                     (id, name) -> await(invocation, id).ifPresent(problem -> problems.add(name + ": " + problem)));
         }
-        if (!problems.isEmpty()) {
-            throw new CommandFailure(String.join("\n", problems));
-        }
+        CommandFailure.throwIfAny(problems);
     }
 
     /** Why the service does not converge; empty if it does. The other services are waited for in any case. */
@@ -103,7 +101,7 @@ final class ServiceScale {
                 .setSpec(spec)
                 .build();
         var response = invocation.call(ControlCalls.updateService(), request);
-        response.getWarningsList().forEach(invocation.console()::warn);
+        response.getWarningsList().forEach(invocation::warn);
         return service;
     }
 }

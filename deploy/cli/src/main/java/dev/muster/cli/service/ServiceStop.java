@@ -63,9 +63,7 @@ final class ServiceStop {
         if (!invocation.is("detach")) {
             changed.forEach((id, name) -> attempt(name, problems, () -> await.accept(id)));
         }
-        if (!problems.isEmpty()) {
-            throw new CommandFailure(String.join("\n", problems));
-        }
+        CommandFailure.throwIfAny(problems);
     }
 
     private static void attempt(String name, List<String> problems, Runnable step) {

@@ -37,14 +37,12 @@ final class ServiceTasks {
         if (!ids.isEmpty()) {
             TaskTable.print(invocation, TaskTable.fetch(invocation, NodeNames.taskFilters(invocation, ids)));
             if (!Listing.isQuiet(invocation)) {
-                services.forEach(service -> canaryNotes(service).forEach(invocation.console()::warn));
+                services.forEach(service -> canaryNotes(service).forEach(invocation::warn));
                 RouteNotes.problems(
                         invocation, services.stream().map(Service::getSpec).toList());
             }
         }
-        if (!problems.isEmpty()) {
-            throw new CommandFailure(String.join("\n", problems));
-        }
+        CommandFailure.throwIfAny(problems);
     }
 
     private static List<String> canaryNotes(Service service) {

@@ -38,12 +38,11 @@ final class ServiceUpdateCommand {
     }
 
     private static UpdateServiceRequest changed(Invocation invocation) {
-        Service service =
-                ServiceCommands.named(invocation, invocation.arguments().first());
+        Service service = ServiceCommands.named(invocation, invocation.first());
         var update =
                 new SpecUpdate(invocation.arguments(), invocation.console(), network -> networkId(invocation, network));
         ServiceSpec spec = update.apply(service.getSpec());
-        boolean newImage = invocation.arguments().has("image");
+        boolean newImage = invocation.has("image");
         UpdateServiceRequest.Builder request = UpdateServiceRequest.newBuilder()
                 .setId(service.getId())
                 .setVersion(service.getMeta().getVersion())
@@ -58,7 +57,7 @@ final class ServiceUpdateCommand {
     }
 
     static void pause(Invocation invocation) {
-        String name = invocation.arguments().first();
+        String name = invocation.first();
         String id = ServiceCommands.named(invocation, name).getId();
         invocation.call(
                 ControlCalls.pauseUpdate(),
@@ -76,13 +75,12 @@ final class ServiceUpdateCommand {
     }
 
     private static void promote(Invocation invocation) {
-        Service service =
-                ServiceCommands.named(invocation, invocation.arguments().first());
+        Service service = ServiceCommands.named(invocation, invocation.first());
         var request = PromoteServiceRequest.newBuilder()
                 .setId(service.getId())
                 .setRun(service.getCanary().getRun());
         var response = invocation.call(ReleaseCalls.promoteService(), request.build());
-        response.getWarningsList().forEach(invocation.console()::warn);
+        response.getWarningsList().forEach(invocation::warn);
         finish(invocation, response.getService());
     }
 
@@ -98,16 +96,12 @@ final class ServiceUpdateCommand {
     }
 
     static void rollback(Invocation invocation) {
-        Service service =
-                ServiceCommands.named(invocation, invocation.arguments().first());
+        Service service = ServiceCommands.named(invocation, invocation.first());
         UpdateServiceRequest request = UpdateServiceRequest.newBuilder()
                 .setId(service.getId())
                 .setVersion(service.getMeta().getVersion())
                 .setRollback(true)
-                .setToRevision(
-                        invocation.arguments().has("to")
-                                ? invocation.arguments().number("to")
-                                : 0)
+                .setToRevision(invocation.has("to") ? invocation.arguments().number("to") : 0)
                 .build();
         try {
             finish(invocation, send(invocation, request));
@@ -115,7 +109,7 @@ final class ServiceUpdateCommand {
             if (!failure.daemonMessage().endsWith("does not have a previous spec")) {
                 throw failure;
             }
-            String name = invocation.arguments().first();
+            String name = invocation.first();
             throw new DaemonFailure(
                     failure.code(),
                     failure.daemonMessage()
@@ -127,12 +121,12 @@ final class ServiceUpdateCommand {
     /** Sends the update, and returns the updated service. */
     private static Service send(Invocation invocation, UpdateServiceRequest request) {
         var response = invocation.call(ControlCalls.updateService(), request);
-        response.getWarningsList().forEach(invocation.console()::warn);
+        response.getWarningsList().forEach(invocation::warn);
         return response.getService();
     }
 
     private static void finish(Invocation invocation, Service service) {
-        invocation.print(invocation.arguments().first());
+        invocation.print(invocation.first());
         if (!invocation.is("detach")) {
             new Progress(invocation, invocation.is("quiet")).await(service.getId());
             RouteNotes.problems(invocation, List.of(service.getSpec()));

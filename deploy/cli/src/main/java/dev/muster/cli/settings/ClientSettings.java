@@ -67,7 +67,7 @@ public final class ClientSettings {
             return load(invocation.console()).text(setting);
         } catch (CommandFailure failure) {
             // A list can be printed without the settings.
-            invocation.console().warn("WARNING: " + failure.getMessage());
+            invocation.warn("WARNING: " + failure.getMessage());
             return "";
         }
     }

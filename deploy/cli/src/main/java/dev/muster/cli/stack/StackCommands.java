@@ -108,7 +108,7 @@ public final class StackCommands {
     private static void config(Invocation invocation) {
         switch (StackSources.read(invocation).config(!invocation.is("skip-interpolation"))) {
             case StackResult.Rendered(String yaml, List<String> warnings, List<Problem> refused) -> {
-                warnings.forEach(invocation.console()::warn);
+                warnings.forEach(invocation::warn);
                 invocation.console().out().print(yaml);
                 if (!refused.isEmpty()) {
                     throw StackSources.failure(refused);
@@ -136,17 +136,17 @@ public final class StackCommands {
     }
 
     private static void services(Invocation invocation) {
-        String stack = invocation.arguments().first();
+        String stack = invocation.first();
         var found = ServiceList.fetch(invocation, inStack(stack, invocation.list("filter")), true);
         if (found.getServicesCount() == 0) {
-            invocation.console().warn("Nothing found in stack: " + stack);
+            invocation.warn("Nothing found in stack: " + stack);
         } else {
             ServiceList.print(invocation, found);
         }
     }
 
     private static void tasks(Invocation invocation) {
-        String stack = invocation.arguments().first();
+        String stack = invocation.first();
         List<Service> services = servicesOf(invocation, stack).getServicesList();
         List<String> ids = services.stream().map(Service::getId).toList();
         if (ids.isEmpty()) {
@@ -175,20 +175,18 @@ public final class StackCommands {
                 remove(invocation, StackDeploy.checkedName(stack));
                 awaitEnd(invocation, services);
             } catch (DaemonFailure failure) {
-                invocation.console().warn(String.valueOf(failure.getMessage()));
+                invocation.warn(String.valueOf(failure.getMessage()));
                 failed.add("stack " + stack + " was not removed");
             }
         }
-        if (!failed.isEmpty()) {
-            throw new CommandFailure(String.join("\n", failed));
-        }
+        CommandFailure.throwIfAny(failed);
     }
 
     private static void remove(Invocation invocation, String stack) {
         var request = RemoveStackRequest.newBuilder().setNamespace(stack).build();
         var response = invocation.call(ControlCalls.removeStack(), request);
         if (response.getActionsCount() == 0) {
-            invocation.console().warn("Nothing found in stack: " + stack);
+            invocation.warn("Nothing found in stack: " + stack);
         }
         for (StackAction action : response.getActionsList()) {
             StackDeploy.print(invocation, action);

@@ -54,26 +54,23 @@ final class StackDeploy {
         }
         ApplyStackResponse response = request.send(invocation);
         response.getActionsList().forEach(action -> print(invocation, action));
-        response.getWarningsList().forEach(invocation.console()::warn);
+        response.getWarningsList().forEach(invocation::warn);
         String stack = request.request().getStack().getNamespace();
         if (!invocation.is("detach") || timeout.isPresent()) {
-            var progress = new StackProgress(invocation, invocation.is("quiet"), stack);
+            var progress = new StackProgress(invocation, invocation.is("quiet"), "muster stack ps " + stack);
             progress.await(services(response, true), services(response, false), timeout);
-        } else if (!services(response, true).isEmpty()
-                && !invocation.arguments().has("detach")) {
-            invocation
-                    .console()
-                    .warn("The tasks start in the background. `muster stack ps " + stack + "` shows their state;"
-                            + " --detach=false waits until they run");
+        } else if (!services(response, true).isEmpty() && !invocation.has("detach")) {
+            invocation.warn("The tasks start in the background. `muster stack ps " + stack + "` shows their state;"
+                    + " --detach=false waits until they run");
         }
         RouteNotes.addresses(invocation, request.request().getStack().getServicesList());
     }
 
     private static void checkFlags(Invocation invocation) {
-        if (invocation.arguments().has("format") && !invocation.is("dry-run")) {
+        if (invocation.has("format") && !invocation.is("dry-run")) {
             throw new CommandFailure("--format needs --dry-run");
         }
-        if ((invocation.is("push") || invocation.arguments().has("builder")) && !invocation.is("build")) {
+        if ((invocation.is("push") || invocation.has("builder")) && !invocation.is("build")) {
             throw new CommandFailure("--push and --builder need --build");
         }
         if (invocation.is("build") && invocation.is("strict-swarm")) {
@@ -82,14 +79,14 @@ final class StackDeploy {
     }
 
     private static Optional<Duration> timeout(Invocation invocation) {
-        if (!invocation.arguments().has("timeout")) {
+        if (!invocation.has("timeout")) {
             return Optional.empty();
         }
         Duration timeout = GoDuration.parse(invocation.text("timeout"));
         if (timeout.isNegative() || timeout.isZero()) {
             throw new CommandFailure("--timeout must be greater than 0");
         }
-        if (invocation.arguments().has("detach") && invocation.is("detach")) {
+        if (invocation.has("detach") && invocation.is("detach")) {
             throw new CommandFailure("--timeout and --detach cannot be combined");
         }
         return Optional.of(timeout);

@@ -47,7 +47,7 @@ final class StackDiff {
         } else {
             changes.stream().map(StackChanges::json).map(Json::compact).forEach(invocation::print);
         }
-        response.getWarningsList().forEach(invocation.console()::warn);
+        response.getWarningsList().forEach(invocation::warn);
         return !changes.isEmpty();
     }
 }

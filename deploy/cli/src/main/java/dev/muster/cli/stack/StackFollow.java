@@ -27,20 +27,18 @@ final class StackFollow {
     }
 
     static void follow(Invocation invocation) {
-        String stack = StackDeploy.checkedName(invocation.arguments().first());
+        String stack = StackDeploy.checkedName(invocation.first());
         var request = FollowStackRequest.newBuilder().setName(stack).setSource(source(invocation));
         var response = invocation.call(FollowCalls.follow(), request.build());
-        response.getWarningsList().forEach(invocation.console()::warn);
+        response.getWarningsList().forEach(invocation::warn);
         invocation.print("Stack " + stack + " follows " + invocation.text("git") + ": deploying commit "
                 + FollowCalls.shortCommit(response.getCommit()));
         boolean served = !response.getDashboard().isEmpty();
         invocation.print(
                 "Webhook: https://" + (served ? response.getDashboard() : "DASHBOARD") + response.getWebhookPath());
         if (!served) {
-            invocation
-                    .console()
-                    .warn("The webhook needs the dashboard. To enable it and get its address, run `muster"
-                            + " dashboard`.");
+            invocation.warn(
+                    "The webhook needs the dashboard. To enable it and get its address, run `muster" + " dashboard`.");
         }
     }
 
@@ -71,7 +69,7 @@ final class StackFollow {
     }
 
     static void unfollow(Invocation invocation) {
-        String stack = StackDeploy.checkedName(invocation.arguments().first());
+        String stack = StackDeploy.checkedName(invocation.first());
         invocation.call(
                 FollowCalls.unfollow(),
                 UnfollowStackRequest.newBuilder().setName(stack).build());

@@ -28,7 +28,7 @@ final class StackHistory {
     private StackHistory() {}
 
     static void list(Invocation invocation) {
-        String stack = StackDeploy.checkedName(invocation.arguments().first());
+        String stack = StackDeploy.checkedName(invocation.first());
         var request = StackHistoryRequest.newBuilder().setName(stack).build();
         var deploys = invocation.call(ReleaseCalls.stackHistory(), request).getDeploysList();
         if (deploys.isEmpty()) {
@@ -76,9 +76,9 @@ final class StackHistory {
 
     /** Does exactly what the plan has shown, or nothing. */
     static void rollBack(Invocation invocation) {
-        String stack = StackDeploy.checkedName(invocation.arguments().first());
+        String stack = StackDeploy.checkedName(invocation.first());
         var request = RollBackStackRequest.newBuilder().setName(stack);
-        if (invocation.arguments().has("to")) {
+        if (invocation.has("to")) {
             if (!invocation.text("to").matches("[1-9][0-9]{0,17}")) {
                 throw new CommandFailure("--to takes the number of a deploy: see `muster stack history " + stack + "`");
             }
@@ -93,7 +93,7 @@ final class StackHistory {
                 .toList();
         (changes.isEmpty() ? List.of("No services, secrets or configs change") : StackChanges.text(changes))
                 .forEach(invocation::print);
-        shown.getPlan().getWarningsList().forEach(invocation.console()::warn);
+        shown.getPlan().getWarningsList().forEach(invocation::warn);
         if (invocation.is("dry-run")) {
             return;
         }
@@ -101,7 +101,7 @@ final class StackHistory {
         var done =
                 invocation.call(ReleaseCalls.rollBackStack(), request.build()).getPlan();
         if (!invocation.is("detach")) {
-            new StackProgress(invocation, invocation.is("quiet"), stack)
+            new StackProgress(invocation, invocation.is("quiet"), "muster stack ps " + stack)
                     .await(StackDeploy.services(done, true), StackDeploy.services(done, false), Optional.empty());
         } else if (!changes.isEmpty()) {
             invocation.print("The rollback has started. `muster stack history " + stack + "` shows its result");

@@ -47,8 +47,7 @@ final class StackList {
             followed.forEach((name, entry) -> entry.getStack()
                     .getDeployed()
                     .getWarningsList()
-                    .forEach(warning ->
-                            invocation.console().warn("stack " + name + ", at its last deploy: " + warning)));
+                    .forEach(warning -> invocation.warn("stack " + name + ", at its last deploy: " + warning)));
         }
     }
 

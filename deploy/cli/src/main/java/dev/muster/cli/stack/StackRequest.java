@@ -17,8 +17,8 @@ import dev.muster.cli.auth.RegistryCredentials;
 import dev.muster.cli.build.StackBuild;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.node.NodeNames;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.host.SizeText;
 import dev.muster.stack.StackFiles;
@@ -54,12 +54,12 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
 
     /** Reads the files. Fails if they have mistakes, or if no manager can be asked. */
     static StackRequest read(Invocation invocation) {
-        String stack = StackDeploy.checkedName(invocation.arguments().first());
+        String stack = StackDeploy.checkedName(invocation.first());
         ResolveImage resolve = resolve(invocation.text("resolve-image"));
         StackFiles files = StackSources.read(invocation);
         StackFiles.Reading reading = files.read(stack);
         StackResult.Parsed parsed = parsed(reading.result());
-        parsed.warnings().forEach(invocation.console()::warn);
+        parsed.warnings().forEach(invocation::warn);
         checkManager(invocation);
         ApplyStackRequest.Builder request = ApplyStackRequest.newBuilder()
                 .setStack(parsed.specs())
@@ -70,11 +70,9 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
         if (StackTexts.fits(reading.inputs())) {
             request.setInputs(reading.inputs());
         } else {
-            invocation
-                    .console()
-                    .warn("the stack's variables, env files and included files are larger than "
-                            + SizeText.of(StackTexts.MAX_BYTES)
-                            + ", so the cluster does not keep them for the dashboard");
+            invocation.warn("the stack's variables, env files and included files are larger than "
+                    + SizeText.of(StackTexts.MAX_BYTES)
+                    + ", so the cluster does not keep them for the dashboard");
         }
         if (invocation.is("with-registry-auth")) {
             request.putAllRegistryAuths(auths(invocation, parsed.specs()));
@@ -85,12 +83,12 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
     /** Builds the stack's images, and returns the request that deploys exactly those. */
     StackRequest built(Invocation invocation) {
         Builds.Read read = builds.read();
-        read.warnings().forEach(invocation.console()::warn);
+        read.warnings().forEach(invocation::warn);
         if (!read.problems().isEmpty()) {
             throw StackSources.failure(read.problems());
         }
         if (read.entries().isEmpty()) {
-            invocation.console().warn("--build has no effect: no service has a build section");
+            invocation.warn("--build has no effect: no service has a build section");
             return this;
         }
         StackSpec stack = StackBuild.run(invocation, request.getStack(), read.entries(), buildPlan(invocation));
@@ -100,9 +98,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
     /** The request for the images that exist already. */
     StackRequest unbuilt(Invocation invocation) {
         if (!builds.services().isEmpty() && !invocation.is("strict-swarm")) {
-            invocation
-                    .console()
-                    .warn("Not building " + String.join(", ", builds.services()) + ": use --build for that");
+            invocation.warn("Not building " + String.join(", ", builds.services()) + ": use --build for that");
         }
         if (request.getStack().getBuildOnlyCount() > 0) {
             // An earlier leader would look for these images at Docker Hub.
@@ -184,7 +180,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
 
     /** A node of a cluster that cannot deploy gives its own reason: it is a worker, is locked, or is starting. */
     private static void checkManager(Invocation invocation) {
-        var self = NodeNames.self(invocation);
+        var self = Queries.self(invocation.daemon());
         if (!self.getControlAvailable() && self.getState() == LocalNodeState.LOCAL_INACTIVE) {
             throw new CommandFailure(
                     "this node is not a swarm manager. Use \"muster swarm init\" or \"muster swarm join\" to"

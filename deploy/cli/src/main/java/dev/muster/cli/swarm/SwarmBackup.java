@@ -46,7 +46,7 @@ final class SwarmBackup {
             }
             return;
         }
-        String name = invocation.arguments().first();
+        String name = invocation.first();
         if (name.equals(STDOUT)) {
             if (invocation.console().terminal().out()) {
                 throw new CommandFailure("a backup cannot be written to a terminal: redirect it, or specify a file");
@@ -85,9 +85,7 @@ final class SwarmBackup {
         } catch (DaemonFailure | UnreachableFailure failure) {
             if (!(failure instanceof DaemonFailure refused
                     && (refused.isNotFound() || refused.code().equals("unimplemented")))) {
-                invocation
-                        .console()
-                        .warn("The backup is complete, but the dashboard may not show it: " + failure.getMessage());
+                invocation.warn("The backup is complete, but the dashboard may not show it: " + failure.getMessage());
             }
         }
     }
@@ -118,11 +116,9 @@ final class SwarmBackup {
         });
         progress.end();
         if (images.get() > 0 && !invocation.is("quiet")) {
-            invocation
-                    .console()
-                    .warn(
-                            "The backup has only the names of the shared images, not their layers: after a restore, share them"
-                                    + " again. A backup target gets the layers too: see 'muster backup target --help'.");
+            invocation.warn(
+                    "The backup has only the names of the shared images, not their layers: after a restore, share them"
+                            + " again. A backup target gets the layers too: see 'muster backup target --help'.");
         }
         return progress.bytes();
     }

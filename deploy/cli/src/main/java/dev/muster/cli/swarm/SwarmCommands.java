@@ -77,7 +77,7 @@ public final class SwarmCommands {
                 .setListenAddress(invocation.text("listen-addr"))
                 .setAdvertiseAddress(invocation.text("advertise-addr"))
                 .setDataPathAddress(invocation.text("data-path-addr"))
-                .addRemoteAddresses(invocation.arguments().first())
+                .addRemoteAddresses(invocation.first())
                 .setToken(JoinTokenOption.read(invocation))
                 .setAvailability(NodeCommands.availability(invocation.text("availability")))
                 .build();
@@ -104,7 +104,7 @@ public final class SwarmCommands {
     }
 
     private static void joinToken(Invocation invocation) {
-        String role = invocation.arguments().first();
+        String role = invocation.first();
         boolean worker = role.equals("worker");
         if (!worker && !role.equals("manager")) {
             throw new CommandFailure("unknown role " + role);

@@ -5,10 +5,10 @@ import dev.muster.api.InitRequest;
 import dev.muster.api.InitResponse;
 import dev.muster.api.LocalNodeState;
 import dev.muster.api.NodeCalls;
-import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.SyntaxFailure;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.node.NodeCommands;
@@ -64,7 +64,7 @@ final class SwarmInit {
                 "default-addr-pool",
                 "default-addr-pool-mask-length",
                 "external-ca")) {
-            if (invocation.arguments().has(flag) && inSwarm(invocation)) {
+            if (invocation.has(flag) && inSwarm(invocation)) {
                 throw new CommandFailure("--" + flag
                         + " cannot be combined with --force-new-cluster: the cluster keeps its current settings");
             }
@@ -72,8 +72,7 @@ final class SwarmInit {
     }
 
     private static boolean inSwarm(Invocation invocation) {
-        var info = invocation.call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
-        return info.getState() != LocalNodeState.LOCAL_INACTIVE;
+        return Queries.self(invocation.daemon()).getState() != LocalNodeState.LOCAL_INACTIVE;
     }
 
     static void run(Invocation invocation) {

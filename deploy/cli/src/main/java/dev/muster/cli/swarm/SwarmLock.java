@@ -5,7 +5,6 @@ import dev.muster.api.GetUnlockKeyRequest;
 import dev.muster.api.LocalNodeState;
 import dev.muster.api.Node;
 import dev.muster.api.NodeCalls;
-import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.UnlockRequest;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
@@ -33,7 +32,7 @@ final class SwarmLock {
     }
 
     static void unlock(Invocation invocation) {
-        var info = invocation.call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
+        var info = Queries.self(invocation.daemon());
         if (info.getState() == LocalNodeState.LOCAL_INACTIVE) {
             throw new CommandFailure("this node is not part of a swarm");
         }
@@ -86,10 +85,8 @@ final class SwarmLock {
             String names = unreachable.stream()
                     .map(node -> node.getDescription().getHostname() + " (" + node.getId() + ")")
                     .collect(Collectors.joining(", "));
-            invocation
-                    .console()
-                    .warn("WARNING: keep the old key too. These managers do not respond, and need it when they"
-                            + " come back: " + names);
+            invocation.warn("WARNING: keep the old key too. These managers do not respond, and need it when they"
+                    + " come back: " + names);
         }
     }
 

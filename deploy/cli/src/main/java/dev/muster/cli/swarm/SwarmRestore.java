@@ -71,7 +71,7 @@ final class SwarmRestore {
                     + " nodes from the backup; nodes that know this address reconnect automatically, and the"
                     + " others must join again.");
         }
-        response.getWarningsList().forEach(invocation.console()::warn);
+        response.getWarningsList().forEach(invocation::warn);
     }
 
     private static RestoreResponse restore(Invocation invocation, RestoreRequest request) {
@@ -84,7 +84,7 @@ final class SwarmRestore {
         if (!invocation.text("at").isEmpty() || !invocation.text("credentials").isEmpty()) {
             throw new CommandFailure("--at and --credentials need --from TARGET");
         }
-        String name = invocation.arguments().first();
+        String name = invocation.first();
         return name.equals(STDIN)
                 ? upload(invocation, request, invocation.console().in(), () -> keyOnTerminal(invocation))
                 : restore(invocation, request, Path.of(name).toAbsolutePath().normalize());

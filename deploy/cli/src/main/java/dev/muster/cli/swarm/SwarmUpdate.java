@@ -44,7 +44,7 @@ final class SwarmUpdate {
         }
         boolean lockedNow = ReadModifyWrite.make(() -> change(invocation));
         invocation.print("Swarm updated.");
-        if (invocation.arguments().has("route-constraint")) {
+        if (invocation.has("route-constraint")) {
             RouteNotes.firstFailure(invocation);
         }
         if (lockedNow) {
@@ -52,7 +52,7 @@ final class SwarmUpdate {
             SwarmLock.show(invocation);
         } else if (invocation.is("autolock")) {
             // An earlier attempt may have locked them without getting its answer.
-            invocation.console().warn("Managers were already locked. 'muster swarm unlock-key' shows the key.");
+            invocation.warn("Managers were already locked. 'muster swarm unlock-key' shows the key.");
         }
     }
 
@@ -71,7 +71,7 @@ final class SwarmUpdate {
         });
         if (RouteFlags.areGiven(flags)) {
             RouteFlags.apply(flags, spec);
-            RouteFlags.warnings(flags).forEach(invocation.console()::warn);
+            RouteFlags.warnings(flags).forEach(invocation::warn);
             // An older daemon would accept the settings and ignore them, but it refuses this call.
             RouteCommands.fetch(invocation, List.of());
         }

@@ -4,7 +4,6 @@ import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.Json;
 import dev.muster.cli.output.Prune;
 import dev.muster.cli.transport.Route;
 import java.util.List;
@@ -30,8 +29,6 @@ public final class BuilderCommands {
         var route = Route.to("/build/prune")
                 .with("all", invocation.is("all"))
                 .filters(Filters.of(invocation.list("filter")));
-        var answer = Json.read(invocation.daemon().json("POST", route, ""));
-        Prune.print(invocation.console(), "Deleted build cache objects:", answer.texts("CachesDeleted"));
-        return answer.number("SpaceReclaimed");
+        return Prune.run(invocation, route, "CachesDeleted", "Deleted build cache objects:");
     }
 }

@@ -22,16 +22,14 @@ public final class DashboardCommand {
     private static void run(Invocation invocation) {
         var dashboard = invocation.call(NodeCalls.dashboard(), DashboardRequest.getDefaultInstance());
         invocation.print(dashboard.getUrl());
-        invocation
-                .console()
-                .warn("This sign-in link works once, and is valid for 10 minutes."
-                        + (dashboard.getFingerprint().isEmpty()
-                                ? ""
-                                : " The browser will show a warning, because the certificate is signed by the"
-                                        + " cluster's own CA. Its SHA-256 fingerprint is "
-                                        + dashboard.getFingerprint()));
+        invocation.warn("This sign-in link works once, and is valid for 10 minutes."
+                + (dashboard.getFingerprint().isEmpty()
+                        ? ""
+                        : " The browser will show a warning, because the certificate is signed by the"
+                                + " cluster's own CA. Its SHA-256 fingerprint is "
+                                + dashboard.getFingerprint()));
         if (!dashboard.getWarning().isEmpty()) {
-            invocation.console().warn("WARNING: " + dashboard.getWarning());
+            invocation.warn("WARNING: " + dashboard.getWarning());
         }
     }
 }

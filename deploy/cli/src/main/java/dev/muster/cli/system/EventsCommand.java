@@ -48,7 +48,7 @@ public final class EventsCommand {
                 .with("until", TimeFlag.seconds(invocation, "until"))
                 .filters(invocation.filters());
         var format = invocation.text("format");
-        invocation.daemon().streams().get(route.toString(), body -> {
+        invocation.streams().get(route.toString(), body -> {
             var lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 var event = Json.read(line);

@@ -9,7 +9,6 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeInfoResponse;
-import dev.muster.api.Plugin;
 import dev.muster.api.ProgramVersion;
 import dev.muster.api.RouteSettings;
 import dev.muster.cli.command.Command;
@@ -21,15 +20,12 @@ import dev.muster.cli.host.HeartbeatPlan;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.output.Outline;
+import dev.muster.cli.output.Words;
 import dev.muster.cli.transport.UnreachableFailure;
 import dev.muster.host.DurationText;
 import dev.muster.host.SizeText;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** {@code muster info}. */
 public final class InfoCommand {
@@ -71,10 +67,8 @@ public final class InfoCommand {
         host(out, node);
         invocation.console().out().print(out);
         node.getWarningsList()
-                .forEach(warning ->
-                        invocation.console().warn(warning.startsWith("WARNING") ? warning : "WARNING: " + warning));
-        HeartbeatPlan.warning(node.getCluster().getSpec())
-                .ifPresent(warning -> invocation.console().warn("WARNING: " + warning));
+                .forEach(warning -> invocation.warn(warning.startsWith("WARNING") ? warning : "WARNING: " + warning));
+        HeartbeatPlan.warning(node.getCluster().getSpec()).ifPresent(warning -> invocation.warn("WARNING: " + warning));
     }
 
     private static void engine(Outline out, NodeInfoResponse node) {
@@ -90,11 +84,7 @@ public final class InfoCommand {
         }
         out.plain(" Cgroup Driver: " + node.getCgroupDriver());
         out.plain(" Cgroup Version: " + node.getCgroupVersion());
-        Map<String, TreeSet<String>> plugins = node.getPluginsList().stream()
-                .collect(Collectors.groupingBy(
-                        Plugin::getType,
-                        TreeMap::new,
-                        Collectors.mapping(Plugin::getName, Collectors.toCollection(TreeSet::new))));
+        var plugins = Words.plugins(node.getPluginsList());
         if (!plugins.isEmpty()) {
             out.plain(" Plugins:");
             plugins.forEach((type, names) -> out.plain("  " + type + ": " + String.join(" ", names)));
@@ -133,7 +123,7 @@ public final class InfoCommand {
     /** For a daemon that was not restarted after the command was upgraded: asks the managers through it. */
     private static void ofOlderDaemon(Outline out, Invocation invocation) {
         Cluster cluster = Queries.cluster(invocation);
-        List<Node> nodes = Queries.nodes(invocation);
+        List<Node> nodes = Queries.nodes(invocation.daemon());
         int managers = (int) nodes.stream().filter(Node::hasManagerStatus).count();
         cluster(out, cluster, managers, nodes.size());
     }

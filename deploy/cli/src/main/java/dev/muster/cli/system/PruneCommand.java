@@ -62,7 +62,7 @@ final class PruneCommand {
             if (!failure.code().equals("unavailable")) {
                 throw failure;
             }
-            invocation.console().warn("Networks were not removed: this node is not a manager");
+            invocation.warn("Networks were not removed: this node is not a manager");
         }
     }
 }

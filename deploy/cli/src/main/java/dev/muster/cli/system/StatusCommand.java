@@ -6,14 +6,13 @@ import dev.muster.api.GetHealthResponse;
 import dev.muster.api.HealthCalls;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.LetterCase;
-import dev.muster.api.NodeCalls;
-import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.ShownText;
 import dev.muster.api.Timestamps;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ExitCodes;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.DaemonFailure;
@@ -55,7 +54,7 @@ public final class StatusCommand {
         if (!format.isEmpty() && !format.equals("json")) {
             throw new CommandFailure("--format can only be json");
         }
-        if (invocation.arguments().has("dismiss")) {
+        if (invocation.has("dismiss")) {
             var request = DismissProblemRequest.newBuilder().setName(invocation.text("dismiss"));
             for (var problem : invocation
                     .call(HealthCalls.dismissProblem(), request.build())
@@ -78,9 +77,7 @@ public final class StatusCommand {
             return invocation.call(HealthCalls.getHealth(), GetHealthRequest.getDefaultInstance());
         } catch (DaemonFailure failure) {
             if (!failure.code().equals("unavailable")
-                    || !invocation
-                            .call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance())
-                            .getControlAvailable()) {
+                    || !Queries.self(invocation.daemon()).getControlAvailable()) {
                 throw failure;
             }
             return GetHealthResponse.newBuilder()

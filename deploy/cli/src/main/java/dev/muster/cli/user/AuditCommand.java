@@ -4,16 +4,14 @@ import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ListAuditRequest;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.Timestamps;
 import dev.muster.cli.command.Command;
-import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.TimeFlag;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
-import dev.muster.stack.grammar.Moment;
 
 /** {@code muster audit}: shows the audit log. */
 public final class AuditCommand {
@@ -40,13 +38,7 @@ public final class AuditCommand {
                 .setLimit(
                         (int) Math.min(Integer.MAX_VALUE, invocation.arguments().number("last")))
                 .addAllFilters(invocation.filters());
-        invocation.arguments().find("since").ifPresent(since -> {
-            try {
-                request.setSince(Timestamps.of(Moment.parse(since, invocation.now())));
-            } catch (SyntaxFailure e) {
-                throw new CommandFailure("invalid value for \"since\": " + e.getMessage());
-            }
-        });
+        TimeFlag.given(invocation, "since").map(Timestamps::of).ifPresent(request::setSince);
         var entries = invocation.call(ControlCalls.listAudit(), request.build()).getEntriesList();
         LISTING.print(
                 invocation.console(),

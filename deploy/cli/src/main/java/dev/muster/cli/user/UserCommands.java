@@ -82,7 +82,7 @@ public final class UserCommands {
 
     private static void token(Invocation invocation) {
         var request = CreateUserRequest.newBuilder()
-                .setName(invocation.arguments().first())
+                .setName(invocation.first())
                 .setRole("metrics")
                 .build();
         invocation.print(invocation.call(ControlCalls.createUser(), request).getToken());

@@ -110,8 +110,8 @@ final class ClusterCommands {
     }
 
     private static void update(Invocation invocation) {
-        var name = invocation.arguments().first();
-        if (!invocation.arguments().has("availability")) {
+        var name = invocation.first();
+        if (!invocation.has("availability")) {
             throw invocation.failure("only the availability of a volume can be changed: add --availability");
         }
         var availability =
@@ -126,7 +126,7 @@ final class ClusterCommands {
     }
 
     private static void detach(Invocation invocation) {
-        var name = invocation.arguments().first();
+        var name = invocation.first();
         invocation.call(
                 ClusterVolumeCalls.detach(),
                 DetachClusterVolumeRequest.newBuilder()

@@ -81,9 +81,8 @@ final class DataCommands {
     }
 
     private static void backup(Invocation invocation) {
-        var request = BackupVolumeRequest.newBuilder()
-                .setName(invocation.arguments().first())
-                .setNode(invocation.text("node"));
+        var request =
+                BackupVolumeRequest.newBuilder().setName(invocation.first()).setNode(invocation.text("node"));
         await(invocation, invocation.call(StorageCalls.backupVolume(), request.build()));
     }
 
@@ -97,9 +96,8 @@ final class DataCommands {
     }
 
     private static void promote(Invocation invocation) {
-        var request = PromoteVolumeRequest.newBuilder()
-                .setName(invocation.arguments().first())
-                .setForce(invocation.is("force"));
+        var request =
+                PromoteVolumeRequest.newBuilder().setName(invocation.first()).setForce(invocation.is("force"));
         await(invocation, invocation.call(StorageCalls.promoteVolume(), request.build()));
     }
 
@@ -121,7 +119,7 @@ final class DataCommands {
         }
         var request = RestoreVolumeRequest.newBuilder()
                 .setMissing(missing)
-                .setName(missing ? "" : invocation.arguments().first())
+                .setName(missing ? "" : invocation.first())
                 .setNode(invocation.text("node"))
                 .setNewName(invocation.text("as"));
         // A time in whole seconds, as lists show it, includes that second.
@@ -129,7 +127,7 @@ final class DataCommands {
                 .ifPresent(at -> request.getAtBuilder().setSeconds(at.getEpochSecond()));
         var begun = invocation.call(StorageCalls.restoreVolume(), request.build());
         if (begun.getOperationsCount() + begun.getRefusalsCount() == 0) {
-            invocation.console().warn("No recorded volume is on a node that is down or removed.");
+            invocation.warn("No recorded volume is on a node that is down or removed.");
         }
         await(invocation, begun);
     }
@@ -150,6 +148,6 @@ final class DataCommands {
                                 StorageCalls.forgetVolume(),
                                 ForgetVolumeRequest.newBuilder().setName(name).build())
                         .getWarningsList()
-                        .forEach(invocation.console()::warn));
+                        .forEach(invocation::warn));
     }
 }

@@ -95,11 +95,10 @@ public final class VolumeCommands {
         volume.put("DriverOpts", Pairs.map(flags.list("opt")));
         volume.put("Labels", Pairs.map(flags.list("label")));
         ClusterCommands.spec(invocation).ifPresent(spec -> volume.put("ClusterVolumeSpec", spec));
-        String created = invocation.daemon().json("POST", VOLUMES.part("create"), Json.compact(volume));
-        var name = Json.read(created).text("Name");
+        var name = invocation.post(VOLUMES.part("create"), Json.compact(volume)).text("Name");
         LabelPlace.VOLUME
                 .warnings("volume " + name, Pairs.map(flags.list("label")).keySet())
-                .forEach(invocation.console()::warn);
+                .forEach(invocation::warn);
         invocation.print(name);
     }
 
@@ -164,15 +163,14 @@ public final class VolumeCommands {
         if (all) {
             filters.add(Filters.filter("all", "true"));
         }
-        var answer =
-                Json.read(invocation.daemon().json("POST", VOLUMES.part("prune").filters(filters), ""));
-        Prune.print(invocation.console(), "Deleted Volumes:", answer.texts("VolumesDeleted"));
-        return answer.number("SpaceReclaimed");
+        return Prune.run(invocation, VOLUMES.part("prune").filters(filters), "VolumesDeleted", "Deleted Volumes:");
     }
 
     private static void remove(Invocation invocation) {
-        EachOf.echo(invocation, name -> {
-            invocation.daemon().json("DELETE", VOLUMES.name(name).with("force", invocation.is("force")), "");
-        });
+        EachOf.echo(
+                invocation,
+                name -> invocation
+                        .daemon()
+                        .json("DELETE", VOLUMES.name(name).with("force", invocation.is("force")), ""));
     }
 }
