@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * Runs a credential helper, {@code docker-credential-NAME}, which reads its request from standard input and prints
  * JSON.
  */
-final class CredentialProgram {
+record CredentialProgram(Console console) {
 
     private static final System.Logger LOG = System.getLogger(CredentialProgram.class.getName());
 
@@ -27,12 +27,6 @@ final class CredentialProgram {
 
     private static final int MAX_BYTES = 64 << 10;
     private static final String PREFIX = "docker-credential-";
-
-    private final Console console;
-
-    CredentialProgram(Console console) {
-        this.console = console;
-    }
 
     /** The credentials for a registry; empty if the helper does not know the registry. */
     Optional<Map<?, ?>> get(String name, String registry) {

@@ -1,10 +1,8 @@
 package dev.muster.cli.command;
 
-import dev.muster.cli.flag.Flag;
 import dev.muster.cli.flag.FlagModel;
 import dev.muster.cli.flag.Flags;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -49,7 +47,7 @@ final class Help {
     }
 
     String ofCommand(String path, Command command, Flags flags) {
-        Map<String, Flags> sections = sections(flags);
+        Map<String, Flags> sections = flags.sections();
         boolean grouped = sections.size() > 1;
         CommandSpec spec = spec(grouped ? Flags.none() : flags, usage(path, command), command.summary());
         if (!command.aliases().isEmpty()) {
@@ -78,15 +76,6 @@ final class Help {
         StringBuilder text = new StringBuilder();
         command.exitCodes().meanings().forEach((code, meaning) -> text.append("  %-5d%s\n".formatted(code, meaning)));
         return text.isEmpty() ? "" : "\nExit codes:\n" + text;
-    }
-
-    /** The flags by heading, in the order in which the command declares them. */
-    private static Map<String, Flags> sections(Flags flags) {
-        Map<String, Flags> sections = new LinkedHashMap<>();
-        for (Flag flag : flags.all()) {
-            sections.computeIfAbsent(flag.section(), _ -> new Flags()).add(flag);
-        }
-        return sections;
     }
 
     private String optionList(Flags flags) {

@@ -23,17 +23,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The names of the cluster's and the node's objects; empty if the daemon does not answer. */
-final class ObjectNames {
+record ObjectNames(Daemon daemon, Supplier<List<String>> contexts) {
 
     private static final String NAMESPACE = "com.docker.stack.namespace";
-
-    private final Daemon daemon;
-    private final Supplier<List<String>> contexts;
-
-    ObjectNames(Daemon daemon, Supplier<List<String>> contexts) {
-        this.daemon = daemon;
-        this.contexts = contexts;
-    }
 
     /** The names of the objects of one kind. A kind is the name of a command group. */
     List<String> of(String kind) {

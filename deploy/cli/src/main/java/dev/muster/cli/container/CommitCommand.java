@@ -16,7 +16,7 @@ final class CommitCommand {
                 "Create an image from a local container",
                 () -> new Flags()
                         .text("author", 'a', "Author of the image")
-                        .list("change", 'c', "list", "Dockerfile instruction to apply, such as CMD", _ -> {})
+                        .list("change", 'c', "Dockerfile instruction to apply, such as CMD")
                         .text("message", 'm', "Comment in the image's history")
                         .boolTrue("pause", 'p', "Pause the container during the commit"),
                 CommitCommand::run);

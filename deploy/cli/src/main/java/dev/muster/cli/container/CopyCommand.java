@@ -19,18 +19,12 @@ import java.util.Base64;
 import java.util.Optional;
 
 /** {@code cp}: copies files between this machine and a container, in either direction. */
-final class CopyCommand {
+record CopyCommand(Invocation invocation) {
     private static final String ARCHIVE = "application/x-tar";
     private static final String STREAM = "-";
 
     /** The directory bit of Go's file mode, which a file's status contains. */
     private static final long DIRECTORY = 1L << 31;
-
-    private final Invocation invocation;
-
-    private CopyCommand(Invocation invocation) {
-        this.invocation = invocation;
-    }
 
     static Command command() {
         return Command.of(

@@ -46,15 +46,13 @@ final class KernelFlags {
                 .setCgroupParent(flags.text("cgroup-parent"))
                 .putAllAnnotations(Pairs.map(flags.list("annotation")))
                 .addAllDeviceCgroupRules(flags.list("device-cgroup-rule"))
-                .setOomKillDisable(flags.is("oom-kill-disable"));
-        if (flags.has("memory-swappiness")) {
-            kernel.setMemorySwappiness(flags.number("memory-swappiness"));
-        }
-        flags.list("blkio-weight-device").forEach(text -> kernel.addBlkioWeightDevice(count(text)));
-        flags.list("device-read-bps").forEach(text -> kernel.addBlkioDeviceReadBps(bytes(text)));
-        flags.list("device-write-bps").forEach(text -> kernel.addBlkioDeviceWriteBps(bytes(text)));
-        flags.list("device-read-iops").forEach(text -> kernel.addBlkioDeviceReadIops(count(text)));
-        flags.list("device-write-iops").forEach(text -> kernel.addBlkioDeviceWriteIops(count(text)));
+                .setOomKillDisable(flags.is("oom-kill-disable"))
+                .addAllBlkioWeightDevice(flags.list("blkio-weight-device", KernelFlags::count))
+                .addAllBlkioDeviceReadBps(flags.list("device-read-bps", KernelFlags::bytes))
+                .addAllBlkioDeviceWriteBps(flags.list("device-write-bps", KernelFlags::bytes))
+                .addAllBlkioDeviceReadIops(flags.list("device-read-iops", KernelFlags::count))
+                .addAllBlkioDeviceWriteIops(flags.list("device-write-iops", KernelFlags::count));
+        flags.findNumber("memory-swappiness").ifPresent(kernel::setMemorySwappiness);
         return kernel.build();
     }
 

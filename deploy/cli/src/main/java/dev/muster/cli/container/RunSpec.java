@@ -26,11 +26,6 @@ import dev.muster.stack.grammar.PortSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.ToLongFunction;
 
 /** Builds the spec of a stand-alone container from {@link RunFlags}. */
 record RunSpec(Arguments flags, Console console) {
@@ -52,23 +47,23 @@ record RunSpec(Arguments flags, Console console) {
                 .setLogDriver(Driver.newBuilder()
                         .setName(flags.text("log-driver"))
                         .putAllOptions(Pairs.map(flags.list("log-opt"))))
-                .addAllNetworks(each("network", NetworkOption::parse))
-                .addAllNetworks(each("net", NetworkOption::parse))
+                .addAllNetworks(flags.list("network", NetworkOption::parse))
+                .addAllNetworks(flags.list("net", NetworkOption::parse))
                 .setKernel(KernelFlags.read(flags))
-                .addAllExposedPorts(each("expose", port -> port.contains("/") ? port : port + "/tcp"))
+                .addAllExposedPorts(flags.list("expose", port -> port.contains("/") ? port : port + "/tcp"))
                 .setPublishAllPorts(flags.is("publish-all"))
                 .setStdinOnce(input)
                 .setAttachStdin(input)
                 .setAttachStdout(attached)
                 .setAttachStderr(attached)
-                .addAllBinds(each("volume", this::absolute))
+                .addAllBinds(flags.list("volume", this::absolute))
                 .setVolumeDriver(flags.text("volume-driver"))
                 .addAllVolumesFrom(flags.list("volumes-from"))
-                .addAllSecurityOpt(each("security-opt", this::withProfile))
-                .setShmSize(given("shm-size", flags::bytes));
+                .addAllSecurityOpt(flags.list("security-opt", this::withProfile))
+                .setShmSize(flags.bytes("shm-size"));
         PublishOption.checkCount(flags.list("publish"));
         flags.list("publish").forEach(text -> spec.addAllPorts(PortSpec.standalone(PublishOption.parse(text))));
-        each("tmpfs", text -> text.split(":", 2))
+        flags.list("tmpfs", text -> text.split(":", 2))
                 .forEach(parts -> spec.putTmpfs(parts[0], parts.length > 1 ? parts[1] : ""));
         if (flags.hasAny("network-alias", "ip", "ip6", "mac-address", "link-local-ip", "link")) {
             if (spec.getNetworksCount() == 0) {
@@ -102,33 +97,31 @@ record RunSpec(Arguments flags, Console console) {
                 .setStopSignal(flags.text("stop-signal"))
                 .setStopGracePeriod(Durations.of(Duration.ofSeconds(flags.number("stop-timeout"))))
                 .setHealthcheck(health())
-                .addAllHosts(each("add-host", Pairs::host))
+                .addAllHosts(flags.list("add-host", Pairs::host))
                 .setDns(DnsConfig.newBuilder()
                         .addAllNameservers(flags.list("dns"))
                         .addAllSearch(flags.list("dns-search"))
                         .addAllOptions(flags.list("dns-option")))
-                .addAllMounts(each("mount", MountOption::parse))
+                .addAllMounts(flags.list("mount", MountOption::parse))
                 .setReadOnly(flags.is("read-only"))
                 .setPrivileged(flags.is("privileged"))
-                .addAllDevices(each("device", DeviceRules::parse))
+                .addAllDevices(flags.list("device", DeviceRules::parse))
                 .putAllSysctls(Pairs.map(flags.list("sysctl")))
-                .addAllUlimits(each("ulimit", Pairs::ulimit));
+                .addAllUlimits(flags.list("ulimit", Pairs::ulimit));
         flags.find("entrypoint").ifPresent(container::addCommand);
         Capabilities.of(flags.list("cap-add"), flags.list("cap-drop")).put(container);
-        var variables = new ArrayList<String>();
-        flags.list("env-file").forEach(file -> variables.addAll(EnvFile.read(file, console)));
-        variables.addAll(each("env", variable -> EnvFile.expand(variable, console)));
+        var variables = EnvFile.variables(flags.list("env-file"), flags.list("env"), console);
         return container.addAllEnv(Pairs.lastOfEachKey(variables)).build();
     }
 
     private HealthConfig health() {
-        var health = HealthConfig.newBuilder()
-                .setRetries(Math.clamp(given("health-retries", flags::number), 0, Integer.MAX_VALUE));
+        var health =
+                HealthConfig.newBuilder().setRetries(Math.clamp(flags.number("health-retries"), 0, Integer.MAX_VALUE));
         flags.find("health-cmd").ifPresent(line -> health.addTest("CMD-SHELL").addTest(line));
-        time("health-interval").ifPresent(health::setInterval);
-        time("health-timeout").ifPresent(health::setTimeout);
-        time("health-start-period").ifPresent(health::setStartPeriod);
-        time("health-start-interval").ifPresent(health::setStartInterval);
+        flags.findDuration("health-interval").ifPresent(health::setInterval);
+        flags.findDuration("health-timeout").ifPresent(health::setTimeout);
+        flags.findDuration("health-start-period").ifPresent(health::setStartPeriod);
+        flags.findDuration("health-start-interval").ifPresent(health::setStartInterval);
         if (flags.is("no-healthcheck")) {
             if (!health.build().equals(HealthConfig.getDefaultInstance())) {
                 throw new CommandFailure("--no-healthcheck conflicts with --health-* options");
@@ -138,23 +131,19 @@ record RunSpec(Arguments flags, Console console) {
         return health.build();
     }
 
-    private Optional<com.google.protobuf.Duration> time(String flag) {
-        return flags.find(flag).map(_ -> Durations.of(flags.duration(flag)));
-    }
-
     ContainerLimits limits() {
         return ContainerLimits.newBuilder()
-                .setMemory(given("memory", flags::bytes))
-                .setMemoryReservation(given("memory-reservation", flags::bytes))
+                .setMemory(flags.bytes("memory"))
+                .setMemoryReservation(flags.bytes("memory-reservation"))
                 .setMemorySwap(flags.find("memory-swap").map(RunSpec::swap).orElse(0L))
-                .setNanoCpus(given("cpus", flags::nanoCpus))
-                .setCpuShares(given("cpu-shares", flags::number))
-                .setCpuPeriod(given("cpu-period", flags::number))
-                .setCpuQuota(given("cpu-quota", flags::number))
+                .setNanoCpus(flags.nanoCpus("cpus"))
+                .setCpuShares(flags.number("cpu-shares"))
+                .setCpuPeriod(flags.number("cpu-period"))
+                .setCpuQuota(flags.number("cpu-quota"))
                 .setCpusetCpus(flags.text("cpuset-cpus"))
                 .setCpusetMems(flags.text("cpuset-mems"))
-                .setPidsLimit(given("pids-limit", flags::number))
-                .setBlkioWeight(given("blkio-weight", flags::number))
+                .setPidsLimit(flags.number("pids-limit"))
+                .setBlkioWeight(flags.number("blkio-weight"))
                 .build();
     }
 
@@ -196,13 +185,5 @@ record RunSpec(Arguments flags, Console console) {
             throw new CommandFailure(
                     "cannot read the seccomp profile " + file + " as UTF-8 text: " + failure.getMessage());
         }
-    }
-
-    private long given(String flag, ToLongFunction<String> read) {
-        return flags.has(flag) ? read.applyAsLong(flag) : 0;
-    }
-
-    private <T> List<T> each(String flag, Function<String, T> parse) {
-        return flags.list(flag).stream().map(parse).toList();
     }
 }

@@ -91,7 +91,8 @@ public final class ExecCommand {
             throw new CommandFailure("the input device is not a TTY");
         }
         if (invocation.is("detach")) {
-            return runAlone(order());
+            runAlone(order());
+            return 0;
         }
         var first = ExecInput.newBuilder().setOrder(order()).build();
         ExecEnd end;
@@ -126,7 +127,7 @@ public final class ExecCommand {
      * Runs a detached command through the Docker-compatible route. The daemon then follows the command, so that it
      * outlives this connection.
      */
-    private int runAlone(ExecOrder order) {
+    private void runAlone(ExecOrder order) {
         Map<String, Object> wanted = new LinkedHashMap<>();
         wanted.put("Cmd", order.getCommandList());
         wanted.put("Env", order.getEnvList());
@@ -141,7 +142,6 @@ public final class ExecCommand {
         }
         var start = Route.to("/exec/" + answer.get("Id") + "/start");
         invocation.daemon().json("POST", start, "{\"Detach\":true}");
-        return 0;
     }
 
     private ExecOrder order() {
@@ -155,8 +155,7 @@ public final class ExecCommand {
                 .setTerminal(terminal)
                 .setPrivileged(invocation.is("privileged"));
         var console = invocation.console();
-        invocation.list("env-file").forEach(file -> order.addAllEnv(EnvFile.read(file, console)));
-        invocation.list("env").forEach(variable -> order.addEnv(EnvFile.expand(variable, console)));
+        order.addAllEnv(EnvFile.variables(invocation.list("env-file"), invocation.list("env"), console));
         if (terminal && console.terminal().in()) {
             order.setSize(RawTerminal.size());
         }

@@ -1,5 +1,6 @@
 package dev.muster.cli.flag;
 
+import dev.muster.api.Durations;
 import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.NanoCpus;
@@ -7,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The parsed command line of a command: the values of its flags, which have passed their checks, and the other
@@ -45,6 +47,10 @@ public record Arguments(Flags flags, Map<String, List<String>> given, List<Strin
         return given.getOrDefault(flag, List.of());
     }
 
+    public <T> List<T> list(String flag, Function<String, T> parse) {
+        return list(flag).stream().map(parse).toList();
+    }
+
     public boolean is(String flag) {
         String text = text(flag);
         return !text.isEmpty() && Flags.parseBoolean(text);
@@ -63,6 +69,16 @@ public record Arguments(Flags flags, Map<String, List<String>> given, List<Strin
     public Duration duration(String flag) {
         String text = text(flag);
         return text.isEmpty() ? Duration.ZERO : GoDuration.parse(text);
+    }
+
+    /** The duration as specs hold it, if it was given. */
+    public Optional<com.google.protobuf.Duration> findDuration(String flag) {
+        return find(flag).map(_ -> Durations.of(duration(flag)));
+    }
+
+    /** The number, if it was given. */
+    public Optional<Long> findNumber(String flag) {
+        return find(flag).map(_ -> number(flag));
     }
 
     public long bytes(String flag) {

@@ -5,7 +5,6 @@ package dev.muster.cli.flag;
  *
  * @param shorthand a letter, or 0 if there is none
  * @param word the type's name in help; empty for booleans, which take no value
- * @param repeats whether each use adds a value; else the last one counts
  * @param defaultText shown in help, and the value if the flag is not given; empty if there is none
  * @param check throws {@code SyntaxFailure} for a value that does not follow the flag's grammar
  * @param supported false: the flag is known, and using it is answered with "not supported yet"
@@ -15,7 +14,7 @@ public record Flag(
         String name,
         char shorthand,
         String word,
-        boolean repeats,
+
         String defaultText,
         String help,
         Check check,
@@ -38,6 +37,6 @@ public record Flag(
     }
 
     Flag unsupported() {
-        return new Flag(name, shorthand, word, repeats, defaultText, help, check, false, section);
+        return new Flag(name, shorthand, word, defaultText, help, check, false, section);
     }
 }

@@ -7,7 +7,9 @@ import dev.muster.stack.grammar.NanoCpus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The flags of one command. A builder confined to the command's declaration: each call adds a flag. */
@@ -29,7 +31,7 @@ public final class Flags {
     }
 
     public Flags bool(String name, char shorthand, String help) {
-        return add(new Flag(name, shorthand, "", false, "", help, Flags::parseBoolean, true, section));
+        return add(new Flag(name, shorthand, "", "", help, Flags::parseBoolean, true, section));
     }
 
     public Flags bool(String name, String help) {
@@ -42,7 +44,7 @@ public final class Flags {
 
     /** A boolean that is true unless the user says {@code --name=false}. */
     public Flags boolTrue(String name, char shorthand, String help) {
-        return add(new Flag(name, shorthand, "", false, "true", help, Flags::parseBoolean, true, section));
+        return add(new Flag(name, shorthand, "", "true", help, Flags::parseBoolean, true, section));
     }
 
     public Flags text(String name, String help) {
@@ -66,7 +68,7 @@ public final class Flags {
     }
 
     public Flags checked(String name, char shorthand, String word, String defaultText, String help, Flag.Check check) {
-        return add(new Flag(name, shorthand, word, false, defaultText, help, check, true, section));
+        return add(new Flag(name, shorthand, word, defaultText, help, check, true, section));
     }
 
     public Flags list(String name, String help) {
@@ -82,7 +84,7 @@ public final class Flags {
     }
 
     public Flags list(String name, char shorthand, String word, String help, Flag.Check check) {
-        return add(new Flag(name, shorthand, word, true, "", help, check, true, section));
+        return add(new Flag(name, shorthand, word, "", help, check, true, section));
     }
 
     public Flags duration(String name, String defaultText, String help) {
@@ -169,6 +171,14 @@ public final class Flags {
     public Flags sort() {
         flags.sort(Comparator.comparing(Flag::name));
         return this;
+    }
+
+    /** The flags by heading, in the order in which the command declares them. */
+    public Map<String, Flags> sections() {
+        Map<String, Flags> sections = new LinkedHashMap<>();
+        flags.forEach(flag ->
+                sections.computeIfAbsent(flag.section(), _ -> new Flags()).add(flag));
+        return sections;
     }
 
     public List<Flag> all() {

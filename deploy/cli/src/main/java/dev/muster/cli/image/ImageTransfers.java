@@ -238,7 +238,7 @@ public final class ImageTransfers {
                 "[OPTIONS] FILE|- [NAME[:TAG]]",
                 "Create an image from the files in a tar archive",
                 () -> new Flags()
-                        .list("change", 'c', "list", "Dockerfile instruction to apply, such as CMD", _ -> {})
+                        .list("change", 'c', "Dockerfile instruction to apply, such as CMD")
                         .text("message", 'm', "Comment in the image's history")
                         .text("platform", "Platform of the image: must run on this node"),
                 ImageTransfers::importFiles);

@@ -12,9 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -60,7 +58,7 @@ public final class ManualMain {
             page.term("muster " + entry.getKey(), command.summary());
             writeCommand("muster " + entry.getKey(), command);
         }
-        page.heading("Options").options(supported(CommandTree.globalFlags()));
+        page.heading("Options").options(options(supported(CommandTree.globalFlags())));
         write("muster", COMMANDS, page.heading("See also").paragraph("musterd(8)"));
     }
 
@@ -86,9 +84,10 @@ public final class ManualMain {
         ManualPage page = new ManualPage(hyphens(path), COMMANDS, command.summary())
                 .heading("Synopsis")
                 .lines(usage);
-        sections(command.flags().get())
+        supported(command.flags().get())
+                .sections()
                 .forEach((title, flags) ->
-                        page.heading(title.isEmpty() ? "Options" : title).options(supported(flags)));
+                        page.heading(title.isEmpty() ? "Options" : title).options(options(flags)));
         if (!command.exitCodes().meanings().isEmpty()) {
             page.heading("Exit status");
             command.exitCodes().meanings().forEach((code, meaning) -> page.term(Integer.toString(code), meaning));
@@ -119,20 +118,13 @@ public final class ManualMain {
         return path.replace(' ', '-');
     }
 
-    /** The flags by heading, in the order in which the command declares them. */
-    private static Map<String, Flags> sections(Flags flags) {
-        Map<String, Flags> sections = new LinkedHashMap<>();
-        for (Flag flag : flags.all()) {
-            if (flag.supported()) {
-                sections.computeIfAbsent(flag.section(), _ -> new Flags()).add(flag);
-            }
-        }
-        return sections;
-    }
-
-    private static List<CommandLine.Model.OptionSpec> supported(Flags flags) {
+    private static Flags supported(Flags flags) {
         Flags those = new Flags();
         flags.all().stream().filter(Flag::supported).forEach(those::add);
-        return FlagModel.of(those.sort(), true).options();
+        return those;
+    }
+
+    private static List<CommandLine.Model.OptionSpec> options(Flags flags) {
+        return FlagModel.of(flags.sort(), true).options();
     }
 }

@@ -19,13 +19,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Changes of mounts, secrets, configs and the credential spec: removed ones first, then added ones. */
-final class FileUpdate {
-
-    private final Arguments flags;
-
-    FileUpdate(Arguments flags) {
-        this.flags = flags;
-    }
+record FileUpdate(Arguments flags) {
 
     void apply(ContainerSpec.Builder container) {
         if (flags.hasAny("mount-add", "mount-rm")) {
@@ -35,18 +29,14 @@ final class FileUpdate {
         if (flags.hasAny("secret-add", "secret-rm")) {
             List<SecretReference> secrets = new ArrayList<>(container.getSecretsList());
             secrets.removeIf(secret -> flags.list("secret-rm").contains(secret.getSecretName()));
-            flags.list("secret-add").stream()
-                    .map(FileOption::parse)
-                    .forEach(option -> secrets.add(SpecFromFlags.secret(option)));
+            flags.list("secret-add", FileOption::parse).forEach(option -> secrets.add(SpecFromFlags.secret(option)));
             container.clearSecrets().addAllSecrets(secrets);
         }
         if (flags.hasAny("config-add", "config-rm")) {
             List<ConfigReference> configs = new ArrayList<>(container.getConfigsList());
             configs.removeIf(
                     config -> config.hasFile() && flags.list("config-rm").contains(config.getConfigName()));
-            flags.list("config-add").stream()
-                    .map(FileOption::parse)
-                    .forEach(option -> configs.add(SpecFromFlags.config(option)));
+            flags.list("config-add", FileOption::parse).forEach(option -> configs.add(SpecFromFlags.config(option)));
             container.clearConfigs().addAllConfigs(configs);
         }
         if (flags.has("credential-spec")) {

@@ -66,12 +66,11 @@ final class ServiceFlags {
                         "list",
                         "Generic resources of the node: KIND=NUMBER, such as gpu=1",
                         Pairs::genericResource)
-                .checked(
+                .text(
                         "endpoint-mode",
                         "string",
                         "vip",
-                        "How the service's name is resolved: vip (one virtual address) or dnsrr (all tasks)",
-                        _ -> {});
+                        "How the service's name is resolved: vip (one virtual address) or dnsrr (all tasks)");
         return common(ServiceRequirements.create(ServiceHooks.flags(flags)), true);
     }
 
@@ -105,12 +104,11 @@ final class ServiceFlags {
                 .list("publish-add", "port", "Add published ports", PublishOption::parse)
                 .list("publish-rm", "port", "Remove published ports by their target ports", PublishOption::parse)
                 .section("Network")
-                .checked(
+                .text(
                         "endpoint-mode",
                         "string",
                         "",
-                        "How the service's name is resolved: vip (one virtual address) or dnsrr (all tasks)",
-                        _ -> {});
+                        "How the service's name is resolved: vip (one virtual address) or dnsrr (all tasks)");
         return common(ServiceRequirements.update(ServiceHooks.flags(flags)), false);
     }
 

@@ -61,11 +61,8 @@ final class ServiceRequirements {
         spec.getTaskBuilder()
                 .getContainerBuilder()
                 .setPrivileged(flags.is("privileged"))
-                .addAllDevices(flags.list("device").stream()
-                        .map(ServiceRequirements::device)
-                        .toList());
-        spec.addAllDependencies(
-                flags.list("depends-on").stream().map(DependencyOption::parse).toList());
+                .addAllDevices(flags.list("device", ServiceRequirements::device));
+        spec.addAllDependencies(flags.list("depends-on", DependencyOption::parse));
     }
 
     /** Applies the flags of {@code service update}. */

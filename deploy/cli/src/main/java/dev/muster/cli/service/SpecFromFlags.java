@@ -6,7 +6,6 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.CredentialSpec;
 import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
-import dev.muster.api.Durations;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.HealthConfig;
 import dev.muster.api.ImageReference;
@@ -30,20 +29,10 @@ import dev.muster.cli.value.PublishOption;
 import dev.muster.stack.grammar.Capabilities;
 import dev.muster.stack.grammar.ServiceMode;
 import dev.muster.stack.grammar.Vocabulary;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /** The spec that the flags and arguments of {@code service create} describe. */
-final class SpecFromFlags {
-
-    private final Arguments flags;
-    private final Console console;
-
-    SpecFromFlags(Arguments flags, Console console) {
-        this.flags = flags;
-        this.console = console;
-    }
+record SpecFromFlags(Arguments flags, Console console) {
 
     ServiceSpec build() {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder()
@@ -52,16 +41,8 @@ final class SpecFromFlags {
                         .putAllLabels(Pairs.map(flags.list("label"))));
         ReleaseFlags.apply(flags, spec);
         mode(spec);
-        boolean job = spec.hasReplicatedJob() || spec.hasGlobalJob();
-        if (job && (SpecParts.hasUpdateFlags(flags, "update") || SpecParts.hasUpdateFlags(flags, "rollback"))) {
-            throw new CommandFailure("update and rollback configuration is not supported for jobs");
-        }
-        if (SpecParts.hasUpdateFlags(flags, "update")) {
-            spec.setUpdate(SpecParts.update(flags, "update", SpecParts.defaultUpdate()));
-        }
-        if (SpecParts.hasUpdateFlags(flags, "rollback")) {
-            spec.setRollback(SpecParts.update(flags, "rollback", SpecParts.defaultUpdate()));
-        }
+
+        SpecParts.updates(flags, spec);
         EndpointSpec.Builder endpoint = EndpointSpec.newBuilder().setMode(SpecParts.endpointMode(flags));
         endpoint.addAllPorts(PublishOption.parseAll(flags.list("publish")));
         spec.setEndpoint(endpoint).setTask(task());
@@ -82,11 +63,7 @@ final class SpecFromFlags {
         if (mode != ServiceMode.REPLICATED_JOB && flags.has("max-concurrent")) {
             throw new CommandFailure("max-concurrent can only be used with replicated-job mode");
         }
-        mode.put(spec, count("replicas"), count("max-concurrent"));
-    }
-
-    private Optional<Long> count(String flag) {
-        return flags.find(flag).map(Long::valueOf);
+        mode.put(spec, flags.findNumber("replicas"), flags.findNumber("max-concurrent"));
     }
 
     private TaskSpec task() {
@@ -100,14 +77,10 @@ final class SpecFromFlags {
                         .setReservations(Resources.newBuilder()
                                 .setNanoCpus(flags.nanoCpus("reserve-cpu"))
                                 .setMemoryBytes(flags.bytes("reserve-memory"))
-                                .addAllGeneric(flags.list("generic-resource").stream()
-                                        .map(Pairs::genericResource)
-                                        .toList())))
+                                .addAllGeneric(flags.list("generic-resource", Pairs::genericResource))))
                 .setPlacement(Placement.newBuilder()
                         .addAllConstraints(flags.list("constraint"))
-                        .addAllSpread(flags.list("placement-pref").stream()
-                                .map(Pairs::spread)
-                                .toList())
+                        .addAllSpread(flags.list("placement-pref", Pairs::spread))
                         .setMaxReplicas(flags.number("replicas-max-per-node")));
         flags.list("network").forEach(network -> task.addNetworks(NetworkOption.parse(network)));
         if (SpecParts.hasRestartFlags(flags)) {
@@ -136,7 +109,7 @@ final class SpecFromFlags {
                 .addAllArgs(flags.rest().subList(1, flags.rest().size()))
                 .addAllCommand(SpecParts.words(flags, "entrypoint"))
                 .putAllLabels(Pairs.map(flags.list("container-label")))
-                .addAllEnv(environment())
+                .addAllEnv(Pairs.lastOfEachKey(EnvFile.variables(flags.list("env-file"), flags.list("env"), console)))
                 .setDir(flags.text("workdir"))
                 .setUser(flags.text("user"))
                 .addAllGroups(flags.list("group"))
@@ -148,14 +121,11 @@ final class SpecFromFlags {
                 .setStopSignal(flags.text("stop-signal"))
                 .setOomScoreAdj(flags.number("oom-score-adj"))
                 .putAllSysctls(Pairs.map(flags.list("sysctl")))
-                .addAllUlimits(flags.list("ulimit").stream().map(Pairs::ulimit).toList())
-                .addAllHosts(flags.list("host").stream().map(Pairs::host).toList())
-                .addAllMounts(
-                        flags.list("mount").stream().map(MountOption::parse).toList());
+                .addAllUlimits(flags.list("ulimit", Pairs::ulimit))
+                .addAllHosts(flags.list("host", Pairs::host))
+                .addAllMounts(flags.list("mount", MountOption::parse));
         Capabilities.of(flags.list("cap-add"), flags.list("cap-drop")).put(container);
-        if (flags.has("stop-grace-period")) {
-            container.setStopGracePeriod(Durations.of(flags.duration("stop-grace-period")));
-        }
+        flags.findDuration("stop-grace-period").ifPresent(container::setStopGracePeriod);
         if (SpecParts.hasHealthFlags(flags)) {
             container.setHealthcheck(SpecParts.health(flags, HealthConfig.getDefaultInstance()));
         }
@@ -169,16 +139,9 @@ final class SpecFromFlags {
         return container.build();
     }
 
-    private List<String> environment() {
-        List<String> variables = new ArrayList<>();
-        flags.list("env-file").forEach(file -> variables.addAll(EnvFile.read(file, console)));
-        flags.list("env").forEach(variable -> variables.add(EnvFile.expand(variable, console)));
-        return Pairs.lastOfEachKey(variables);
-    }
-
     private void files(ContainerSpec.Builder container) {
-        flags.list("secret").stream().map(FileOption::parse).forEach(option -> container.addSecrets(secret(option)));
-        flags.list("config").stream().map(FileOption::parse).forEach(option -> container.addConfigs(config(option)));
+        flags.list("secret", FileOption::parse).forEach(option -> container.addSecrets(secret(option)));
+        flags.list("config", FileOption::parse).forEach(option -> container.addConfigs(config(option)));
         if (flags.has("credential-spec")) {
             CredentialSpec credentials = Pairs.credentialSpec(flags.text("credential-spec"));
             container.setPrivileges(Privileges.newBuilder().setCredentialSpec(credentials));

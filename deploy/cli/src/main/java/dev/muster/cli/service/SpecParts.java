@@ -1,10 +1,10 @@
 package dev.muster.cli.service;
 
 import com.google.protobuf.Duration;
-import dev.muster.api.Durations;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.HealthConfig;
 import dev.muster.api.RestartPolicy;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateConfig;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.flag.Arguments;
@@ -34,7 +34,22 @@ final class SpecParts {
 
     private SpecParts() {}
 
-    static boolean hasUpdateFlags(Arguments flags, String kind) {
+    /** Applies the flags for updates and for rollbacks. */
+    static void updates(Arguments flags, ServiceSpec.Builder spec) {
+        boolean update = hasUpdateFlags(flags, "update");
+        boolean rollback = hasUpdateFlags(flags, "rollback");
+        if ((update || rollback) && (spec.hasReplicatedJob() || spec.hasGlobalJob())) {
+            throw new CommandFailure("update and rollback configuration is not supported for jobs");
+        }
+        if (update) {
+            spec.setUpdate(update(flags, "update", spec.hasUpdate() ? spec.getUpdate() : defaultUpdate()));
+        }
+        if (rollback) {
+            spec.setRollback(update(flags, "rollback", spec.hasRollback() ? spec.getRollback() : defaultUpdate()));
+        }
+    }
+
+    private static boolean hasUpdateFlags(Arguments flags, String kind) {
         return flags.hasAny(
                 kind + "-parallelism",
                 kind + "-delay",
@@ -52,17 +67,11 @@ final class SpecParts {
                 .build();
     }
 
-    static UpdateConfig update(Arguments flags, String kind, UpdateConfig current) {
+    private static UpdateConfig update(Arguments flags, String kind, UpdateConfig current) {
         UpdateConfig.Builder config = current.toBuilder();
-        if (flags.has(kind + "-parallelism")) {
-            config.setParallelism(flags.number(kind + "-parallelism"));
-        }
-        if (flags.has(kind + "-delay")) {
-            config.setDelay(Durations.of(flags.duration(kind + "-delay")));
-        }
-        if (flags.has(kind + "-monitor")) {
-            config.setMonitor(Durations.of(flags.duration(kind + "-monitor")));
-        }
+        flags.findNumber(kind + "-parallelism").ifPresent(config::setParallelism);
+        flags.findDuration(kind + "-delay").ifPresent(config::setDelay);
+        flags.findDuration(kind + "-monitor").ifPresent(config::setMonitor);
         flags.find(kind + "-max-failure-ratio").ifPresent(ratio -> config.setMaxFailureRatio(Float.parseFloat(ratio)));
         word(flags, kind + "-failure-action", Vocabulary.FAILURE_ACTION).ifPresent(config::setFailureAction);
         word(flags, kind + "-order", Vocabulary.UPDATE_ORDER).ifPresent(config::setOrder);
@@ -91,15 +100,9 @@ final class SpecParts {
     static RestartPolicy restart(Arguments flags, RestartPolicy current) {
         RestartPolicy.Builder policy = current.toBuilder();
         word(flags, "restart-condition", Vocabulary.RESTART_CONDITION).ifPresent(policy::setCondition);
-        if (flags.has("restart-delay")) {
-            policy.setDelay(Durations.of(flags.duration("restart-delay")));
-        }
-        if (flags.has("restart-window")) {
-            policy.setWindow(Durations.of(flags.duration("restart-window")));
-        }
-        if (flags.has("restart-max-attempts")) {
-            policy.setMaxAttempts(flags.number("restart-max-attempts"));
-        }
+        flags.findDuration("restart-delay").ifPresent(policy::setDelay);
+        flags.findDuration("restart-window").ifPresent(policy::setWindow);
+        flags.findNumber("restart-max-attempts").ifPresent(policy::setMaxAttempts);
         return policy.build();
     }
 
@@ -124,18 +127,10 @@ final class SpecParts {
                 health.addTest("CMD-SHELL").addTest(line);
             }
         });
-        if (flags.has("health-interval")) {
-            health.setInterval(Durations.of(flags.duration("health-interval")));
-        }
-        if (flags.has("health-timeout")) {
-            health.setTimeout(Durations.of(flags.duration("health-timeout")));
-        }
-        if (flags.has("health-start-period")) {
-            health.setStartPeriod(Durations.of(flags.duration("health-start-period")));
-        }
-        if (flags.has("health-start-interval")) {
-            health.setStartInterval(Durations.of(flags.duration("health-start-interval")));
-        }
+        flags.findDuration("health-interval").ifPresent(health::setInterval);
+        flags.findDuration("health-timeout").ifPresent(health::setTimeout);
+        flags.findDuration("health-start-period").ifPresent(health::setStartPeriod);
+        flags.findDuration("health-start-interval").ifPresent(health::setStartInterval);
         if (flags.has("health-retries")) {
             health.setRetries((int) flags.number("health-retries"));
         }

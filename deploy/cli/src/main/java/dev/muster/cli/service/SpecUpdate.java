@@ -1,7 +1,6 @@
 package dev.muster.cli.service;
 
 import dev.muster.api.ContainerSpec;
-import dev.muster.api.Durations;
 import dev.muster.api.GenericResource;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Limits;
@@ -27,19 +26,10 @@ import java.util.function.UnaryOperator;
 /**
  * A service's spec with the changes that the flags of {@code service update} ask for. All other settings stay
  * unchanged.
+ *
+ * @param networkId turns a network's name into its id, or fails with the daemon's message
  */
-final class SpecUpdate {
-
-    private final Arguments flags;
-    private final Console console;
-    private final UnaryOperator<String> networkId;
-
-    /** The operator turns a network's name into its id, or fails with the daemon's message. */
-    SpecUpdate(Arguments flags, Console console, UnaryOperator<String> networkId) {
-        this.flags = flags;
-        this.console = console;
-        this.networkId = networkId;
-    }
+record SpecUpdate(Arguments flags, Console console, UnaryOperator<String> networkId) {
 
     ServiceSpec apply(ServiceSpec current) {
         Removals.withoutEffect(flags, current).forEach(console::warn);
@@ -49,19 +39,7 @@ final class SpecUpdate {
                 .putAllLabels(labels(current.getAnnotations().getLabelsMap(), "label"));
         ReleaseFlags.apply(flags, spec);
         mode(spec);
-        for (String kind : List.of("update", "rollback")) {
-            if (SpecParts.hasUpdateFlags(flags, kind) && (spec.hasReplicatedJob() || spec.hasGlobalJob())) {
-                throw new CommandFailure("update and rollback configuration is not supported for jobs");
-            }
-        }
-        if (SpecParts.hasUpdateFlags(flags, "update")) {
-            var base = spec.hasUpdate() ? spec.getUpdate() : SpecParts.defaultUpdate();
-            spec.setUpdate(SpecParts.update(flags, "update", base));
-        }
-        if (SpecParts.hasUpdateFlags(flags, "rollback")) {
-            var base = spec.hasRollback() ? spec.getRollback() : SpecParts.defaultUpdate();
-            spec.setRollback(SpecParts.update(flags, "rollback", base));
-        }
+        SpecParts.updates(flags, spec);
         if (flags.has("endpoint-mode")) {
             spec.getEndpointBuilder().setMode(SpecParts.endpointMode(flags));
         }
@@ -128,7 +106,7 @@ final class SpecUpdate {
         Resources.Builder reserved = resources.getReservationsBuilder();
         flags.find("limit-cpu").ifPresent(_ -> limits.setNanoCpus(flags.nanoCpus("limit-cpu")));
         flags.find("limit-memory").ifPresent(_ -> limits.setMemoryBytes(flags.bytes("limit-memory")));
-        flags.find("limit-pids").ifPresent(_ -> limits.setPids(flags.number("limit-pids")));
+        flags.findNumber("limit-pids").ifPresent(limits::setPids);
         flags.find("reserve-cpu").ifPresent(_ -> reserved.setNanoCpus(flags.nanoCpus("reserve-cpu")));
         flags.find("reserve-memory").ifPresent(_ -> reserved.setMemoryBytes(flags.bytes("reserve-memory")));
         var generic = new TreeMap<String, List<GenericResource>>();
@@ -140,8 +118,7 @@ final class SpecUpdate {
                 throw new CommandFailure("could not find generic-resource `" + kind + "` to remove it");
             }
         }
-        flags.list("generic-resource-add").stream()
-                .map(Pairs::genericResource)
+        flags.list("generic-resource-add", Pairs::genericResource)
                 .forEach(resource -> generic.put(resource.getKind(), List.of(resource)));
         reserved.clearGeneric();
         generic.values().forEach(reserved::addAllGeneric);
@@ -167,9 +144,7 @@ final class SpecUpdate {
             flags.list("placement-pref-add").forEach(preference -> spread.add(Pairs.spread(preference)));
             placement.clearSpread().addAllSpread(spread);
         }
-        if (flags.has("replicas-max-per-node")) {
-            placement.setMaxReplicas(flags.number("replicas-max-per-node"));
-        }
+        flags.findNumber("replicas-max-per-node").ifPresent(placement::setMaxReplicas);
         if (flags.has("image")) {
             // The platforms belong to the image: the manager looks them up again.
             placement.clearPlatforms();
@@ -190,10 +165,8 @@ final class SpecUpdate {
         flags.find("init").ifPresent(_ -> container.setInit(flags.is("init")));
         flags.find("tty").ifPresent(_ -> container.setTty(flags.is("tty")));
         flags.find("read-only").ifPresent(_ -> container.setReadOnly(flags.is("read-only")));
-        flags.find("oom-score-adj").ifPresent(_ -> container.setOomScoreAdj(flags.number("oom-score-adj")));
-        if (flags.has("stop-grace-period")) {
-            container.setStopGracePeriod(Durations.of(flags.duration("stop-grace-period")));
-        }
+        flags.findNumber("oom-score-adj").ifPresent(container::setOomScoreAdj);
+        flags.findDuration("stop-grace-period").ifPresent(container::setStopGracePeriod);
         if (SpecParts.hasHealthFlags(flags)) {
             container.setHealthcheck(SpecParts.health(flags, current.getHealthcheck()));
         }
@@ -209,8 +182,7 @@ final class SpecUpdate {
         if (flags.hasAny("env-add", "env-rm", "env-file")) {
             List<String> variables = new ArrayList<>(current.getEnvList());
             variables.removeIf(variable -> flags.list("env-rm").contains(Pairs.key(variable)));
-            flags.list("env-file").forEach(file -> variables.addAll(EnvFile.read(file, console)));
-            flags.list("env-add").forEach(variable -> variables.add(EnvFile.expand(variable, console)));
+            variables.addAll(EnvFile.variables(flags.list("env-file"), flags.list("env-add"), console));
             container.clearEnv().addAllEnv(Pairs.lastOfEachKey(variables));
         }
         container.clearGroups().addAllGroups(items(current.getGroupsList(), "group", false));
@@ -232,7 +204,7 @@ final class SpecUpdate {
             var limits = new TreeMap<String, dev.muster.api.Ulimit>();
             current.getUlimitsList().forEach(limit -> limits.put(limit.getName(), limit));
             flags.list("ulimit-rm").forEach(limits::remove);
-            flags.list("ulimit-add").stream().map(Pairs::ulimit).forEach(limit -> limits.put(limit.getName(), limit));
+            flags.list("ulimit-add", Pairs::ulimit).forEach(limit -> limits.put(limit.getName(), limit));
             container.clearUlimits().addAllUlimits(limits.values());
         }
     }

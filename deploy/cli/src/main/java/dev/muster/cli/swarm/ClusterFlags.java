@@ -2,7 +2,6 @@ package dev.muster.cli.swarm;
 
 import dev.muster.api.ClusterName;
 import dev.muster.api.ClusterSpec;
-import dev.muster.api.Durations;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 
@@ -28,23 +27,13 @@ final class ClusterFlags {
         if (flags.has("autolock")) {
             spec.setAutolock(flags.is("autolock"));
         }
-        if (flags.has("cert-expiry")) {
-            spec.setNodeCertExpiry(Durations.of(flags.duration("cert-expiry")));
-        }
-        if (flags.has("dispatcher-heartbeat")) {
-            spec.setHeartbeatPeriod(Durations.of(flags.duration("dispatcher-heartbeat")));
-        }
-        if (flags.has("max-snapshots")) {
-            spec.setKeepOldSnapshots(flags.number("max-snapshots"));
-        }
+        flags.findDuration("cert-expiry").ifPresent(spec::setNodeCertExpiry);
+        flags.findDuration("dispatcher-heartbeat").ifPresent(spec::setHeartbeatPeriod);
+        flags.findNumber("max-snapshots").ifPresent(spec::setKeepOldSnapshots);
         if (flags.has("name")) {
             ClusterName.set(spec, flags.text("name"));
         }
-        if (flags.has("snapshot-interval")) {
-            spec.setSnapshotInterval(flags.number("snapshot-interval"));
-        }
-        if (flags.has("task-history-limit")) {
-            spec.setTaskHistoryLimit(flags.number("task-history-limit"));
-        }
+        flags.findNumber("snapshot-interval").ifPresent(spec::setSnapshotInterval);
+        flags.findNumber("task-history-limit").ifPresent(spec::setTaskHistoryLimit);
     }
 }

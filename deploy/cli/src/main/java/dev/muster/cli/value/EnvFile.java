@@ -24,6 +24,14 @@ public final class EnvFile {
 
     private EnvFile() {}
 
+    /** The variables of the files, followed by the given ones. */
+    public static List<String> variables(List<String> files, List<String> given, Console console) {
+        List<String> variables = new ArrayList<>();
+        files.forEach(file -> variables.addAll(read(file, console)));
+        given.forEach(variable -> variables.add(expand(variable, console)));
+        return variables;
+    }
+
     public static List<String> read(String name, Console console) {
         var problems = new Problems();
         var warnings = new Problems();

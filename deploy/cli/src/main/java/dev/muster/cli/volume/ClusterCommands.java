@@ -8,7 +8,6 @@ import dev.muster.api.JsonValue;
 import dev.muster.api.UpdateClusterVolumeRequest;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
@@ -72,7 +71,7 @@ final class ClusterCommands {
         spec.put(
                 "CapacityRange",
                 new TreeMap<>(Map.of(
-                        "RequiredBytes", bytes(flags, "required-bytes"), "LimitBytes", bytes(flags, "limit-bytes"))));
+                        "RequiredBytes", flags.bytes("required-bytes"), "LimitBytes", flags.bytes("limit-bytes"))));
         spec.put(
                 "AccessibilityRequirements",
                 new TreeMap<>(Map.of(
@@ -86,10 +85,6 @@ final class ClusterCommands {
                         .map(secret -> new TreeMap<>(Map.of("Key", secret.getKey(), "Secret", secret.getValue())))
                         .toList());
         return Optional.of(spec);
-    }
-
-    private static long bytes(Arguments flags, String flag) {
-        return flags.has(flag) ? flags.bytes(flag) : 0;
     }
 
     private static List<Map<String, Map<String, String>>> topologies(List<String> texts) {
