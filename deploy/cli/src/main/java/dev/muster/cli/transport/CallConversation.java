@@ -13,9 +13,9 @@ final class CallConversation<Q extends MessageLite, R extends MessageLite> imple
     private final InputStream answers;
     private final Call<Q, R> call;
 
-    CallConversation(Connection connection, InputStream answers, Call<Q, R> call) {
+    CallConversation(Connection connection, Call<Q, R> call) {
         this.connection = connection;
-        this.answers = answers;
+        this.answers = connection.input();
         this.call = call;
     }
 

@@ -1,18 +1,7 @@
 package dev.muster.cli.transport;
 
-import java.io.IOException;
-import java.io.InputStream;
-
 /** A connection to the daemon, used by one thread. Reads and writes have a timeout, unless it is turned off. */
-interface Connection extends AutoCloseable {
-
-    void write(byte[] bytes) throws IOException;
-
-    /** Tells the daemon that nothing more is written. */
-    void endOutput() throws IOException;
-
-    /** The data that the daemon sends, until it closes the connection. */
-    InputStream input();
+interface Connection extends DockerStreams.Attached {
 
     /**
      * Turns the timeout off, for streams that may be silent for days. From then on, one thread may read while another
@@ -22,7 +11,4 @@ interface Connection extends AutoCloseable {
 
     /** Whether opening a connection costs so much more than a call that this one should be reused for the next call. */
     boolean isReusable();
-
-    @Override
-    void close();
 }

@@ -3,7 +3,7 @@ package dev.muster.cli.transport;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import dev.muster.cli.json.Json;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.Requests;
@@ -12,7 +12,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -103,21 +102,25 @@ public final class Daemon implements AutoCloseable {
 
     /** The Docker-compatible routes with streamed bodies. */
     public DockerStreams streams() {
-        return new DockerStreams(() -> connections.open(address()), Daemon::refusal, this::broken);
+        return new DockerStreams(this);
+    }
+
+    Connection open() throws IOException {
+        return connections.open(address());
     }
 
     private byte[] exchange(String method, String path, String contentType, byte[] body) {
         HttpExchange exchange;
         byte[] answer;
         try {
-            Connection connection = connections.open(address());
-            boolean open = false;
+            Connection connection = open();
+            boolean reusable = false;
             try {
                 exchange = HttpExchange.send(connection, method, path, contentType, body);
                 answer = exchange.bytes(MAX_BYTES);
-                open = connection.isReusable() && exchange.leavesOpen();
+                reusable = connection.isReusable() && exchange.leavesOpen();
             } finally {
-                if (open) {
+                if (reusable) {
                     connections.keep(connection);
                 } else {
                     connection.close();
@@ -135,7 +138,7 @@ public final class Daemon implements AutoCloseable {
     /** Makes a call that answers with a stream. Returns when the stream ends; there is no timeout between messages. */
     public <Q extends MessageLite, R extends MessageLite> void stream(
             Call<Q, R> call, Q request, Consumer<R> messages) {
-        try (Connection connection = connections.open(address())) {
+        try (Connection connection = open()) {
             HttpExchange exchange = HttpExchange.send(
                     connection, "POST", call.path(), "application/connect+proto", Envelopes.of(request));
             if (exchange.status() / 100 != 2) {
@@ -150,7 +153,7 @@ public final class Daemon implements AutoCloseable {
 
     /** Makes a call that takes a stream and has one answer. */
     public <Q extends MessageLite, R extends MessageLite> R upload(Call<Q, R> call, Requests<Q> requests) {
-        try (Connection connection = connections.open(address())) {
+        try (Connection connection = open()) {
             HttpExchange exchange =
                     HttpExchange.sendStream(connection, "POST", call.path(), "application/connect+proto", chunks -> {
                         for (var next = requests.next(); next.isPresent(); next = requests.next()) {
@@ -178,21 +181,26 @@ public final class Daemon implements AutoCloseable {
      */
     public <Q extends MessageLite, R extends MessageLite> Conversation<Q, R> converse(Call<Q, R> call, Q first) {
         try {
-            Connection connection = connections.open(address());
-            try {
-                HttpExchange exchange =
-                        HttpExchange.upgrade(connection, call.path(), "application/proto", first.toByteArray());
-                if (exchange.status() != HttpExchange.UPGRADED) {
-                    throw refusal(exchange.status(), exchange.bytes(Envelopes.MAX));
-                }
-                connection.waitForever();
-                return new CallConversation<>(connection, connection.input(), call);
-            } catch (IOException | RuntimeException failure) {
-                connection.close();
-                throw failure;
-            }
+            return new CallConversation<>(
+                    upgrade(call.path(), "application/proto", first.toByteArray(), Envelopes.MAX), call);
         } catch (IOException failure) {
             throw unreachable(failure);
+        }
+    }
+
+    /** A connection that the daemon has handed over, without a timeout. The caller closes it. */
+    Connection upgrade(String path, String contentType, byte[] body, int maxRefusalBytes) throws IOException {
+        Connection connection = open();
+        try {
+            HttpExchange exchange = HttpExchange.upgrade(connection, path, contentType, body);
+            if (exchange.status() != HttpExchange.UPGRADED) {
+                throw refusal(exchange.status(), exchange.bytes(maxRefusalBytes));
+            }
+            connection.waitForever();
+            return connection;
+        } catch (IOException | RuntimeException failure) {
+            connection.close();
+            throw failure;
         }
     }
 
@@ -202,12 +210,13 @@ public final class Daemon implements AutoCloseable {
         }
     }
 
-    private static DaemonFailure refusal(int status, byte[] body) {
+    static DaemonFailure refusal(int status, byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8).strip();
         try {
-            if (Json.parse(text) instanceof Map<?, ?> error && error.get("message") != null) {
-                String code = text(error.get("code"));
-                return new DaemonFailure(code.isEmpty() ? code(status) : code, text(error.get("message")));
+            var error = JsonValue.parse(text);
+            if (error.at("message").value() != null) {
+                String code = error.text("code");
+                return new DaemonFailure(code.isEmpty() ? code(status) : code, error.text("message"));
             }
         } catch (IllegalArgumentException _) {
             // Not JSON: the text itself is the message.
@@ -226,17 +235,13 @@ public final class Daemon implements AutoCloseable {
         };
     }
 
-    static String text(@Nullable Object value) {
-        return value == null ? "" : value.toString();
-    }
-
     private UnreachableFailure unreachable(IOException failure) {
         return new UnreachableFailure(
                 "No response from the Muster daemon at " + address() + ": " + failure.getMessage());
     }
 
     /** The daemon also breaks a stream when it loses the node that it relays to. */
-    private UnreachableFailure broken(IOException failure) {
+    UnreachableFailure broken(IOException failure) {
         return new UnreachableFailure(
                 "The connection to the Muster daemon at " + address() + " was lost: " + failure.getMessage()
                         + ". The daemon may have stopped. If the container is on another node, that node or the leader"

@@ -4,8 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 
 /**
  * Docker-compatible routes whose bodies are streams. Each request has its own connection and no timeout. Throws the
@@ -16,23 +14,10 @@ public final class DockerStreams {
     private static final int NOT_MODIFIED = 304;
     private static final int BUFFER_BYTES = 64 << 10;
 
-    /** Opens a connection. */
-    @FunctionalInterface
-    interface Opening {
-        Connection open() throws IOException;
-    }
+    private final Daemon daemon;
 
-    private final Opening connections;
-    private final BiFunction<Integer, byte[], DaemonFailure> refusal;
-    private final Function<IOException, UnreachableFailure> unreachable;
-
-    DockerStreams(
-            Opening connections,
-            BiFunction<Integer, byte[], DaemonFailure> refusal,
-            Function<IOException, UnreachableFailure> unreachable) {
-        this.connections = connections;
-        this.refusal = refusal;
-        this.unreachable = unreachable;
+    DockerStreams(Daemon daemon) {
+        this.daemon = daemon;
     }
 
     /** Reads a response. */
@@ -65,18 +50,18 @@ public final class DockerStreams {
     }
 
     private void read(String method, String path, String header, Reading reading) {
-        try (var connection = connections.open()) {
+        try (var connection = daemon.open()) {
             connection.waitForever();
             reading.take(accepted(HttpExchange.sendWith(connection, method, path, header))
                     .body());
         } catch (IOException failure) {
-            throw unreachable.apply(failure);
+            throw daemon.broken(failure);
         }
     }
 
     /** Uploads a file, and reads the daemon's response. */
     public void post(String path, String contentType, InputStream file, Reading reading) {
-        try (var connection = connections.open()) {
+        try (var connection = daemon.open()) {
             var exchange = HttpExchange.sendStream(connection, "POST", path, contentType, chunks -> {
                 for (byte[] next = file.readNBytes(BUFFER_BYTES);
                         next.length > 0;
@@ -87,46 +72,48 @@ public final class DockerStreams {
             });
             reading.take(accepted(exchange).body());
         } catch (IOException failure) {
-            throw unreachable.apply(failure);
+            throw daemon.broken(failure);
         }
     }
 
     /** Sends a HEAD request and returns one header of the response; empty if the header is missing. */
     public String head(String path, String header) {
-        try (var connection = connections.open()) {
+        try (var connection = daemon.open()) {
             var exchange = HttpExchange.send(connection, "HEAD", path, "", new byte[0]);
             if (exchange.status() / 100 != 2) {
-                throw refusal.apply(exchange.status(), new byte[0]);
+                throw Daemon.refusal(exchange.status(), new byte[0]);
             }
             return exchange.header(header);
         } catch (IOException failure) {
-            throw unreachable.apply(failure);
+            throw daemon.broken(failure);
         }
     }
 
     public void put(String path, String contentType, Writing writing) {
-        try (var connection = connections.open()) {
+        try (var connection = daemon.open()) {
             connection.waitForever();
             accepted(HttpExchange.sendStream(
                     connection, "PUT", path, contentType, chunks -> writing.write(new BufferedChunks(chunks))));
         } catch (IOException failure) {
-            throw unreachable.apply(failure);
+            throw daemon.broken(failure);
         }
     }
 
     private HttpExchange accepted(HttpExchange exchange) throws IOException {
         if (exchange.status() / 100 != 2 && exchange.status() != NOT_MODIFIED) {
-            throw refusal.apply(exchange.status(), exchange.bytes(MAX_REFUSAL_BYTES));
+            throw Daemon.refusal(exchange.status(), exchange.bytes(MAX_REFUSAL_BYTES));
         }
         return exchange;
     }
 
     /** Both directions of a connection that the daemon has handed over. */
     public interface Attached extends AutoCloseable {
+        /** The data that the daemon sends, until it closes the connection. */
         InputStream input();
 
         void write(byte[] bytes) throws IOException;
 
+        /** Tells the daemon that nothing more is written. */
         void endOutput() throws IOException;
 
         @Override
@@ -135,40 +122,9 @@ public final class DockerStreams {
 
     public Attached attach(String path) {
         try {
-            var connection = connections.open();
-            try {
-                var exchange = HttpExchange.upgrade(connection, path, "application/json", new byte[0]);
-                if (exchange.status() != HttpExchange.UPGRADED) {
-                    throw refusal.apply(exchange.status(), exchange.bytes(MAX_REFUSAL_BYTES));
-                }
-                connection.waitForever();
-                return new Attached() {
-                    @Override
-                    public InputStream input() {
-                        return connection.input();
-                    }
-
-                    @Override
-                    public void write(byte[] bytes) throws IOException {
-                        connection.write(bytes);
-                    }
-
-                    @Override
-                    public void endOutput() throws IOException {
-                        connection.endOutput();
-                    }
-
-                    @Override
-                    public void close() {
-                        connection.close();
-                    }
-                };
-            } catch (IOException | RuntimeException failure) {
-                connection.close();
-                throw failure;
-            }
+            return daemon.upgrade(path, "application/json", new byte[0], MAX_REFUSAL_BYTES);
         } catch (IOException failure) {
-            throw unreachable.apply(failure);
+            throw daemon.broken(failure);
         }
     }
 

@@ -2,7 +2,7 @@ package dev.muster.cli.transport;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import dev.muster.cli.json.Json;
+import dev.muster.cli.json.JsonValue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -57,8 +57,9 @@ final class Envelopes {
     }
 
     private static void endOfStream(String json) {
-        if (Json.parse(json) instanceof Map<?, ?> end && end.get("error") instanceof Map<?, ?> error) {
-            throw new DaemonFailure(Daemon.text(error.get("code")), Daemon.text(error.get("message")));
+        var error = JsonValue.parse(json).at("error");
+        if (error.value() instanceof Map) {
+            throw new DaemonFailure(error.text("code"), error.text("message"));
         }
     }
 }
