@@ -9,8 +9,6 @@ import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.Route;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** {@code muster login} and {@code muster logout}: credentials for registries. */
 public final class LoginCommands {
@@ -38,10 +36,7 @@ public final class LoginCommands {
         if (user.isEmpty() || password.isEmpty()) {
             throw new CommandFailure("a user name and a password are required");
         }
-        Map<String, Object> credentials = new LinkedHashMap<>();
-        credentials.put("username", user);
-        credentials.put("password", password);
-        credentials.put("serveraddress", key);
+        var credentials = RegistryCredentials.password(user, password, key);
         // The registry checks the credentials before they are stored.
         invocation.daemon().json("POST", Route.to("/auth"), Json.compact(credentials));
         new StoredCredentials(invocation.console())

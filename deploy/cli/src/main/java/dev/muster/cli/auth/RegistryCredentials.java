@@ -139,7 +139,7 @@ public final class RegistryCredentials {
         return auth;
     }
 
-    private static Map<String, Object> password(String user, String password, String registry) {
+    static Map<String, Object> password(String user, String password, String registry) {
         Map<String, Object> auth = new LinkedHashMap<>();
         auth.put("username", user);
         auth.put("password", password);

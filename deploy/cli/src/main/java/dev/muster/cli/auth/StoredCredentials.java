@@ -3,6 +3,7 @@ package dev.muster.cli.auth;
 import dev.muster.api.ImageReference;
 import dev.muster.api.RegistryNames;
 import dev.muster.cli.console.Console;
+import dev.muster.cli.json.Json;
 import dev.muster.cli.settings.ClientSettings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -84,9 +85,7 @@ final class StoredCredentials {
     }
 
     private Map<String, Object> auths() {
-        Map<String, Object> auths = new LinkedHashMap<>();
-        settings.section(AUTHS).forEach((name, value) -> auths.put(String.valueOf(name), value));
-        return auths;
+        return Json.copy(settings.section(AUTHS));
     }
 
     private Path write(Map<String, Object> auths) {

@@ -10,7 +10,7 @@ public record CommandGroup(String name, String summary, List<Command> commands) 
         commands = List.copyOf(commands);
     }
 
-    Optional<Command> find(String word) {
+    public Optional<Command> find(String word) {
         return commands.stream().filter(command -> command.isCalled(word)).findFirst();
     }
 }

@@ -82,8 +82,7 @@ public final class CommandTree {
         if (global.is("version")) {
             words = List.of("version", "--client");
         } else if (global.is("help") || words.isEmpty()) {
-            console.out().print(new Help(console.terminal().columns()).ofAll(this));
-            return 0;
+            words = List.of("--help");
         }
         return find(words, global, console);
     }
@@ -170,7 +169,7 @@ public final class CommandTree {
 
     /** Whether the flags ask for help. Help is then shown even if the command line has errors. */
     private static boolean asksForHelp(Command command, Flags flags, List<String> words) {
-        boolean shorthandTaken = flags.all().stream().anyMatch(flag -> flag.shorthand() == 'h');
+        boolean shorthandTaken = flags.shorthand('h').isPresent();
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);
             if (word.equals("--help") || (word.equals("-h") && !shorthandTaken)) {

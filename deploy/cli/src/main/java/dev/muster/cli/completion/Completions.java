@@ -97,10 +97,8 @@ public final class Completions {
         if (after.isEmpty()) {
             return group.commands().stream().map(Command::name);
         }
-        Optional<Command> command = group.commands().stream()
-                .filter(candidate -> candidate.isCalled(after.getFirst()))
-                .findFirst();
-        return command.stream().flatMap(found -> ofCommand(first, found, after.subList(1, after.size()), current));
+        return group.find(after.getFirst()).stream()
+                .flatMap(found -> ofCommand(first, found, after.subList(1, after.size()), current));
     }
 
     private static int skipGlobalFlags(List<String> words) {
@@ -199,8 +197,8 @@ public final class Completions {
             case "push push", "tag tag", "history history", "image push", "image tag", "image history" ->
                 given.isEmpty() ? names.of("image").stream() : Stream.empty();
             case "import import", "image import" -> given.isEmpty() ? Stream.of(FILES) : Stream.empty();
-            case "context import" -> given.size() == 1 ? Stream.of(FILES) : Stream.empty();
-            case "secret create", "config create" -> given.size() == 1 ? Stream.of(FILES) : Stream.empty();
+            case "context import", "secret create", "config create" ->
+                given.size() == 1 ? Stream.of(FILES) : Stream.empty();
             case "secret update", "config update" ->
                 switch (given.size()) {
                     case 0 -> names.of(group).stream();

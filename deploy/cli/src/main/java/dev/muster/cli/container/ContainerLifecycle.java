@@ -46,14 +46,10 @@ final class ContainerLifecycle {
     }
 
     static void await(Invocation invocation) {
-        EachOf.run(invocation, container -> invocation.print("" + exitCode(invocation, container)));
-    }
-
-    /** Waits until the container ends, and returns its exit code. */
-    static int exitCode(Invocation invocation, String container) {
-        var code = new int[1];
-        invocation.streams().post(ContainerRoutes.of(container, "wait").toString(), body -> code[0] = exitCode(body));
-        return code[0];
+        EachOf.run(invocation, container -> {
+            var route = ContainerRoutes.of(container, "wait");
+            invocation.streams().post(route.toString(), body -> invocation.print("" + exitCode(body)));
+        });
     }
 
     /** The exit code in the response to a wait request. */

@@ -24,7 +24,8 @@ final class ContainerOutput {
 
     static void logs(Invocation invocation) {
         var container = invocation.first();
-        boolean terminal = hasTerminal(invocation, container);
+        // A container with a terminal has only one output stream.
+        boolean terminal = invocation.get(ContainerRoutes.of(container, "json")).is("Config", "Tty");
         var path = ContainerRoutes.of(container, "logs")
                 .with("stdout", true)
                 .with("stderr", true)
@@ -35,11 +36,6 @@ final class ContainerOutput {
                 .with("tail", invocation.text("tail"))
                 .with("timestamps", invocation.is("timestamps"));
         invocation.streams().get(path.toString(), body -> print(invocation, body, terminal));
-    }
-
-    /** Whether the container has a terminal, and therefore only one output stream. */
-    private static boolean hasTerminal(Invocation invocation, String container) {
-        return invocation.get(ContainerRoutes.of(container, "json")).is("Config", "Tty");
     }
 
     static void print(Invocation invocation, InputStream output, boolean terminal) throws IOException {

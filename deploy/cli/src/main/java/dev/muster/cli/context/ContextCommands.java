@@ -6,6 +6,7 @@ import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.json.Json;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.NaturalOrder;
 import dev.muster.cli.output.Row;
@@ -110,10 +111,7 @@ public final class ContextCommands {
     private static void create(Invocation invocation) {
         var store = new ContextStore(invocation.console());
         String name = invocation.first();
-        ContextStore.check(name);
-        if (store.has(name)) {
-            throw new CommandFailure("context \"" + name + "\" already exists");
-        }
+        store.checkNew(name);
         List<String> docker = invocation.list("docker");
         String from = invocation.arguments().find("from").orElseGet(() -> current(invocation));
         Optional<Context> model = from.equals(ContextStore.DEFAULT) || !docker.isEmpty()
@@ -143,8 +141,7 @@ public final class ContextCommands {
         }
         Map<String, Object> document = new LinkedHashMap<>(endpoint.in(before));
         document.remove("Name");
-        Map<String, Object> metadata = new LinkedHashMap<>();
-        Context.part(before, "Metadata").forEach((key, value) -> metadata.put(String.valueOf(key), value));
+        Map<String, Object> metadata = Json.copy(Context.part(before, "Metadata"));
         invocation.arguments().find("description").ifPresent(text -> metadata.put("Description", text));
         document.put("Metadata", metadata);
         new ContextStore(invocation.console()).put(name, document, endpoint.files());

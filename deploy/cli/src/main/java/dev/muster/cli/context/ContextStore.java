@@ -72,10 +72,6 @@ final class ContextStore {
         }
     }
 
-    boolean has(String name) {
-        return Files.exists(meta(name).resolve("meta.json"));
-    }
-
     private Context read(Path meta) throws IOException {
         Path file = meta.resolve("meta.json");
         if (Files.size(file) > MAX_BYTES) {
@@ -85,8 +81,7 @@ final class ContextStore {
                 || !(parsed.get("Name") instanceof String name)) {
             throw new IOException("it has no name");
         }
-        Map<String, Object> document = new LinkedHashMap<>();
-        parsed.forEach((key, value) -> document.put(String.valueOf(key), value));
+        Map<String, Object> document = Json.copy(parsed);
         Map<String, Path> files = new TreeMap<>();
         for (String each : FILES) {
             Path path = tls(name).resolve("docker").resolve(each);
@@ -136,13 +131,16 @@ final class ContextStore {
     }
 
     /** Checks the name of a new context. */
-    static void check(String name) {
+    void checkNew(String name) {
         if (name.equals(DEFAULT)) {
             throw new CommandFailure("\"default\" is a reserved context name");
         }
         if (!name.matches(NAME)) {
             throw new CommandFailure("context name \"" + name
                     + "\" is invalid: use at least two letters, digits or _ . + -, and start with a letter or digit");
+        }
+        if (Files.exists(meta(name).resolve("meta.json"))) {
+            throw new CommandFailure("context \"" + name + "\" already exists");
         }
     }
 

@@ -89,10 +89,7 @@ final class ContextTransfer {
         String name = invocation.first();
         String source = invocation.operands().get(1);
         var store = new ContextStore(invocation.console());
-        ContextStore.check(name);
-        if (store.has(name)) {
-            throw new CommandFailure("context \"" + name + "\" already exists");
-        }
+        store.checkNew(name);
         Map<String, byte[]> files;
         try (InputStream in = source.equals("-")
                 ? invocation.console().in()
@@ -155,8 +152,7 @@ final class ContextTransfer {
         }
         try {
             if (Json.parse(new String(meta, StandardCharsets.UTF_8)) instanceof Map<?, ?> parsed) {
-                Map<String, Object> document = new LinkedHashMap<>();
-                parsed.forEach((key, value) -> document.put(String.valueOf(key), value));
+                Map<String, Object> document = Json.copy(parsed);
                 document.remove("Name");
                 return document;
             }

@@ -2,6 +2,7 @@ package dev.muster.cli.context;
 
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.json.Json;
 import dev.muster.cli.value.Csv;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,8 +65,7 @@ record Endpoint(String host, boolean verified, Map<String, byte[]> files) {
         Map<String, Object> docker = new LinkedHashMap<>();
         docker.put("Host", host);
         docker.put("SkipTLSVerify", !verified);
-        Map<String, Object> endpoints = new LinkedHashMap<>();
-        Context.part(document, "Endpoints").forEach((name, value) -> endpoints.put(String.valueOf(name), value));
+        Map<String, Object> endpoints = Json.copy(Context.part(document, "Endpoints"));
         endpoints.put("docker", docker);
         Map<String, Object> changed = new LinkedHashMap<>(document);
         changed.put("Endpoints", endpoints);

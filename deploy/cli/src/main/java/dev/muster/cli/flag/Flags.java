@@ -189,7 +189,7 @@ public final class Flags {
         return flags.stream().filter(flag -> flag.name().equals(name)).findFirst();
     }
 
-    Optional<Flag> shorthand(char letter) {
+    public Optional<Flag> shorthand(char letter) {
         return flags.stream().filter(flag -> flag.shorthand() == letter).findFirst();
     }
 

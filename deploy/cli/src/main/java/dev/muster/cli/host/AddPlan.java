@@ -8,6 +8,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.VersionResponse;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.host.Packages.Deb;
+import dev.muster.cli.node.NodeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,7 @@ record AddPlan(
 
     /** Labels that a member lacks are added, because an interrupted run may have left them out. Nothing else changes. */
     private void requireAsWanted(Node node, HostFacts host) {
-        String name = Nodes.name(node);
+        String name = NodeNames.of(node);
         String member = MEMBER + ", as " + name + ", but ";
         if (role.isPresent() && role.get() != node.getSpec().getRole()) {
             throw new CommandFailure(member
@@ -113,7 +114,7 @@ record AddPlan(
     private static List<String> namesakes(HostFacts host, String address, List<Node> nodes) {
         List<String> warnings = new ArrayList<>();
         for (Node node : nodes) {
-            if (Nodes.name(node).equals(host.name())) {
+            if (NodeNames.of(node).equals(host.name())) {
                 String other = node.getStatus().getAddress();
                 if (node.getStatus().getState() != NodeState.NODE_DOWN && !other.equals(address)) {
                     throw nameTaken(host, "the node at " + other);

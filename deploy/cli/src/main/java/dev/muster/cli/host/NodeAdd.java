@@ -182,7 +182,7 @@ public final class NodeAdd {
         return switch (step) {
             case Member(Node node) -> {
                 settle(target, node.getId());
-                yield "already a member, as " + Nodes.name(node) + (lacksLabels(node) ? "; labels added" : "");
+                yield "already a member, as " + NodeNames.of(node) + (lacksLabels(node) ? "; labels added" : "");
             }
             case Join join -> {
                 join.warnings().forEach(warning -> report.warning(target.name(), warning));

@@ -79,7 +79,7 @@ public final class NodeUpgrade {
         }
         UpgradePlan plan = UpgradePlan.of(Packages.of(invocation));
         try (var nodes = new Nodes(invocation)) {
-            List<Node> all = NaturalOrder.sort(nodes.all(), Nodes::name);
+            List<Node> all = NaturalOrder.sort(nodes.all(), NodeNames::of);
             Node self = NodeNames.get(invocation, "self");
             var hosts = new UpgradeHosts(invocation.daemon().address(), self, user);
             List<Way> ways = targets.isEmpty() ? hosts.ofNodes(all) : hosts.ofArguments(targets);

@@ -15,6 +15,7 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
+import dev.muster.cli.node.NodeNames;
 import dev.muster.cli.output.Words;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonAddress;
@@ -149,20 +150,15 @@ final class Nodes implements AutoCloseable {
     static Optional<String> problem(Node node) {
         if (node.getStatus().getState() != NodeState.NODE_READY) {
             return Optional.of(
-                    name(node) + " is " + Words.state(node.getStatus().getState()));
+                    NodeNames.of(node) + " is " + Words.state(node.getStatus().getState()));
         }
         return isManager(node) && node.getManagerStatus().getReachability() != Reachability.REACHABILITY_REACHABLE
-                ? Optional.of("manager " + name(node) + " is not reachable")
+                ? Optional.of("manager " + NodeNames.of(node) + " is not reachable")
                 : Optional.empty();
     }
 
     static boolean isManager(Node node) {
         return node.getSpec().getRole() == NodeRole.ROLE_MANAGER || node.hasManagerStatus();
-    }
-
-    static String name(Node node) {
-        String name = node.getDescription().getHostname();
-        return name.isEmpty() ? node.getId() : name;
     }
 
     /** The IPv4 address at which other nodes reach a manager. */

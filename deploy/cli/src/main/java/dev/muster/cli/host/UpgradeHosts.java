@@ -1,6 +1,7 @@
 package dev.muster.cli.host;
 
 import dev.muster.api.Node;
+import dev.muster.cli.node.NodeNames;
 import dev.muster.cli.transport.DaemonAddress;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ record UpgradeHosts(DaemonAddress manager, Node self, String user) {
 
     List<Way> ofNodes(List<Node> nodes) {
         return nodes.stream()
-                .map(node -> new Way(Nodes.name(node), target(node), Optional.of(node)))
+                .map(node -> new Way(NodeNames.of(node), target(node), Optional.of(node)))
                 .toList();
     }
 
@@ -55,7 +56,7 @@ record UpgradeHosts(DaemonAddress manager, Node self, String user) {
 
     private boolean namesSelf(Target target) {
         return target.port().isEmpty()
-                && List.of("localhost", Nodes.name(self), self.getStatus().getAddress())
+                && List.of("localhost", NodeNames.of(self), self.getStatus().getAddress())
                         .contains(target.host());
     }
 

@@ -5,6 +5,7 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.host.Packages.Deb;
+import dev.muster.cli.node.NodeNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,7 @@ record UpgradePlan(Packages packages, PackageVersion version) {
                 .or(() -> AddPlan.member(daemon, nodes))
                 .orElseThrow(() -> new CommandFailure("the host " + host.name() + " is not in a cluster"));
         if (expected.isPresent() && !expected.get().getId().equals(node.getId())) {
-            throw new CommandFailure("ssh connects to another node, " + Nodes.name(node) + " (" + node.getId() + ")");
+            throw new CommandFailure("ssh connects to another node, " + NodeNames.of(node) + " (" + node.getId() + ")");
         }
         Optional<String> problem = Nodes.problem(node);
         if (problem.isPresent() && !locked) {
@@ -86,7 +87,7 @@ record UpgradePlan(Packages packages, PackageVersion version) {
     /** A locked daemon does not know its id, so its name and its address must do. */
     private static Optional<Node> lockedManager(HostFacts host, List<Node> nodes) {
         return nodes.stream()
-                .filter(node -> node.hasManagerStatus() && Nodes.name(node).equals(host.name()))
+                .filter(node -> node.hasManagerStatus() && NodeNames.of(node).equals(host.name()))
                 .filter(node -> host.hasAddress(node.getStatus().getAddress()))
                 .findFirst();
     }

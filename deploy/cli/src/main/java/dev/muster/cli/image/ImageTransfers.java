@@ -55,7 +55,7 @@ public final class ImageTransfers {
                 .part("create")
                 .with("fromImage", all ? ref.name() : ref.toString())
                 .with("platform", invocation.text("platform"));
-        follow(invocation, route, ref);
+        follow(invocation, route, ref, quiet);
         invocation.print(all ? ref.name() : ref.toString());
     }
 
@@ -79,10 +79,6 @@ public final class ImageTransfers {
     }
 
     /** Runs a transfer with the user's credentials for the registry, and shows its progress. */
-    private static void follow(Invocation invocation, Route route, ImageReference ref) {
-        follow(invocation, route, ref, invocation.is("quiet"));
-    }
-
     private static void follow(Invocation invocation, Route route, ImageReference ref, boolean quiet) {
         String auth = RegistryCredentials.load(invocation.console()).header(ref.registry());
         var progress = new TransferProgress(invocation.console(), quiet);
@@ -117,7 +113,7 @@ public final class ImageTransfers {
                 .name(ref.name())
                 .part("push")
                 .with("tag", all ? "" : ref.tag().orElse("latest"));
-        follow(invocation, route, ref);
+        follow(invocation, route, ref, invocation.is("quiet"));
         if (invocation.is("quiet")) {
             invocation.print(all ? ref.name() : ref.toString());
         }

@@ -86,6 +86,13 @@ public final class Json {
         };
     }
 
+    /** A copy of a parsed object, to be changed and written again. */
+    public static Map<String, Object> copy(Map<?, ?> object) {
+        Map<String, Object> copy = new LinkedHashMap<>();
+        object.forEach((name, value) -> copy.put(String.valueOf(name), value));
+        return copy;
+    }
+
     /** The value as JSON on one line. */
     public static String compact(@Nullable Object value) {
         return write(value, false);

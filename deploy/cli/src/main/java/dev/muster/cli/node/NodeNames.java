@@ -26,6 +26,12 @@ public final class NodeNames {
         return invocation.call(ControlCalls.getNode(), request).getNode();
     }
 
+    /** The host name, or the id of a node that has not reported one. */
+    public static String of(Node node) {
+        String name = node.getDescription().getHostname();
+        return name.isEmpty() ? node.getId() : name;
+    }
+
     /** The filter with ids instead of names. */
     private static Filter resolve(Invocation invocation, Filter filter) {
         return Filters.filter(

@@ -59,7 +59,7 @@ public final class PortCheck {
      */
     public static Findings run(Daemon manager, Daemon host, String address, NodeRole role) {
         var nodes = Queries.nodes(manager).stream()
-                .sorted(Comparator.comparing(PortFindings::name))
+                .sorted(Comparator.comparing(NodeNames::of))
                 .toList();
         int configured = Queries.self(manager).getCluster().getDataPathPort();
         int port = configured == 0 ? DEFAULT_DATA_PATH_PORT : configured;

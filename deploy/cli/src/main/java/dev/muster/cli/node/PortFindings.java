@@ -32,13 +32,8 @@ final class PortFindings {
         this.encrypts = encrypts;
     }
 
-    static String name(Node node) {
-        var hostname = node.getDescription().getHostname();
-        return hostname.isEmpty() ? node.getId() : hostname;
-    }
-
     void notTested(Node node, String reason) {
-        untested.computeIfAbsent(reason, _ -> new ArrayList<>()).add(name(node));
+        untested.computeIfAbsent(reason, _ -> new ArrayList<>()).add(NodeNames.of(node));
     }
 
     /** Adds what the node and the host have seen of each other. */
@@ -109,7 +104,7 @@ final class PortFindings {
                     wording.error && encrypts, wording.verb, wording.detail + ", which encrypted networks need");
         }
         closed.computeIfAbsent(new OfPort(wording, fault.getPort() + (tcp ? "/tcp" : "/udp")), _ -> new ArrayList<>())
-                .add(name(node));
+                .add(NodeNames.of(node));
     }
 
     PortCheck.Findings sentences() {

@@ -2,7 +2,6 @@ package dev.muster.cli.output;
 
 import dev.muster.api.LetterCase;
 import dev.muster.api.gotemplate.Template;
-import dev.muster.api.gotemplate.TemplateFailure;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
@@ -44,7 +43,7 @@ public final class Inspection {
 
     /** Prints what {@code find} gives for each name. Continues after a missing object, and fails at the end with all errors. */
     public static void print(Invocation invocation, String format, List<String> names, Function<String, Found> find) {
-        Template template = template(format);
+        Template template = format.isEmpty() || format.equals("json") ? null : OutputTemplate.parse(format);
         List<@Nullable Object> found = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         for (String name : names) {
@@ -63,10 +62,6 @@ public final class Inspection {
         return DockerTypes.typed(json, LetterCase.upper(kind.substring(0, 1)) + kind.substring(1));
     }
 
-    private static @Nullable Template template(String format) {
-        return format.isEmpty() || format.equals("json") ? null : parse(format);
-    }
-
     private static String render(String format, @Nullable Template template, List<@Nullable Object> found) {
         if (template == null) {
             return (format.isEmpty() ? Json.indented(found) : Json.compact(found)) + "\n";
@@ -78,19 +73,13 @@ public final class Inspection {
 
     /** Renders a single object instead of a list, for {@code info} and {@code version}. */
     public static String render(String format, @Nullable Object value) {
-        return format.equals("json") ? Json.compact(value) : parse(format).render(value);
+        return format.equals("json")
+                ? Json.compact(value)
+                : OutputTemplate.parse(format).render(value);
     }
 
     /** The same for a kind whose omitted fields have zero values: {@code info}, {@code event}. */
     public static String render(String format, String kind, @Nullable Object value) {
         return render(format, typed(kind, value));
-    }
-
-    private static Template parse(String format) {
-        try {
-            return OutputTemplate.parse(format);
-        } catch (TemplateFailure failure) {
-            throw new CommandFailure(String.valueOf(failure.getMessage()), CommandFailure.TEMPLATE);
-        }
     }
 }

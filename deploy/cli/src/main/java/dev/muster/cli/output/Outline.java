@@ -1,8 +1,11 @@
 package dev.muster.cli.output;
 
 import dev.muster.api.ShownText;
+import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
 
 /** Lines {@code Title:   text} for {@code --pretty}, indented by sections. */
 public final class Outline {
@@ -34,13 +37,22 @@ public final class Outline {
         return this;
     }
 
-    /** Adds a section with the labels, sorted by key, unless there are none. */
-    public void labels(String title, Map<String, String> labels) {
-        if (!labels.isEmpty()) {
+    /** Adds a section with a line for each item, unless there are none. */
+    public <T> void list(String title, Collection<T> items, Function<T, String> line) {
+        if (!items.isEmpty()) {
             section(title);
-            new TreeMap<>(labels).forEach((key, value) -> plain("- " + key + "=" + value));
+            items.forEach(item -> plain(line.apply(item)));
             end();
         }
+    }
+
+    /** As {@link #list}, sorted by key. */
+    public void map(String title, Map<String, String> entries, BinaryOperator<String> line) {
+        list(title, new TreeMap<>(entries).entrySet(), entry -> line.apply(entry.getKey(), entry.getValue()));
+    }
+
+    public void labels(String title, Map<String, String> labels) {
+        map(title, labels, (key, value) -> "- " + key + "=" + value);
     }
 
     public Outline end() {

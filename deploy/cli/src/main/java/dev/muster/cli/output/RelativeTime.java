@@ -1,6 +1,7 @@
 package dev.muster.cli.output;
 
 import com.google.protobuf.Timestamp;
+import dev.muster.api.Timestamps;
 import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,7 @@ public final class RelativeTime {
         if (time.getSeconds() == 0 && time.getNanos() == 0) {
             return "";
         }
-        Instant then = Instant.ofEpochSecond(time.getSeconds(), time.getNanos());
-        return DurationText.rough(Duration.between(then, now)) + " ago";
+
+        return DurationText.rough(Duration.between(Timestamps.instant(time), now)) + " ago";
     }
 }

@@ -11,6 +11,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
+import dev.muster.cli.output.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -187,7 +188,7 @@ final class Convergence {
         if (stableSinceNanos.isEmpty()) {
             stableSinceNanos = Optional.of(nanos);
         }
-        Duration left = monitor(service).minusNanos(nanos - stableSinceNanos.get());
+        Duration left = monitor(service.getSpec().getUpdate()).minusNanos(nanos - stableSinceNanos.get());
         if (!left.isPositive() && awaitsUpdate(now)) {
             lines.add(new View.Line("verify", "Waiting for the update to end..."));
             return new View(lines, true, Optional.empty());
@@ -210,20 +211,19 @@ final class Convergence {
         var spec = now.service().getSpec();
         boolean back = now.service().getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED;
         UpdateConfig config = back ? spec.getRollback() : spec.getUpdate();
-        Duration monitor = Durations.positive(config.getMonitor(), DEFAULT_MONITOR);
+
         return now.isUpdating()
                 && (spec.hasGlobal()
                         || isRollingBack(now.service())
-                        || Durations.duration(config.getDelay()).compareTo(monitor) < 0);
+                        || Durations.duration(config.getDelay()).compareTo(monitor(config)) < 0);
     }
 
     private static boolean isRollingBack(Service service) {
         return service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED && isAutomatic(service);
     }
 
-    private static Duration monitor(Service service) {
-        UpdateConfig update = service.getSpec().getUpdate();
-        return Durations.positive(update.getMonitor(), DEFAULT_MONITOR);
+    private static Duration monitor(UpdateConfig config) {
+        return Durations.positive(config.getMonitor(), DEFAULT_MONITOR);
     }
 
     private boolean replicated(Snapshot now, List<View.Line> lines) {
@@ -263,8 +263,7 @@ final class Convergence {
         long running = nodes.values().stream().filter(Convergence::runs).count();
         lines.add(overall(now.service(), running, nodes.size()));
         if (nodes.size() <= MAX_BARS) {
-            nodes.forEach((id, task) ->
-                    lines.add(new View.Line(id.substring(0, Math.min(12, id.length())), state(task))));
+            nodes.forEach((id, task) -> lines.add(new View.Line(Words.shortId(id), state(task))));
         }
         return running == nodes.size();
     }
@@ -280,7 +279,7 @@ final class Convergence {
         if (desired != 0) {
             return desired < 0 ? one : other;
         }
-        return TaskStates.before(one.getStatus().getState(), other.getStatus().getState()) ? other : one;
+        return further(one, other);
     }
 
     static boolean runs(Task task) {
@@ -305,11 +304,7 @@ final class Convergence {
         if (step < 0) {
             return pad(name);
         }
-        int width = BAR.length() * step / (STEPS.size() - 1);
-        String bar = step == STEPS.size() - 1
-                ? FULL
-                : "[" + BAR.substring(0, width) + ">" + " ".repeat(BAR.length() - width) + "]";
-        return pad(name) + " " + bar;
+        return pad(name) + " " + bar(step, STEPS.size() - 1);
     }
 
     private static String pad(String state) {
@@ -344,8 +339,7 @@ final class Convergence {
                 .count();
         long active = tasks.stream().filter(TaskStates::active).count();
         long desired = replicated ? Math.min(concurrent, total - complete) : total - complete;
-        lines.add(
-                new View.Line("job progress", complete + " out of " + total + " complete " + jobBar(complete, total)));
+        lines.add(new View.Line("job progress", complete + " out of " + total + " complete " + bar(complete, total)));
         lines.add(new View.Line("active tasks", active + " out of " + Math.max(0, desired) + " tasks"));
         if (total <= MAX_JOB_BARS) {
             places.forEach((place, task) -> {
@@ -371,7 +365,7 @@ final class Convergence {
         return isComplete(task) ? pad("complete") + " " + FULL : state(task);
     }
 
-    private static String jobBar(long complete, long total) {
+    private static String bar(long complete, long total) {
         int width = total == 0 ? BAR.length() : (int) (BAR.length() * Math.min(complete, total) / total);
         return complete >= total ? FULL : "[" + BAR.substring(0, width) + ">" + " ".repeat(BAR.length() - width) + "]";
     }

@@ -27,7 +27,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** {@code service inspect --pretty}: one service in a readable form. */
 final class ServicePretty {
@@ -45,11 +44,7 @@ final class ServicePretty {
         ServiceSpec spec = service.getSpec();
         out.plain("");
         out.line("ID", service.getId()).line("Name", spec.getAnnotations().getName());
-        if (spec.getAnnotations().getLabelsCount() > 0) {
-            out.section("Labels");
-            new TreeMap<>(spec.getAnnotations().getLabelsMap()).forEach((key, value) -> out.plain(key + "=" + value));
-            out.end();
-        }
+        out.map("Labels", spec.getAnnotations().getLabelsMap(), (key, value) -> key + "=" + value);
         mode(spec);
         updateStatus();
         out.lineIf("Follow Error", service.getFollow().getError());
@@ -150,18 +145,11 @@ final class ServicePretty {
             out.lineIf("Drop", String.join(", ", container.getCapabilityDropList()))
                     .end();
         }
-        if (container.getSysctlsCount() > 0) {
-            out.section("SysCtls");
-            new TreeMap<>(container.getSysctlsMap()).forEach((key, value) -> out.plain(key + ": " + value));
-            out.end();
-        }
-        if (container.getUlimitsCount() > 0) {
-            out.section("Ulimits");
-            container
-                    .getUlimitsList()
-                    .forEach(limit -> out.plain(limit.getName() + ": " + limit.getSoft() + ":" + limit.getHard()));
-            out.end();
-        }
+        out.map("SysCtls", container.getSysctlsMap(), (key, value) -> key + ": " + value);
+        out.list(
+                "Ulimits",
+                container.getUlimitsList(),
+                limit -> limit.getName() + ": " + limit.getSoft() + ":" + limit.getHard());
         files(container);
     }
 
@@ -197,12 +185,7 @@ final class ServicePretty {
     private void task(TaskSpec task) {
         if (task.hasLogDriver()) {
             out.section("Log Driver").line("Name", task.getLogDriver().getName());
-            if (task.getLogDriver().getOptionsCount() > 0) {
-                out.section("LogOpts");
-                new TreeMap<>(task.getLogDriver().getOptionsMap())
-                        .forEach((key, value) -> out.plain(key + ": " + value));
-                out.end();
-            }
+            out.map("LogOpts", task.getLogDriver().getOptionsMap(), (key, value) -> key + ": " + value);
             out.end();
         }
         var resources = task.getResources();

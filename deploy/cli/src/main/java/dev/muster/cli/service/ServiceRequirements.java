@@ -102,22 +102,14 @@ final class ServiceRequirements {
 
     /** For {@code service inspect --pretty}. */
     static void print(ServiceSpec spec, Outline out) {
-        if (spec.getDependenciesCount() > 0) {
-            out.section("Depends On");
-            spec.getDependenciesList().forEach(dependency -> out.plain(DependencyOption.format(dependency)));
-            out.end();
-        }
+        out.list("Depends On", spec.getDependenciesList(), DependencyOption::format);
         var container = spec.getTask().getContainer();
         if (container.getPrivileged()) {
             out.line("Privileged", true);
         }
-        if (container.getDevicesCount() > 0) {
-            out.section("Devices");
-            container
-                    .getDevicesList()
-                    .forEach(device ->
-                            out.plain(device.getSource() + ":" + device.getTarget() + ":" + device.getPermissions()));
-            out.end();
-        }
+        out.list(
+                "Devices",
+                container.getDevicesList(),
+                device -> device.getSource() + ":" + device.getTarget() + ":" + device.getPermissions());
     }
 }

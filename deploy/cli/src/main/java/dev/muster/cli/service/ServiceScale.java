@@ -44,9 +44,7 @@ final class ServiceScale {
                 Service service = ReadModifyWrite.make(() -> scale(invocation, name, value));
                 scaled.put(service.getId(), name);
                 invocation.print(name + " scaled to " + value);
-            } catch (CommandFailure failure) {
-                problems.add(name + ": " + failure.getMessage());
-            } catch (DaemonFailure failure) {
+            } catch (CommandFailure | DaemonFailure failure) {
                 problems.add(name + ": " + failure.getMessage());
             }
         }

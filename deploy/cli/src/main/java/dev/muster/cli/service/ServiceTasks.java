@@ -19,14 +19,12 @@ final class ServiceTasks {
     private ServiceTasks() {}
 
     static void run(Invocation invocation) {
-        List<String> ids = new ArrayList<>();
+
         List<Service> services = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         for (String name : invocation.operands()) {
             try {
-                Service service = ServiceCommands.get(invocation, name);
-                ids.add(service.getId());
-                services.add(service);
+                services.add(ServiceCommands.get(invocation, name));
             } catch (DaemonFailure failure) {
                 problems.add(
                         failure.isNotFound()
@@ -34,7 +32,8 @@ final class ServiceTasks {
                                 : failure.getMessage());
             }
         }
-        if (!ids.isEmpty()) {
+        if (!services.isEmpty()) {
+            List<String> ids = services.stream().map(Service::getId).toList();
             TaskTable.print(invocation, TaskTable.fetch(invocation, NodeNames.taskFilters(invocation, ids)));
             if (!Listing.isQuiet(invocation)) {
                 services.forEach(service -> canaryNotes(service).forEach(invocation::warn));

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The parts of Docker's config.json that the commands use. Immutable. */
@@ -78,9 +77,7 @@ public final class ClientSettings {
 
     /** A copy of all settings, to be changed and written back. */
     public Map<String, Object> copy() {
-        Map<String, Object> copy = new LinkedHashMap<>();
-        settings.forEach((name, value) -> copy.put(String.valueOf(name), value));
-        return copy;
+        return Json.copy(settings);
     }
 
     /** Replaces the file. Only the user may read it: there are credentials in it. */

@@ -143,7 +143,10 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
         try {
             return invocation.call(ControlCalls.applyStack(), sent);
         } catch (DaemonFailure refusal) {
-            throw new CommandFailure(StackRefusal.explain(refusal, places));
+            // The place in the files of the stack, if the refusal names one of its objects.
+            throw new CommandFailure(places.of(refusal.daemonMessage())
+                    .map(place -> place + ": " + refusal.daemonMessage())
+                    .orElse(String.valueOf(refusal.getMessage())));
         }
     }
 

@@ -18,7 +18,6 @@ import dev.muster.cli.flag.Flags;
 import dev.muster.cli.node.NodeCommands;
 import dev.muster.cli.node.NodeNames;
 import dev.muster.cli.node.UnreachableManagers;
-import dev.muster.cli.transport.DaemonFailure;
 import java.util.List;
 
 /** The commands of {@code muster swarm}. */
@@ -143,11 +142,7 @@ public final class SwarmCommands {
 
     /** This manager's own address, as others reach it. */
     static String managerAddress(Invocation invocation) {
-        try {
-            return NodeNames.get(invocation, "self").getManagerStatus().getAddress();
-        } catch (DaemonFailure failure) {
-            throw new CommandFailure(String.valueOf(failure.getMessage()));
-        }
+        return NodeNames.get(invocation, "self").getManagerStatus().getAddress();
     }
 
     static String joinText(String role, String token, String address) {

@@ -4,14 +4,12 @@ import dev.muster.api.NodeCalls;
 import dev.muster.api.VersionRequest;
 import dev.muster.api.VersionResponse;
 import dev.muster.cli.command.Command;
-import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.context.DaemonChoice;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.output.Outline;
-import dev.muster.cli.transport.UnreachableFailure;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -59,12 +57,8 @@ public final class VersionCommand {
         line(out, "OS/Arch", build.platform());
         line(out, "Context", context(invocation));
         invocation.console().out().print(out);
-        try {
-            var request = VersionRequest.getDefaultInstance();
-            invocation.console().out().print(server(invocation.call(NodeCalls.version(), request)));
-        } catch (UnreachableFailure failure) {
-            throw new CommandFailure(String.valueOf(failure.getMessage()));
-        }
+        var daemon = invocation.call(NodeCalls.version(), VersionRequest.getDefaultInstance());
+        invocation.console().out().print(server(daemon));
     }
 
     private static String context(Invocation invocation) {
