@@ -2,6 +2,7 @@ package dev.muster.cli.command;
 
 import dev.muster.cli.flag.Flags;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -33,21 +34,19 @@ public record Command(
         int run(Invocation invocation);
     }
 
-    /** The work of a command that ends with 0 unless it throws. */
-    @FunctionalInterface
-    public interface Work extends Action {
-        void perform(Invocation invocation);
-
+    /** Ends with 0 unless the work throws. Not a lambda, which every start would have to link. */
+    private record Plain(Consumer<Invocation> work) implements Action {
         @Override
-        default int run(Invocation invocation) {
-            perform(invocation);
+        public int run(Invocation invocation) {
+            work.accept(invocation);
             return 0;
         }
     }
 
     /** The usage gives the number of operands: one in brackets is optional, and one with {@code ...} may be repeated. */
-    public static Command of(String name, String usage, String summary, Supplier<Flags> flags, Work work) {
-        return withExitCode(name, usage, summary, flags, work);
+    public static Command of(
+            String name, String usage, String summary, Supplier<Flags> flags, Consumer<Invocation> work) {
+        return withExitCode(name, usage, summary, flags, new Plain(work));
     }
 
     /** As {@link #of}, for a command that chooses its exit code. */

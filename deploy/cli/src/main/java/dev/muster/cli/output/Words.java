@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -77,8 +78,8 @@ public final class Words {
     }
 
     /** The names of the plugins by type, both sorted. */
-    public static Map<String, TreeSet<String>> plugins(List<Plugin> plugins) {
-        Map<String, TreeSet<String>> byType = new TreeMap<>();
+    public static Map<String, SortedSet<String>> plugins(List<Plugin> plugins) {
+        Map<String, SortedSet<String>> byType = new TreeMap<>();
         plugins.forEach(plugin ->
                 byType.computeIfAbsent(plugin.getType(), _ -> new TreeSet<>()).add(plugin.getName()));
         return byType;
