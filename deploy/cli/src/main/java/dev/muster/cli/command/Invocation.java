@@ -82,7 +82,7 @@ public record Invocation(
 
     /** Asks a Docker-compatible route to do something, and returns its answer. The body is JSON, or empty. */
     public JsonValue post(Route route, String body) {
-        return JsonValue.parse(daemon.json("POST", route, body));
+        return Json.read(daemon.json("POST", route, body));
     }
 
     public DockerStreams streams() {

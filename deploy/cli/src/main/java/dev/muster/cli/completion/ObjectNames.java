@@ -15,7 +15,7 @@ import dev.muster.api.ListUsersRequest;
 import dev.muster.api.Service;
 import dev.muster.api.User;
 import dev.muster.cli.command.Queries;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;

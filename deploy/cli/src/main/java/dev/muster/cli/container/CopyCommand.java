@@ -89,7 +89,7 @@ record CopyCommand(Invocation invocation) {
     private Optional<JsonValue> status(ContainerPath file) {
         try {
             var status = invocation.streams().head(file.archive().toString(), "x-docker-container-path-stat");
-            return Optional.of(JsonValue.parse(new String(Base64.getDecoder().decode(status), StandardCharsets.UTF_8)));
+            return Optional.of(Json.read(new String(Base64.getDecoder().decode(status), StandardCharsets.UTF_8)));
         } catch (DaemonFailure failure) {
             if (failure.isNotFound()) {
                 return Optional.empty();

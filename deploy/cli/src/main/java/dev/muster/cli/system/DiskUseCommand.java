@@ -35,7 +35,7 @@ final class DiskUseCommand {
     }
 
     private static void run(Invocation invocation) {
-        JsonValue use = JsonValue.parse(invocation.daemon().json("/system/df"));
+        JsonValue use = Json.read(invocation.daemon().json("/system/df"));
         if (!invocation.is("verbose")) {
             SUMMARY.print(invocation.console(), invocation.text("format"), summary(use));
             return;

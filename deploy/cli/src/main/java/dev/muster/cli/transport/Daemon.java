@@ -3,7 +3,7 @@ package dev.muster.cli.transport;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.json.Json;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.Requests;
@@ -213,7 +213,7 @@ public final class Daemon implements AutoCloseable {
     static DaemonFailure refusal(int status, byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8).strip();
         try {
-            var error = JsonValue.parse(text);
+            var error = Json.read(text);
             if (error.at("message").value() != null) {
                 String code = error.text("code");
                 return new DaemonFailure(code.isEmpty() ? code(status) : code, error.text("message"));

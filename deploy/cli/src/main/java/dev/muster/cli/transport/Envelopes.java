@@ -2,7 +2,7 @@ package dev.muster.cli.transport;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import dev.muster.cli.json.JsonValue;
+import dev.muster.cli.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -57,7 +57,7 @@ final class Envelopes {
     }
 
     private static void endOfStream(String json) {
-        var error = JsonValue.parse(json).at("error");
+        var error = Json.read(json).at("error");
         if (error.value() instanceof Map) {
             throw new DaemonFailure(error.text("code"), error.text("message"));
         }
