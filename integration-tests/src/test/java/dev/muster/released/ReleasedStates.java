@@ -229,7 +229,7 @@ final class ReleasedStates {
         assertThat(volume.getBackupsList())
                 .extracting(VolumeBackup::getSnapshot, VolumeBackup::getNode, VolumeBackup::getBytes)
                 .containsExactly(tuple(SNAPSHOT, "node-2", 245L));
-        assertThat(volume.getStandbyFailure().getMessage()).startsWith("no node can take it");
+        assertThat(volume.getStandbyFailure().getMessage()).matches("no node (can take it|is suitable).*");
         assertThat(state.operations().get("21i2a3jm9zc6b2z84z7xyi3nw"))
                 .extracting(StorageOperation::getType, StorageOperation::getStep)
                 .containsExactly(StorageOperation.Type.BACKUP, StorageOperation.Step.DONE);

@@ -47,7 +47,7 @@ record ServiceActions(ClusterState state, Differences differences) {
                 ? List.of(FieldChange.newBuilder()
                         .setField("update")
                         .setBefore("paused")
-                        .setAfter("goes on")
+                        .setAfter("continues")
                         .build())
                 : differences.between(before.getSpec(), after.getSpec());
     }

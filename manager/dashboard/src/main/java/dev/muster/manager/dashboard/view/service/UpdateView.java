@@ -128,7 +128,7 @@ public record UpdateView(
         long failed = count(slots, Mark.BAD);
         long underWay = count(slots, Mark.RUN) + count(slots, Mark.WARN);
         return done + " of " + slots.size() + (slots.size() == 1 ? " slot" : " slots")
-                + (underWay > 0 ? ", " + underWay + " under way" : "")
+                + (underWay > 0 ? ", " + underWay + " in progress" : "")
                 + (failed > 0 ? ", " + failed + " failed" : "");
     }
 
