@@ -1,6 +1,8 @@
 package dev.muster.worker.metrics;
 
 import dev.muster.metrics.Families;
+import dev.muster.worker.kernel.Cgroup;
+import dev.muster.worker.kernel.KernelFiles;
 import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.task.TaskNames;
@@ -171,7 +173,7 @@ public final class ContainerMetrics {
 
     private static double startedAfterBoot(Path process) {
         var status = status(process);
-        return status.length <= START_TIME ? 0 : KernelFiles.number(status[START_TIME]) / HostMetrics.TICKS_PER_SECOND;
+        return status.length <= START_TIME ? 0 : KernelFiles.number(status[START_TIME]) / KernelFiles.TICKS_PER_SECOND;
     }
 
     private Map<String, Integer> states(Cgroup cgroup) {
@@ -198,7 +200,7 @@ public final class ContainerMetrics {
                 .forEach(words -> {
                     double[] seconds = new double[8];
                     for (int i = 0; i < seconds.length && i + 1 < words.length; i++) {
-                        seconds[i] = KernelFiles.number(words[i + 1]) / HostMetrics.TICKS_PER_SECOND;
+                        seconds[i] = KernelFiles.number(words[i + 1]) / KernelFiles.TICKS_PER_SECOND;
                     }
                     double user = seconds[0] + seconds[1];
                     double system = seconds[2] + seconds[5] + seconds[6];

@@ -1,6 +1,7 @@
 package dev.muster.worker.metrics;
 
 import dev.muster.metrics.Families;
+import dev.muster.worker.kernel.KernelFiles;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package dev.muster.worker.metrics;
 
 import dev.muster.metrics.Families;
+import dev.muster.worker.kernel.KernelFiles;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -13,8 +14,6 @@ import java.util.stream.Stream;
  * @param proc where proc(5) is mounted
  */
 public record HostMetrics(Path proc, InstantSource clock) {
-    /** The rate of the clock in which the kernel reports processor time (USER_HZ). */
-    static final double TICKS_PER_SECOND = 100;
 
     private static final double MICROS = 1e6;
     private static final double MILLIS = 1e3;
@@ -62,7 +61,10 @@ public record HostMetrics(Path proc, InstantSource clock) {
         KernelFiles.words(proc.resolve("stat")).forEach(words -> {
             if (words[0].matches("cpu\\d+")) {
                 for (int i = 0; i < MODES.size() && i + 1 < words.length; i++) {
-                    times.add(KernelFiles.number(words[i + 1]) / TICKS_PER_SECOND, words[0].substring(3), MODES.get(i));
+                    times.add(
+                            KernelFiles.number(words[i + 1]) / KernelFiles.TICKS_PER_SECOND,
+                            words[0].substring(3),
+                            MODES.get(i));
                 }
             } else if (COUNTS.containsKey(words[0])) {
                 to.counter(COUNTS.get(words[0]), "From /proc/stat.").add(KernelFiles.number(words[1]));

@@ -4,7 +4,7 @@
  * {@link dev.muster.worker.metrics.DeviceMetrics}) and of cAdvisor
  * ({@link dev.muster.worker.metrics.ContainerMetrics}), so that dashboards and alerts for them work.
  *
- * <p>May depend on {@code runtime}, {@code task}, {@code dev.muster.metrics} and Micrometer. Start reading at
+ * <p>May depend on {@code kernel}, {@code runtime}, {@code task} and {@code dev.muster.metrics}. Start reading at
  * {@code ContainerMetrics}.
  */
 @NullMarked

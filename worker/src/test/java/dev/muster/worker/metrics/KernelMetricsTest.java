@@ -3,6 +3,7 @@ package dev.muster.worker.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.metrics.Families;
+import dev.muster.worker.kernel.Cgroup;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package dev.muster.worker.metrics;
+package dev.muster.worker.kernel;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,30 +13,30 @@ import java.util.TreeMap;
  *
  * @param directories by controller; the key for v2 is the empty string
  */
-record Cgroup(Map<String, Path> directories) {
+public record Cgroup(Map<String, Path> directories) {
     private static final double NANOS = 1e9;
     private static final double MICROS = 1e6;
     private static final Path NOWHERE = Path.of("/nonexistent");
 
     /** Seconds of processor time since the cgroup was created. */
-    record Processor(double usage, double user, double system) {}
+    public record Processor(double usage, double user, double system) {}
 
     /** How often, and for how long, the cgroup was throttled by its limit. */
-    record Throttling(long periods, long throttled, double seconds, long quotaMicros, long periodMicros) {}
+    public record Throttling(long periods, long throttled, double seconds, long quotaMicros, long periodMicros) {}
 
     /**
      * Memory use in bytes, and the number of OOM kills.
      *
      * @param limit 0 if there is no limit
      */
-    record Memory(long usage, long inactiveFile, long rss, long cache, long swap, long limit, long oomKills) {
-        long workingSet() {
+    public record Memory(long usage, long inactiveFile, long rss, long cache, long swap, long limit, long oomKills) {
+        public long workingSet() {
             return Math.max(0, usage - inactiveFile);
         }
     }
 
     /** The read and write counters of one disk. */
-    record Disk(long readBytes, long writtenBytes, long reads, long writes) {
+    public record Disk(long readBytes, long writtenBytes, long reads, long writes) {
         static final Disk NOTHING = new Disk(0, 0, 0, 0);
     }
 
@@ -46,7 +46,7 @@ record Cgroup(Map<String, Path> directories) {
      * @param memberships its {@code /proc/PID/cgroup}
      * @param root where cgroups are mounted
      */
-    static Cgroup of(Path memberships, Path root) {
+    public static Cgroup of(Path memberships, Path root) {
         Map<String, Path> directories = new HashMap<>();
         for (var line : KernelFiles.lines(memberships)) {
             var parts = line.split(":", 3);
@@ -68,11 +68,11 @@ record Cgroup(Map<String, Path> directories) {
         return directories.getOrDefault(unified() ? "" : controller, NOWHERE).resolve(name);
     }
 
-    boolean exists() {
+    public boolean exists() {
         return Files.isDirectory(file("memory", ""));
     }
 
-    Processor processor() {
+    public Processor processor() {
         if (unified()) {
             var stat = KernelFiles.fields(file("cpu", "cpu.stat"));
             return new Processor(
@@ -81,11 +81,11 @@ record Cgroup(Map<String, Path> directories) {
         var stat = KernelFiles.fields(file("cpuacct", "cpuacct.stat"));
         return new Processor(
                 KernelFiles.number(file("cpuacct", "cpuacct.usage")) / NANOS,
-                stat.of("user") / HostMetrics.TICKS_PER_SECOND,
-                stat.of("system") / HostMetrics.TICKS_PER_SECOND);
+                stat.of("user") / KernelFiles.TICKS_PER_SECOND,
+                stat.of("system") / KernelFiles.TICKS_PER_SECOND);
     }
 
-    Throttling throttling() {
+    public Throttling throttling() {
         var stat = KernelFiles.fields(file("cpu", "cpu.stat"));
         long periods = stat.of("nr_periods");
         long throttled = stat.of("nr_throttled");
@@ -106,7 +106,7 @@ record Cgroup(Map<String, Path> directories) {
                 KernelFiles.number(file("cpu", "cpu.cfs_period_us")));
     }
 
-    Memory memory() {
+    public Memory memory() {
         var stat = KernelFiles.fields(file("memory", "memory.stat"));
         if (unified()) {
             return new Memory(
@@ -129,7 +129,7 @@ record Cgroup(Map<String, Path> directories) {
     }
 
     /** The I/O counters by device number, such as {@code 8:0}. */
-    Map<String, Disk> disks() {
+    public Map<String, Disk> disks() {
         Map<String, Disk> disks = new TreeMap<>();
         if (unified()) {
             KernelFiles.words(file("io", "io.stat"))
@@ -179,7 +179,7 @@ record Cgroup(Map<String, Path> directories) {
     }
 
     /** Ids of its processes, without those of cgroups below it. */
-    List<String> processes() {
+    public List<String> processes() {
         return KernelFiles.lines(file("memory", "cgroup.procs"));
     }
 }

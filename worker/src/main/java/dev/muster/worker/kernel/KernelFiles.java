@@ -1,4 +1,4 @@
-package dev.muster.worker.metrics;
+package dev.muster.worker.kernel;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,17 +13,20 @@ import java.util.stream.Stream;
  * Reads small files of the kernel. A missing file counts as empty: kernels differ, and processes end. A scrape reads thousands of these
  * files, so there are no regular expressions and no large buffers here.
  */
-final class KernelFiles {
+public final class KernelFiles {
+    /** The rate of the clock in which the kernel reports processor time (USER_HZ). */
+    public static final double TICKS_PER_SECOND = 100;
+
     /** A long holds any number with this many digits. */
     private static final int MAX_DIGITS = 18;
 
     private KernelFiles() {}
 
-    static List<String> lines(Path file) {
+    public static List<String> lines(Path file) {
         return content(file).lines().toList();
     }
 
-    static String text(Path file) {
+    public static String text(Path file) {
         return content(file).strip();
     }
 
@@ -37,11 +40,11 @@ final class KernelFiles {
     }
 
     /** The words of each line that has any. */
-    static Stream<String[]> words(Path file) {
+    public static Stream<String[]> words(Path file) {
         return content(file).lines().map(KernelFiles::words).filter(words -> words.length > 0);
     }
 
-    static String[] words(String line) {
+    public static String[] words(String line) {
         var tokens = new StringTokenizer(line);
         var words = new String[tokens.countTokens()];
         Arrays.setAll(words, _ -> tokens.nextToken());
@@ -53,7 +56,7 @@ final class KernelFiles {
         return number(text(file));
     }
 
-    static long number(String text) {
+    public static long number(String text) {
         int first = text.startsWith("-") ? 1 : 0;
         if (text.length() == first || text.length() - first > MAX_DIGITS) {
             return 0;
@@ -67,14 +70,14 @@ final class KernelFiles {
     }
 
     /** Reads a file of "key number" lines. */
-    static Fields fields(Path file) {
+    public static Fields fields(Path file) {
         return new Fields("\n" + content(file) + "\n");
     }
 
     /** The lines of a file, each between two newlines. */
-    record Fields(String lines) {
+    public record Fields(String lines) {
         /** The number after a key; 0 if the key is missing. */
-        long of(String key) {
+        public long of(String key) {
             int at = lines.indexOf("\n" + key + " ");
             return at < 0
                     ? 0
