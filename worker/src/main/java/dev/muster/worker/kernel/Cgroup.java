@@ -2,6 +2,8 @@ package dev.muster.worker.kernel;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,15 +16,14 @@ import java.util.TreeMap;
  * @param directories by controller; the key for v2 is the empty string
  */
 public record Cgroup(Map<String, Path> directories) {
-    private static final double NANOS = 1e9;
-    private static final double MICROS = 1e6;
+    private static final Duration TICK = Duration.ofSeconds(1).dividedBy((long) KernelFiles.TICKS_PER_SECOND);
     private static final Path NOWHERE = Path.of("/nonexistent");
 
-    /** Seconds of processor time since the cgroup was created. */
-    public record Processor(double usage, double user, double system) {}
+    /** The processor time since the cgroup was created. */
+    public record Processor(Duration usage, Duration user, Duration system) {}
 
     /** How often, and for how long, the cgroup was throttled by its limit. */
-    public record Throttling(long periods, long throttled, double seconds, long quotaMicros, long periodMicros) {}
+    public record Throttling(long periods, long throttled, Duration time, long quotaMicros, long periodMicros) {}
 
     /**
      * Memory use in bytes, and the number of OOM kills.
@@ -37,7 +38,13 @@ public record Cgroup(Map<String, Path> directories) {
 
     /** The read and write counters of one disk. */
     public record Disk(long readBytes, long writtenBytes, long reads, long writes) {
-        static final Disk NOTHING = new Disk(0, 0, 0, 0);
+        private static Disk of(Map<String, Long> counters) {
+            return new Disk(
+                    counters.getOrDefault("rbytes", 0L),
+                    counters.getOrDefault("wbytes", 0L),
+                    counters.getOrDefault("rios", 0L),
+                    counters.getOrDefault("wios", 0L));
+        }
     }
 
     /**
@@ -76,13 +83,17 @@ public record Cgroup(Map<String, Path> directories) {
         if (unified()) {
             var stat = KernelFiles.fields(file("cpu", "cpu.stat"));
             return new Processor(
-                    stat.of("usage_usec") / MICROS, stat.of("user_usec") / MICROS, stat.of("system_usec") / MICROS);
+                    micros(stat.of("usage_usec")), micros(stat.of("user_usec")), micros(stat.of("system_usec")));
         }
         var stat = KernelFiles.fields(file("cpuacct", "cpuacct.stat"));
         return new Processor(
-                KernelFiles.number(file("cpuacct", "cpuacct.usage")) / NANOS,
-                stat.of("user") / KernelFiles.TICKS_PER_SECOND,
-                stat.of("system") / KernelFiles.TICKS_PER_SECOND);
+                Duration.ofNanos(number("cpuacct", "cpuacct.usage")),
+                TICK.multipliedBy(stat.of("user")),
+                TICK.multipliedBy(stat.of("system")));
+    }
+
+    private static Duration micros(long micros) {
+        return Duration.of(micros, ChronoUnit.MICROS);
     }
 
     public Throttling throttling() {
@@ -94,88 +105,78 @@ public record Cgroup(Map<String, Path> directories) {
             return new Throttling(
                     periods,
                     throttled,
-                    stat.of("throttled_usec") / MICROS,
+                    micros(stat.of("throttled_usec")),
                     KernelFiles.number(limit[0]),
                     limit.length < 2 ? 0 : KernelFiles.number(limit[1]));
         }
         return new Throttling(
                 periods,
                 throttled,
-                stat.of("throttled_time") / NANOS,
-                Math.max(0, KernelFiles.number(file("cpu", "cpu.cfs_quota_us"))),
-                KernelFiles.number(file("cpu", "cpu.cfs_period_us")));
+                Duration.ofNanos(stat.of("throttled_time")),
+                Math.max(0, number("cpu", "cpu.cfs_quota_us")),
+                number("cpu", "cpu.cfs_period_us"));
     }
 
     public Memory memory() {
         var stat = KernelFiles.fields(file("memory", "memory.stat"));
         if (unified()) {
             return new Memory(
-                    KernelFiles.number(file("memory", "memory.current")),
+                    number("memory", "memory.current"),
                     stat.of("inactive_file"),
                     stat.of("anon"),
                     stat.of("file"),
-                    KernelFiles.number(file("memory", "memory.swap.current")),
-                    KernelFiles.number(file("memory", "memory.max")),
-                    KernelFiles.fields(file("memory", "memory.events")).of("oom_kill"));
+                    number("memory", "memory.swap.current"),
+                    number("memory", "memory.max"),
+                    oomKills());
         }
         return new Memory(
-                KernelFiles.number(file("memory", "memory.usage_in_bytes")),
+                number("memory", "memory.usage_in_bytes"),
                 stat.of("total_inactive_file"),
                 stat.of("total_rss"),
                 stat.of("total_cache"),
                 stat.of("total_swap"),
-                KernelFiles.number(file("memory", "memory.limit_in_bytes")),
-                KernelFiles.fields(file("memory", "memory.oom_control")).of("oom_kill"));
+                number("memory", "memory.limit_in_bytes"),
+                oomKills());
+    }
+
+    /** How many of its processes the kernel has killed because memory ran out. */
+    public long oomKills() {
+        return KernelFiles.fields(file("memory", unified() ? "memory.events" : "memory.oom_control"))
+                .of("oom_kill");
+    }
+
+    /** The number in one of its files. */
+    public long number(String controller, String name) {
+        return KernelFiles.number(file(controller, name));
     }
 
     /** The I/O counters by device number, such as {@code 8:0}. */
     public Map<String, Disk> disks() {
-        Map<String, Disk> disks = new TreeMap<>();
+        var counters = new TreeMap<String, Map<String, Long>>();
         if (unified()) {
-            KernelFiles.words(file("io", "io.stat"))
-                    .filter(words -> words.length > 1)
-                    .forEach(words -> {
-                        Map<String, Long> values = new HashMap<>();
-                        for (var word : words) {
-                            var pair = word.split("=", 2);
-                            values.put(pair[0], pair.length < 2 ? 0 : KernelFiles.number(pair[1]));
-                        }
-                        disks.put(
-                                words[0],
-                                new Disk(
-                                        values.getOrDefault("rbytes", 0L),
-                                        values.getOrDefault("wbytes", 0L),
-                                        values.getOrDefault("rios", 0L),
-                                        values.getOrDefault("wios", 0L)));
-                    });
-            return disks;
+            // Lines like "8:0 rbytes=90 wbytes=12 rios=3 wios=1".
+            KernelFiles.words(file("io", "io.stat")).forEach(words -> {
+                for (int i = 1; i < words.length; i++) {
+                    var pair = words[i].split("=", 2);
+                    counters.computeIfAbsent(words[0], _ -> new HashMap<>())
+                            .put(pair[0], KernelFiles.number(pair[pair.length - 1]));
+                }
+            });
+        } else {
+            addThrottled(counters, "blkio.throttle.io_service_bytes_recursive", "bytes");
+            addThrottled(counters, "blkio.throttle.io_serviced_recursive", "ios");
         }
-        addThrottled(disks, "blkio.throttle.io_service_bytes_recursive", true);
-        addThrottled(disks, "blkio.throttle.io_serviced_recursive", false);
+        var disks = new TreeMap<String, Disk>();
+        counters.forEach((device, values) -> disks.put(device, Disk.of(values)));
         return disks;
     }
 
-    /** Lines like {@code 8:0 Read 4096}. */
-    private void addThrottled(Map<String, Disk> disks, String file, boolean bytes) {
+    /** Adds lines like {@code 8:0 Read 4096} under the names that v2 has for them. */
+    private void addThrottled(Map<String, Map<String, Long>> counters, String file, String unit) {
         KernelFiles.words(file("blkio", file))
-                .filter(words -> words.length == 3)
-                .forEach(words -> {
-                    long value = KernelFiles.number(words[2]);
-                    var known = disks.getOrDefault(words[0], Disk.NOTHING);
-                    if (words[1].equals("Read")) {
-                        disks.put(
-                                words[0],
-                                bytes
-                                        ? new Disk(value, known.writtenBytes(), known.reads(), known.writes())
-                                        : new Disk(known.readBytes(), known.writtenBytes(), value, known.writes()));
-                    } else if (words[1].equals("Write")) {
-                        disks.put(
-                                words[0],
-                                bytes
-                                        ? new Disk(known.readBytes(), value, known.reads(), known.writes())
-                                        : new Disk(known.readBytes(), known.writtenBytes(), known.reads(), value));
-                    }
-                });
+                .filter(words -> words.length == 3 && (words[1].equals("Read") || words[1].equals("Write")))
+                .forEach(words -> counters.computeIfAbsent(words[0], _ -> new HashMap<>())
+                        .put((words[1].equals("Read") ? "r" : "w") + unit, KernelFiles.number(words[2])));
     }
 
     /** Ids of its processes, without those of cgroups below it. */

@@ -17,8 +17,8 @@ public final class KernelFiles {
     /** The rate of the clock in which the kernel reports processor time (USER_HZ). */
     public static final double TICKS_PER_SECOND = 100;
 
-    /** A long holds any number with this many digits. */
-    private static final int MAX_DIGITS = 18;
+    /** Version 1 of cgroups says "no limit" with a number near the largest, rounded to pages. */
+    private static final long NO_LIMIT_FROM = 1L << 62;
 
     private KernelFiles() {}
 
@@ -52,21 +52,18 @@ public final class KernelFiles {
     }
 
     /** The number in a file. It is 0 if the file says "max", or has a number near the largest long, which also means no limit. */
-    static long number(Path file) {
+    public static long number(Path file) {
         return number(text(file));
     }
 
     public static long number(String text) {
-        int first = text.startsWith("-") ? 1 : 0;
-        if (text.length() == first || text.length() - first > MAX_DIGITS) {
+        try {
+            // These two are frequent, and an exception costs more than reading a file.
+            long number = text.isEmpty() || text.equals("max") ? 0 : Long.parseLong(text);
+            return number < NO_LIMIT_FROM ? number : 0;
+        } catch (NumberFormatException e) {
             return 0;
         }
-        for (int at = first; at < text.length(); at++) {
-            if (text.charAt(at) < '0' || text.charAt(at) > '9') {
-                return 0;
-            }
-        }
-        return Long.parseLong(text);
     }
 
     /** Reads a file of "key number" lines. */

@@ -9,6 +9,7 @@ import dev.muster.worker.task.TaskNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ public final class ContainerMetrics {
         }
         var samples = new ContainerSamples(to, labels, container);
         var processor = cgroup.processor();
-        samples.processor(processor.usage(), processor.user(), processor.system());
+        samples.processor(seconds(processor.usage()), seconds(processor.user()), seconds(processor.system()));
         addLimits(cgroup, samples);
         addMemory(cgroup, samples);
         cgroup.disks().forEach((numbers, disk) -> addDisk(samples, device(numbers), disk));
@@ -107,6 +108,10 @@ public final class ContainerMetrics {
                         "container_tasks_state", "Number of tasks in given state", "state", state, count));
     }
 
+    private static double seconds(Duration time) {
+        return time.toNanos() / 1e9;
+    }
+
     private void addSeen(ContainerSamples samples) {
         samples.gauge("container_last_seen", "Last time it was seen by the exporter", clock.millis() / MILLIS);
     }
@@ -115,7 +120,8 @@ public final class ContainerMetrics {
         var throttling = cgroup.throttling();
         samples.counter("container_cpu_cfs_periods_total", "Elapsed enforcement periods", throttling.periods());
         samples.counter("container_cpu_cfs_throttled_periods_total", "Throttled periods", throttling.throttled());
-        samples.counter("container_cpu_cfs_throttled_seconds_total", "Total time throttled", throttling.seconds());
+        samples.counter(
+                "container_cpu_cfs_throttled_seconds_total", "Total time throttled", seconds(throttling.time()));
         if (throttling.quotaMicros() > 0) {
             samples.gauge("container_spec_cpu_quota", "CPU quota", throttling.quotaMicros());
         }

@@ -1,5 +1,6 @@
 package dev.muster.worker.usage;
 
+import dev.muster.worker.kernel.KernelFiles;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -52,11 +53,11 @@ public record HostUsage(Path proc, Path disk) {
 
     /** The host's total memory; 0 if the kernel gives no value. */
     public long memoryBytes() {
-        return lines("meminfo").map(lines -> field(lines, "MemTotal:") * KIB).orElse(0L);
+        return field(lines("meminfo"), "MemTotal:") * KIB;
     }
 
     Optional<Ticks> ticks() {
-        return lines("stat").flatMap(HostUsage::ticks);
+        return ticks(lines("stat"));
     }
 
     static Optional<Ticks> ticks(List<String> stat) {
@@ -78,7 +79,7 @@ public record HostUsage(Path proc, Path disk) {
     }
 
     Optional<Memory> memory() {
-        return lines("meminfo").flatMap(HostUsage::memory);
+        return memory(lines("meminfo"));
     }
 
     static Optional<Memory> memory(List<String> meminfo) {
@@ -110,11 +111,7 @@ public record HostUsage(Path proc, Path disk) {
         }
     }
 
-    private Optional<List<String>> lines(String file) {
-        try {
-            return Optional.of(Files.readAllLines(proc.resolve(file)));
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+    private List<String> lines(String file) {
+        return KernelFiles.lines(proc.resolve(file));
     }
 }

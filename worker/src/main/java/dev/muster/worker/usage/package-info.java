@@ -3,7 +3,7 @@
  * {@link dev.muster.worker.usage.UsageMeter} measures it. {@link dev.muster.worker.usage.UsageReport} reports it and
  * leaves out unchanged values.
  *
- * <p>May depend on {@code runtime}. Start reading at {@code UsageMeter}.
+ * <p>May depend on {@code kernel} and {@code runtime}. Start reading at {@code UsageMeter}.
  */
 @NullMarked
 package dev.muster.worker.usage;

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -135,8 +136,11 @@ class KernelMetricsTest {
             var cgroup = Cgroup.of(root.resolve(membership), root);
 
             assertThat(cgroup.exists()).isTrue();
-            assertThat(cgroup.processor()).isEqualTo(new Cgroup.Processor(3, 2, 1));
-            assertThat(cgroup.throttling()).isEqualTo(new Cgroup.Throttling(10, 4, 0.5, 50_000, 100_000));
+            assertThat(cgroup.processor())
+                    .isEqualTo(
+                            new Cgroup.Processor(Duration.ofSeconds(3), Duration.ofSeconds(2), Duration.ofSeconds(1)));
+            assertThat(cgroup.throttling())
+                    .isEqualTo(new Cgroup.Throttling(10, 4, Duration.ofMillis(500), 50_000, 100_000));
             assertThat(cgroup.memory()).isEqualTo(new Cgroup.Memory(900, 100, 500, 400, 7, 0, 1));
             assertThat(cgroup.memory().workingSet()).isEqualTo(800);
             assertThat(cgroup.disks()).hasToString("{8:0=" + new Cgroup.Disk(4096, 8192, 1, 2) + "}");

@@ -1,6 +1,7 @@
 package dev.muster.worker.runtime.containerd;
 
 import dev.muster.host.Program;
+import dev.muster.worker.kernel.KernelFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -28,20 +29,12 @@ final class AppArmor {
 
     /** Whether AppArmor is enabled in the kernel. */
     static boolean enabled() {
-        try {
-            return Files.readString(ENABLED).startsWith("Y");
-        } catch (IOException e) {
-            return false;
-        }
+        return KernelFiles.text(ENABLED).startsWith("Y");
     }
 
     /** Whether the kernel has the profile. */
     static boolean loaded() {
-        try {
-            return Files.readString(LOADED).lines().anyMatch(each -> each.startsWith(PROFILE + " "));
-        } catch (IOException e) {
-            return false;
-        }
+        return KernelFiles.lines(LOADED).stream().anyMatch(each -> each.startsWith(PROFILE + " "));
     }
 
     /** Loads the profile into the kernel and returns its name. On failure, logs the reason and returns empty. */

@@ -1,16 +1,18 @@
 package dev.muster.worker.runtime.containerd;
 
+import dev.muster.worker.kernel.Cgroup;
+import dev.muster.worker.kernel.KernelFiles;
 import dev.muster.worker.runtime.ContainerStats;
+import dev.muster.worker.runtime.ContainerStats.DiskTraffic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,12 +22,6 @@ public final class CgroupFiles {
 
     private static final Path ROOT = Path.of("/sys/fs/cgroup");
 
-    /** Version 1 says "no limit" with a number near the largest, rounded to pages. */
-    private static final long NO_LIMIT_FROM = 1L << 62;
-
-    /** USER_HZ, the unit of version 1's times. */
-    private static final Duration TICK = Duration.ofMillis(10);
-
     private CgroupFiles() {}
 
     static boolean unified() {
@@ -34,13 +30,8 @@ public final class CgroupFiles {
 
     /** Whether version 2 has some controllers although containers use version 1. */
     static boolean inBothVersions() {
-        try {
-            return !unified()
-                    && !Files.readString(ROOT.resolve("unified/cgroup.controllers"))
-                            .isBlank();
-        } catch (IOException e) {
-            return false;
-        }
+        return !unified()
+                && !KernelFiles.text(ROOT.resolve("unified/cgroup.controllers")).isEmpty();
     }
 
     static boolean swapAccounting() {
@@ -87,57 +78,55 @@ public final class CgroupFiles {
 
     /** Whether the kernel killed a process of this cgroup because memory ran out. */
     static boolean oomKilled(String cgroup) {
-        Path file = unified() ? path("", cgroup, "memory.events") : path("memory", cgroup, "memory.oom_control");
-        return field(file, "oom_kill") > 0;
+        return files(cgroup).oomKills() > 0;
     }
 
     static Optional<ContainerStats> stats(String cgroup) {
-        if (unified()) {
-            Path directory = ROOT.resolve(cgroup.substring(1));
-            if (!Files.isDirectory(directory)) {
-                return Optional.empty();
-            }
-            long used = number(directory.resolve("memory.current"));
-            var cpu = fields(directory.resolve("cpu.stat"));
-            return Optional.of(new ContainerStats(
-                    Duration.ofNanos(cpu.applyAsLong("usage_usec") * 1000),
-                    new ContainerStats.CpuDetails(
-                            Duration.ofNanos(cpu.applyAsLong("user_usec") * 1000),
-                            Duration.ofNanos(cpu.applyAsLong("system_usec") * 1000),
-                            cpu.applyAsLong("nr_periods"),
-                            cpu.applyAsLong("nr_throttled"),
-                            Duration.ofNanos(cpu.applyAsLong("throttled_usec") * 1000)),
-                    Math.max(0, used - field(directory.resolve("memory.stat"), "inactive_file")),
-                    number(directory.resolve("memory.max")),
-                    number(directory.resolve("pids.current")),
-                    number(directory.resolve("pids.max")),
-                    DiskFiles.unified(directory.resolve("io.stat"))));
-        }
-        if (!Files.isDirectory(path("memory", cgroup, ""))) {
+        return stats(files(cgroup));
+    }
+
+    static Optional<ContainerStats> stats(Cgroup files) {
+        if (!files.exists()) {
             return Optional.empty();
         }
-        long used = number(path("memory", cgroup, "memory.usage_in_bytes"));
-        long limit = number(path("memory", cgroup, "memory.limit_in_bytes"));
-        var ticks = fields(path("cpuacct", cgroup, "cpuacct.stat"));
-        var cpu = fields(path("cpu", cgroup, "cpu.stat"));
+        var processor = files.processor();
+        var throttling = files.throttling();
+        var memory = files.memory();
+        var cpu = new ContainerStats.CpuDetails(
+                processor.user(), processor.system(), throttling.periods(), throttling.throttled(), throttling.time());
+        var disks = new ArrayList<DiskTraffic>();
+        files.disks().forEach((device, disk) -> {
+            if (device.matches("[0-9]+:[0-9]+")) {
+                var numbers = device.split(":", 2);
+                disks.add(new DiskTraffic(
+                        Integer.parseInt(numbers[0]),
+                        Integer.parseInt(numbers[1]),
+                        disk.readBytes(),
+                        disk.writtenBytes()));
+            }
+        });
         return Optional.of(new ContainerStats(
-                Duration.ofNanos(number(path("cpuacct", cgroup, "cpuacct.usage"))),
-                new ContainerStats.CpuDetails(
-                        TICK.multipliedBy(ticks.applyAsLong("user")),
-                        TICK.multipliedBy(ticks.applyAsLong("system")),
-                        cpu.applyAsLong("nr_periods"),
-                        cpu.applyAsLong("nr_throttled"),
-                        Duration.ofNanos(cpu.applyAsLong("throttled_time"))),
-                Math.max(0, used - field(path("memory", cgroup, "memory.stat"), "total_inactive_file")),
-                limit >= NO_LIMIT_FROM ? 0 : limit,
-                number(path("pids", cgroup, "pids.current")),
-                number(path("pids", cgroup, "pids.max")),
-                DiskFiles.ofFirstVersion(path("blkio", cgroup, "blkio.throttle.io_service_bytes_recursive"))));
+                processor.usage(),
+                cpu,
+                memory.workingSet(),
+                memory.limit(),
+                files.number("pids", "pids.current"),
+                files.number("pids", "pids.max"),
+                disks));
+    }
+
+    private static Cgroup files(String cgroup) {
+        var controllers = unified() ? Stream.of("") : Stream.of("memory", "cpu", "cpuacct", "pids", "blkio");
+        return new Cgroup(controllers.collect(Collectors.toMap(name -> name, name -> directory(name, cgroup))));
+    }
+
+    private static Path directory(String controller, String cgroup) {
+        return ROOT.resolve(controller).resolve(cgroup.substring(1));
     }
 
     /** The processes of a cgroup, including those in child cgroups that the container has created. */
     static List<Integer> processes(String cgroup) {
-        Path top = unified() ? directory(cgroup) : path("pids", cgroup, "");
+        Path top = directory(unified() ? "" : "pids", cgroup);
         List<Integer> result = new ArrayList<>();
         try (Stream<Path> all = Files.walk(top)) {
             for (Path each : all.filter(Files::isDirectory).toList()) {
@@ -150,39 +139,5 @@ public final class CgroupFiles {
             return List.copyOf(result);
         }
         return List.copyOf(result);
-    }
-
-    private static Path path(String controller, String cgroup, String file) {
-        return ROOT.resolve(controller).resolve(cgroup.substring(1)).resolve(file);
-    }
-
-    /** The file's number; 0 for "max", and for a file that is not there. */
-    private static long number(Path file) {
-        try {
-            String text = Files.readString(file).strip();
-            return text.isEmpty() || text.equals("max") ? 0 : Long.parseLong(text);
-        } catch (IOException | NumberFormatException e) {
-            return 0;
-        }
-    }
-
-    /** The number after a key in a file of "key number" lines; 0 if absent. */
-    private static long field(Path file, String key) {
-        return fields(file).applyAsLong(key);
-    }
-
-    /** The same for several keys, with one read. */
-    private static ToLongFunction<String> fields(Path file) {
-        try {
-            List<String> lines = Files.readAllLines(file);
-            return key -> lines.stream()
-                    .filter(line -> line.startsWith(key + " "))
-                    .mapToLong(line ->
-                            Long.parseLong(line.substring(key.length() + 1).strip()))
-                    .findFirst()
-                    .orElse(0);
-        } catch (IOException e) {
-            return _ -> 0;
-        }
     }
 }

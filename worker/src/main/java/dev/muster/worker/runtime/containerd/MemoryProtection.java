@@ -1,5 +1,6 @@
 package dev.muster.worker.runtime.containerd;
 
+import dev.muster.worker.kernel.KernelFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -46,10 +47,6 @@ final class MemoryProtection {
 
     /** Zero for a cgroup that is being removed. */
     private static long protectedBytes(Path cgroup) {
-        try {
-            return Long.parseLong(Files.readString(cgroup.resolve(FILE)).strip());
-        } catch (IOException | NumberFormatException e) {
-            return 0;
-        }
+        return KernelFiles.number(cgroup.resolve(FILE));
     }
 }

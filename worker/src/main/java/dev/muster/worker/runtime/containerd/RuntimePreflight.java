@@ -4,12 +4,12 @@ import dev.muster.host.SearchPath;
 import dev.muster.net.preflight.KernelModule;
 import dev.muster.net.repair.PreflightFinding;
 import dev.muster.net.repair.PreflightFinding.Severity;
+import dev.muster.worker.kernel.KernelFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks, before anything is started, that this host has what containers need. */
@@ -100,20 +100,14 @@ public final class RuntimePreflight {
     }
 
     private static boolean overlayIsThere() {
-        return text(Path.of("/proc/filesystems"))
-                .filter(known -> !known.contains("\toverlay\n"))
-                .isEmpty();
+        var known = KernelFiles.lines(Path.of("/proc/filesystems"));
+        return known.isEmpty() || known.stream().anyMatch(line -> line.endsWith("\toverlay"));
     }
 
     private static void cgroups(List<PreflightFinding> result) {
         Path root = Path.of("/sys/fs/cgroup");
         boolean unified = CgroupFiles.unified();
-        List<String> here = unified
-                ? List.of(text(root.resolve("cgroup.controllers"))
-                        .orElse("")
-                        .strip()
-                        .split(" ", -1))
-                : List.of();
+        var here = List.of(KernelFiles.words(KernelFiles.text(root.resolve("cgroup.controllers"))));
         for (String controller : CONTROLLERS) {
             if (unified ? !here.contains(controller) : !Files.isDirectory(root.resolve(controller))) {
                 result.add(new PreflightFinding(
@@ -124,14 +118,6 @@ public final class RuntimePreflight {
                                 ? "Boot with cgroup_enable=memory, or mount the cgroup hierarchies."
                                 : "Mount the cgroup hierarchies."));
             }
-        }
-    }
-
-    private static Optional<String> text(Path file) {
-        try {
-            return Optional.of(Files.readString(file));
-        } catch (IOException e) {
-            return Optional.empty();
         }
     }
 }

@@ -4,9 +4,9 @@
  * {@code ContainerRuntime} with it.
  *
  * <p>Facts about containerd 1.6 are documented where the code depends on them. May depend on {@code runtime},
- * {@code runtime.oci}, {@code runtime.seccomp}, {@code mount}, {@code script}, {@code dev.muster.api.container}, the
- * host checks of {@code dev.muster.net}, gRPC, Netty, and the generated messages of {@code dev.muster.containerd}.
- * Start reading at {@code ContainerdRuntime}.
+ * {@code runtime.oci}, {@code runtime.seccomp}, {@code kernel}, {@code mount}, {@code script},
+ * {@code dev.muster.api.container}, the host checks of {@code dev.muster.net}, gRPC, Netty, Micrometer, and the
+ * generated messages of {@code dev.muster.containerd}. Start reading at {@code ContainerdRuntime}.
  */
 @NullMarked
 package dev.muster.worker.runtime.containerd;
