@@ -53,7 +53,7 @@ import java.util.stream.Stream;
  * This node's part of all overlay networks; there is one per daemon. Everything that it creates lives in the kernel and
  * outlives the daemon, and {@link #open} adopts it again. Thread-safe: changes run one at a time.
  */
-public final class Overlay implements AutoCloseable {
+public final class Overlay implements SandboxNetwork {
     private static final System.Logger LOG = System.getLogger(Overlay.class.getName());
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -128,12 +128,7 @@ public final class Overlay implements AutoCloseable {
         });
     }
 
-    /**
-     * Applies {@code tables} to the kernel and the resolver, and returns when they are in force. The cost depends on
-     * the changes since the last call, not on the size of the tables.
-     *
-     * @throws OverlayException if the kernel refuses a part; the rest is in force, and the next call tries again
-     */
+    @Override
     public void program(OverlayTables tables) {
         locked(() -> {
             desiredTables = tables;
@@ -188,18 +183,18 @@ public final class Overlay implements AutoCloseable {
         });
     }
 
-    /** What is not in force at the moment. The log has named each problem. Does not wait for the lock. */
+    @Override
     public List<NodeProblem> problems() {
         return Stream.concat(problems.all().stream(), host.unservedPorts().stream())
                 .toList();
     }
 
-    /** The other firewalls that drop the containers' packets at the moment. Does not wait for the lock. */
+    @Override
     public List<PreflightFinding> closedFirewalls() {
         return host.closedFirewalls();
     }
 
-    /** The status for managers and users. Does not wait for the lock. */
+    @Override
     public NodeNetwork describe() {
         return tunnels.describe().toBuilder()
                 .mergeFrom(host.describe())
@@ -207,11 +202,12 @@ public final class Overlay implements AutoCloseable {
                 .build();
     }
 
+    @Override
     public Set<String> silentHosts() {
         return probes.silent();
     }
 
-    /** The proxy's TCP ports, which the next check opens in other firewalls if that is permitted. */
+    @Override
     public void admit(List<Integer> tcpPorts) {
         host.admit(tcpPorts);
     }
@@ -241,21 +237,12 @@ public final class Overlay implements AutoCloseable {
                         attempt(found, check.part(), () -> check.repair().run()));
     }
 
-    /**
-     * Registers a listener for sandboxes that have permanently lost their network, and whose containers should be
-     * replaced. Earlier losses are reported immediately.
-     *
-     * @param listener gets the sandbox's id and the reason; it must return quickly and must not call the overlay
-     */
+    @Override
     public void whenLost(BiConsumer<String, String> listener) {
         losses.listen(listener);
     }
 
-    /**
-     * Gives a container its network; for an id that has one already, returns it without touching it.
-     *
-     * @throws OverlayException if a network is not programmed, or a host port is taken
-     */
+    @Override
     public Sandbox attach(SandboxSpec spec) {
         return underLock(() -> {
             var present = sandboxes.find(spec.id());
@@ -277,33 +264,33 @@ public final class Overlay implements AutoCloseable {
         });
     }
 
-    /** Removes everything of a sandbox; nothing happens if there is none. After a failure it can be called again. */
+    @Override
     public void detach(String id) {
         change(() -> sandboxes.detach(id));
         listeners.forget(id);
     }
 
-    /** Moves a sandbox from its current networks to the networks of this spec. Empty if there is no such sandbox. */
+    @Override
     public Optional<Sandbox> relink(SandboxSpec spec) {
         return underLock(() -> translated(() -> sandboxes.relink(spec)));
     }
 
-    /** Sets the bridge and macvlan networks of this host. See {@code BridgeNetworks.define}. */
+    @Override
     public void define(List<Network> local) {
         change(() -> host.define(local.stream().map(BridgeNetwork::new).toList()));
     }
 
-    /** The routes of the host, to choose subnets. */
+    @Override
     public HostRoutes routes() {
         return underLock(() -> translated(host.links()::routes));
     }
 
-    /** The host's address on the egress bridge. */
+    @Override
     public InterfaceAddress egressGateway() {
         return host.egress().gateway();
     }
 
-    /** A sandbox's addresses in the networks of this host, by their ids. The egress bridge is the network "bridge". */
+    @Override
     public Map<String, NetworkAttachment> addresses(String id) {
         return underLock(() -> sandboxes.addresses(id));
     }
@@ -331,25 +318,22 @@ public final class Overlay implements AutoCloseable {
         }
     }
 
-    /**
-     * Reserves the TCP ports on which other nodes reach this daemon, whatever services publish. So the cluster stays
-     * connected, and a mistake can be undone. If the kernel refuses the change, the periodic checks retry it.
-     */
+    @Override
     public void reserve(Set<Integer> tcpPorts) {
         locked(() -> tolerate("the daemon's own ports", () -> host.reserve(tcpPorts)));
     }
 
-    /** Blocks these TCP endpoints (IPv4 addresses with ports, on any host) for the containers of this node. */
+    @Override
     public void closeToContainers(Set<InetSocketAddress> endpoints) {
         locked(() -> tolerate("endpoints closed to containers", () -> host.close(endpoints)));
     }
 
-    /** The TCP or UDP ports on which a container listens for others; empty if that is unknown. */
+    @Override
     public Optional<Set<Integer>> openPorts(String id, PortProtocol protocol) {
         return listeners.of(id, protocol);
     }
 
-    /** The ids of the present sandboxes. */
+    @Override
     public Set<String> sandboxes() {
         return underLock(sandboxes::ids);
     }

@@ -5,6 +5,7 @@ import dev.muster.api.StandaloneContainer;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.host.AtomicFiles;
 import dev.muster.net.Overlay;
+import dev.muster.net.SandboxNetwork;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.worker.agent.Agent;
 import dev.muster.worker.container.StandaloneParts;
@@ -29,8 +30,6 @@ import dev.muster.worker.secret.SecretMounts;
 import dev.muster.worker.task.CpuGate;
 import dev.muster.worker.task.NodeFacts;
 import dev.muster.worker.task.NodeServices;
-import dev.muster.worker.task.OverlayNetwork;
-import dev.muster.worker.task.SandboxNetwork;
 import dev.muster.worker.task.StartTimes;
 import dev.muster.worker.task.TaskDirectories;
 import dev.muster.worker.task.TaskNetworks;
@@ -128,7 +127,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
                 sources.nanoTime(),
                 sources.secureRandom());
         LOG.log(Level.INFO, "networks on {0}, VXLAN port {1}", underlayAddress, String.valueOf(vxlanPort));
-        return new OverlayNetwork(overlay);
+        return overlay;
     }
 
     static void destroyNetworks(WorkerConfig config) {

@@ -1,6 +1,6 @@
 package dev.muster.worker.agent;
 
-import dev.muster.worker.task.SandboxNetwork;
+import dev.muster.net.SandboxNetwork;
 
 /** Opens this node's networks, once the cluster's settings are known. */
 @FunctionalInterface

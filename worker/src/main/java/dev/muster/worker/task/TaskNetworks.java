@@ -11,6 +11,7 @@ import dev.muster.api.PortProtocol;
 import dev.muster.api.Reason.Code;
 import dev.muster.host.DurationText;
 import dev.muster.net.OverlayTables;
+import dev.muster.net.SandboxNetwork;
 import dev.muster.net.plan.HostRoutes;
 import dev.muster.net.repair.PreflightFinding;
 import dev.muster.net.sandbox.Sandbox;

@@ -7,6 +7,7 @@ import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.net.OverlayTables;
+import dev.muster.net.SandboxNetwork;
 import dev.muster.net.plan.HostRoutes;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.repair.OverlayException;
