@@ -19,7 +19,6 @@ import dev.muster.worker.journal.Journal;
 import dev.muster.worker.journal.Records;
 import dev.muster.worker.log.Deliveries;
 import dev.muster.worker.log.LogSpool;
-import dev.muster.worker.metrics.CountedRuntime;
 import dev.muster.worker.mount.UserNamespace;
 import dev.muster.worker.route.RouteProxy;
 import dev.muster.worker.runtime.containerd.ContainerdDaemon;
@@ -61,7 +60,13 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
         var host = config.host();
         var events = new HostEvents();
         var runtime = new ContainerdRuntime(
-                daemon.connect(), daemon.config(), ociRuntime, clock, sources.nanoTime(), sources.secureRandom());
+                daemon.connect(),
+                daemon.config(),
+                ociRuntime,
+                clock,
+                sources.nanoTime(),
+                sources.secureRandom(),
+                meters);
         var logs = LogSpool.open(
                 data.resolve("logs"),
                 clock,
@@ -72,7 +77,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
                 host.allowsPrivileged(),
                 config.defaults().ids().map(ids -> UserNamespace.open(config.usersDir(), ids)),
                 config.defaults(),
-                new CountedRuntime(runtime, meters),
+                runtime,
                 images,
                 logs,
                 networks,

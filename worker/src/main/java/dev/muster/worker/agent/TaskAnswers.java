@@ -75,8 +75,7 @@ final class TaskAnswers {
     private int pid(String taskId) {
         try {
             return runtime.find(ContainerIds.of(taskId))
-                    .filter(found -> found.phase() == ContainerSummary.Phase.RUNNING
-                            || found.phase() == ContainerSummary.Phase.PAUSED)
+                    .filter(ContainerSummary::runs)
                     .orElseThrow(() -> new RpcFailure(
                             RpcCode.FAILED_PRECONDITION, "the task's container is not running, so it has no files"))
                     .pid();

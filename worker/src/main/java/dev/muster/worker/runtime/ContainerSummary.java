@@ -34,4 +34,9 @@ public record ContainerSummary(
     public ContainerSummary {
         labels = Map.copyOf(labels);
     }
+
+    /** Also true while the container is paused. */
+    public boolean runs() {
+        return phase == Phase.RUNNING || phase == Phase.PAUSED;
+    }
 }

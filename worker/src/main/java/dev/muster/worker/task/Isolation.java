@@ -74,8 +74,7 @@ record Isolation(NodeServices node, AssignedTask assigned, KernelSettings kernel
     Path namespace(String containerId, String name, String flag) {
         return node.runtime()
                 .find(containerId)
-                .filter(found -> found.phase() == ContainerSummary.Phase.RUNNING
-                        || found.phase() == ContainerSummary.Phase.PAUSED)
+                .filter(ContainerSummary::runs)
                 .map(found -> Path.of("/proc/" + found.pid() + "/ns/" + name))
                 .orElseThrow(() -> TaskFailure.fatal(
                         flag + " container:" + ContainerIds.shortId(containerId) + ": that container is not running"));

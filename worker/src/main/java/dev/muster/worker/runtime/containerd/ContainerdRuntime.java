@@ -1,7 +1,7 @@
 package dev.muster.worker.runtime.containerd;
 
-import com.google.protobuf.Timestamp;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.Timestamps;
 import dev.muster.api.container.Signals;
 import dev.muster.containerd.containers.Container;
 import dev.muster.containerd.tasks.Process;
@@ -25,9 +25,9 @@ import dev.muster.worker.runtime.oci.ContainerUser;
 import dev.muster.worker.runtime.oci.HostFeatures;
 import dev.muster.worker.runtime.oci.OciSpec;
 import dev.muster.worker.runtime.seccomp.SeccompFilters;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -65,6 +65,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
     private final ContainerDisks disks;
     private final InputPipes inputs;
     private final LongSupplier nanos;
+    private final RuntimeMetrics metrics;
 
     /**
      * @param client closed with this object
@@ -76,7 +77,8 @@ public final class ContainerdRuntime implements ContainerRuntime {
             OciRuntime ociRuntime,
             InstantSource clock,
             LongSupplier nanos,
-            Random random) {
+            Random random,
+            MeterRegistry meters) {
         this.client = client;
         this.host = HostProbe.read(config.containersCgroup(), config.initBinary(), AppArmor.load());
         this.protection = new MemoryProtection(CgroupFiles.directory(config.containersCgroup()));
@@ -92,31 +94,29 @@ public final class ContainerdRuntime implements ContainerRuntime {
         this.disks = new ContainerDisks(client, clock);
         this.inputs = new InputPipes(InputPipes.directory(config));
         this.nanos = nanos;
+        this.metrics = new RuntimeMetrics(meters);
     }
 
     @Override
     public void create(ContainerPlan plan) {
+        metrics.creations.record(() -> createOrReplace(plan));
+    }
+
+    private void createOrReplace(ContainerPlan plan) {
         try {
             createOnce(plan);
         } catch (RuntimeFailure e) {
             if (e.kind() != Kind.ALREADY_EXISTS) {
                 throw e;
             }
-            refuseIfAlive(plan.id(), e);
+            if (find(plan.id()).filter(ContainerSummary::runs).isPresent()) {
+                throw new RuntimeFailure(Kind.ALREADY_EXISTS, "container " + plan.id() + " is already running", e);
+            }
             release(plan.id());
             if (plan.standalone().isEmpty()) {
                 disks.remove(plan.id());
             }
             createOnce(plan);
-        }
-    }
-
-    private void refuseIfAlive(String id, RuntimeFailure cause) {
-        boolean alive = find(id).map(ContainerSummary::phase)
-                .filter(each -> each == Phase.RUNNING || each == Phase.PAUSED)
-                .isPresent();
-        if (alive) {
-            throw new RuntimeFailure(Kind.ALREADY_EXISTS, "container " + id + " is already running", cause);
         }
     }
 
@@ -177,7 +177,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
     public int start(String containerId) {
         try {
             exits.starting(containerId);
-            return tasks.start(containerId);
+            return metrics.starts.record(() -> tasks.start(containerId));
         } catch (RuntimeFailure e) {
             exits.markUncertain(containerId);
             throw e;
@@ -227,14 +227,16 @@ public final class ContainerdRuntime implements ContainerRuntime {
     private ContainerExit exit(String containerId, Process process) {
         return new ContainerExit(
                 process.getExitStatus(),
-                instant(process.getExitedAt()),
+                Timestamps.instant(process.getExitedAt()),
                 CgroupFiles.oomKilled(cgroups.of(containerId)));
     }
 
     @Override
     public void delete(String containerId) {
-        release(containerId);
-        disks.remove(containerId);
+        metrics.deletions.record(() -> {
+            release(containerId);
+            disks.remove(containerId);
+        });
     }
 
     /** The additional operations that stand-alone containers need. */
@@ -267,7 +269,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
 
     @Override
     public ExecResult exec(String containerId, ExecPlan plan) throws InterruptedException {
-        return commands.run(containerId, process(containerId, plan.command()), plan);
+        return metrics.count(() -> commands.run(containerId, process(containerId, plan.command()), plan));
     }
 
     @Override
@@ -322,7 +324,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
                 container.getId(),
                 container.getLabelsMap(),
                 container.getImage(),
-                instant(container.getCreatedAt()),
+                Timestamps.instant(container.getCreatedAt()),
                 phase,
                 phase == Phase.ENDED ? 0 : process.map(Process::getPid).orElse(0),
                 process.filter(each -> phase == Phase.ENDED).map(each -> exit(container.getId(), each)));
@@ -375,10 +377,6 @@ public final class ContainerdRuntime implements ContainerRuntime {
     @Override
     public void resume(String containerId) {
         pauses.resume(containerId);
-    }
-
-    private static Instant instant(Timestamp timestamp) {
-        return Instant.ofEpochSecond(timestamp.getSeconds(), timestamp.getNanos());
     }
 
     @Override

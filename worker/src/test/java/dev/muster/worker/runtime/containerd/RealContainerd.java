@@ -6,6 +6,7 @@ import dev.muster.worker.image.TestRegistry;
 import dev.muster.worker.image.local.ContainerdImages;
 import dev.muster.worker.image.registry.RegistryClient;
 import dev.muster.worker.image.registry.RegistryHosts;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -89,7 +90,8 @@ public final class RealContainerd implements AutoCloseable {
                 OciRuntime.of(daemon.config()),
                 InstantSource.system(),
                 System::nanoTime,
-                RANDOM);
+                RANDOM,
+                new SimpleMeterRegistry());
     }
 
     public ContainerdImages images(Path hosts) throws IOException {
