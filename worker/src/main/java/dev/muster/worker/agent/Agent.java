@@ -136,7 +136,7 @@ public final class Agent implements AutoCloseable {
         var set = memory.remember(messages, node.journal().session());
         var session = memory.session();
         applier.settings(ManagerConnection.settings(session), session.getDefaultLogDriver());
-        applier.closeToContainers(UserEndpoints.closed(session.getManagersList()));
+        node.networks().closeToContainers(UserEndpoints.closed(session.getManagersList()));
         applier.start(set);
     }
 
@@ -159,16 +159,12 @@ public final class Agent implements AutoCloseable {
                     outbox,
                     logs,
                     calls,
-                    node.networks().attachments(),
                     storage,
-                    node.csi(),
-                    node.images().shared(),
-                    node.proxy(),
+                    node,
                     sessionFile,
                     () -> describe(sessionFile),
                     usage,
                     this::resend,
-                    node.nanoClock(),
                     random);
             var next = new ManagerConnection(parts, links, config, listener);
             connection = new Connection(next, Thread.ofVirtual().name("agent").start(next::run));

@@ -10,6 +10,7 @@ import dev.muster.api.KnownTable;
 import dev.muster.api.ListenRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
+import dev.muster.api.ReportCsiWorkRequest;
 import dev.muster.api.ReportStorageWorkRequest;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
@@ -56,22 +57,9 @@ final class AgentSession {
     /** How soon a shorter period ends the wait for a heartbeat. Not at once, or all nodes would beat together. */
     private static final Duration PERIOD_CHECK = Duration.ofSeconds(2);
 
-    /** The agent's callbacks for the session. */
-    interface Owner {
-        void registered(String sessionId, SessionMessage message);
-
-        void changed(SessionMessage message);
-
-        /** The tables that this node already has, so that the manager need not send them again. */
-        List<KnownTable> known();
-
-        /** Delivers a complete set of messages; false if it comes from an older leadership than one seen before. */
-        boolean assigned(List<AssignmentsMessage> messages, AssignmentApplier.Acknowledgement acknowledgement);
-    }
-
     private final ManagerLink link;
     private final ManagerLinks links;
-    private final Owner owner;
+    private final ManagerConnection owner;
     private final ManagerConnection.Parts parts;
     private final UsageReport usage;
     private final CountDownLatch over = new CountDownLatch(1);
@@ -80,7 +68,7 @@ final class AgentSession {
     private volatile Duration announcedPeriod = DEFAULT_PERIOD;
     private volatile Duration answeredPeriod = DEFAULT_PERIOD;
 
-    AgentSession(ManagerLink link, ManagerLinks links, Owner owner, ManagerConnection.Parts parts) {
+    AgentSession(ManagerLink link, ManagerLinks links, ManagerConnection owner, ManagerConnection.Parts parts) {
         this.link = link;
         this.links = links;
         this.owner = owner;
@@ -109,8 +97,8 @@ final class AgentSession {
             loop("statuses", () -> sendStatuses(sessionId));
             loop("attachments", () -> sendAttachments(sessionId, first.getNode()));
             loop("storage", () -> sendStorageReports(sessionId));
-            loop("csi", () -> parts.csi().report(report -> link.reportCsiWork(sessionId, report, CALL_TIMEOUT)));
-            loop("layers", () -> parts.images().follow(new LayerCalls(link, links, sessionId)));
+            loop("csi", () -> sendCsiReports(sessionId));
+            loop("layers", () -> parts.node().images().shared().follow(new LayerCalls(link, links, sessionId)));
             loop("calls", () -> followCalls(sessionId));
             loop("subscriptions", () -> followSubscriptions(sessionId));
             over.await();
@@ -180,8 +168,8 @@ final class AgentSession {
         while (awaitNextHeartbeat()) {
             var heartbeat = HeartbeatRequest.newBuilder().setSessionId(sessionId);
             usage.addTo(heartbeat);
-            heartbeat.addAllTraffic(parts.proxy().takeTraffic());
-            var answer = link.heartbeat(heartbeat.build(), atLeastASecond(period()));
+            heartbeat.addAllTraffic(parts.node().proxy().takeTraffic());
+            var answer = link.call(atLeastASecond(period()), manager -> manager.heartbeat(heartbeat.build()));
             answeredPeriod = Durations.positive(answer.getPeriod(), DEFAULT_PERIOD);
         }
     }
@@ -206,18 +194,17 @@ final class AgentSession {
         var sent = registered;
         var paused = Duration.ZERO;
         while (!over.await(paused.toNanos(), TimeUnit.NANOSECONDS)) {
-            parts.proxy()
+            parts.node()
+                    .proxy()
                     .awaitChange(
                             sent.hasProxy() ? Optional.of(sent.getProxy()) : Optional.empty(), period().minus(paused));
             paused = Duration.ZERO;
             var now = parts.description().get();
             if (!now.equals(sent)) {
-                link.updateNodeDescription(
-                        UpdateNodeDescriptionRequest.newBuilder()
-                                .setSessionId(sessionId)
-                                .setDescription(now)
-                                .build(),
-                        CALL_TIMEOUT);
+                var request = UpdateNodeDescriptionRequest.newBuilder()
+                        .setSessionId(sessionId)
+                        .setDescription(now);
+                link.call(CALL_TIMEOUT, manager -> manager.updateNodeDescription(request.build()));
                 sent = now;
                 paused = DESCRIPTION_PAUSE;
             }
@@ -247,7 +234,7 @@ final class AgentSession {
         var assignments = link.assignments();
         try (var messages = assignments.messages()) {
             var acknowledgements = new Acknowledgements(assignments.requests(), sessionId);
-            acknowledgements.hello(owner.known());
+            acknowledgements.hello(parts.memory().known());
             boolean first = true;
             long lastNumber = 0;
             while (true) {
@@ -306,32 +293,37 @@ final class AgentSession {
     private void sendStatuses(String sessionId) throws InterruptedException {
         while (true) {
             var batch = parts.outbox().next();
-            link.updateTaskStatus(
-                    UpdateTaskStatusRequest.newBuilder()
-                            .setSessionId(sessionId)
-                            .addAllUpdates(batch)
-                            .build(),
-                    CALL_TIMEOUT);
+            var request =
+                    UpdateTaskStatusRequest.newBuilder().setSessionId(sessionId).addAllUpdates(batch);
+            link.call(CALL_TIMEOUT, manager -> manager.updateTaskStatus(request.build()));
             parts.outbox().sent(batch);
         }
     }
 
     private void sendAttachments(String sessionId, Node stored) throws InterruptedException {
-        parts.attachments().report(stored.getContainersCount() > 0, wanted -> {
+        parts.node().networks().attachments().report(stored.getContainersCount() > 0, wanted -> {
             var request =
                     AttachContainersRequest.newBuilder().setSessionId(sessionId).addAllWanted(wanted);
-            return link.attachContainers(request.build(), CALL_TIMEOUT).getAnswersList();
+            return link.call(CALL_TIMEOUT, manager -> manager.attachContainers(request.build()))
+                    .getAnswersList();
         });
     }
 
     private void sendStorageReports(String sessionId) throws InterruptedException {
-        parts.storage()
-                .report(report -> link.reportStorageWork(
-                        ReportStorageWorkRequest.newBuilder()
-                                .setSessionId(sessionId)
-                                .setReport(report)
-                                .build(),
-                        CALL_TIMEOUT));
+        parts.storage().report(report -> {
+            var request = ReportStorageWorkRequest.newBuilder()
+                    .setSessionId(sessionId)
+                    .setReport(report);
+            link.call(CALL_TIMEOUT, manager -> manager.reportStorageWork(request.build()));
+        });
+    }
+
+    private void sendCsiReports(String sessionId) throws InterruptedException {
+        parts.node().csi().report(report -> {
+            var request =
+                    ReportCsiWorkRequest.newBuilder().setSessionId(sessionId).setReport(report);
+            link.call(CALL_TIMEOUT, manager -> manager.reportCsiWork(request.build()));
+        });
     }
 
     private void followCalls(String sessionId) throws InterruptedException {

@@ -15,7 +15,6 @@ import dev.muster.worker.task.TaskFailure;
 import dev.muster.worker.task.TaskNetworks;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -141,11 +140,6 @@ final class AssignmentApplier implements AutoCloseable {
                 settings(Optional.of(settings), defaultLogDriver);
             }
         }
-    }
-
-    /** Blocks local containers from reaching these TCP endpoints of hosts. */
-    void closeToContainers(Set<InetSocketAddress> endpoints) {
-        networks.closeToContainers(endpoints);
     }
 
     void offer(Target next) {

@@ -71,7 +71,7 @@ record AssignmentSet(
     /** The set after a change that came in one or more messages, in order; the first message gives the type. */
     AssignmentSet apply(List<AssignmentsMessage> messages) {
         var start = messages.getFirst().getType() == AssignmentsMessage.Type.COMPLETE ? EMPTY : this;
-        var draft = new Draft(start);
+        var draft = start.new Draft();
         for (var message : messages) {
             for (var change : message.getChangesList()) {
                 draft.apply(change);
@@ -204,40 +204,23 @@ record AssignmentSet(
                 + " endpoints]";
     }
 
-    /** Maps that are copied when first written to. */
-    private static final class Draft {
+    /** This set's maps, which are copied when first written to. */
+    private final class Draft {
 
-        private final Part<Task> tasks;
-        private final Part<ServiceRevision> revisions;
-        private final Part<Secret> secrets;
-        private final Part<Config> configs;
-        private final Part<NetworkAssignment> networks;
-        private final Part<NetworkPeer> peers;
-        private final Part<NetworkEndpoint> endpoints;
-        private final Part<NetworkService> services;
-        private final Part<String> logins;
-        private final Part<StorageWork> works;
-        private final Part<CsiWork> csiWorks;
-        private final Part<ProxySettings> proxy;
-        private final Part<VirtualHost> virtualHosts;
-        private final Part<Blob> sharedImages;
-
-        Draft(AssignmentSet start) {
-            tasks = new Part<>(start.tasks);
-            revisions = new Part<>(start.revisions);
-            secrets = new Part<>(start.secrets);
-            configs = new Part<>(start.configs);
-            networks = new Part<>(start.networks);
-            peers = new Part<>(start.peers);
-            endpoints = new Part<>(start.endpoints);
-            services = new Part<>(start.services);
-            logins = new Part<>(start.logins);
-            works = new Part<>(start.works);
-            csiWorks = new Part<>(start.csiWorks);
-            proxy = new Part<>(start.proxy);
-            virtualHosts = new Part<>(start.virtualHosts);
-            sharedImages = new Part<>(start.sharedImages);
-        }
+        private final Part<Task> tasks = new Part<>(tasks());
+        private final Part<ServiceRevision> revisions = new Part<>(revisions());
+        private final Part<Secret> secrets = new Part<>(secrets());
+        private final Part<Config> configs = new Part<>(configs());
+        private final Part<NetworkAssignment> networks = new Part<>(networks());
+        private final Part<NetworkPeer> peers = new Part<>(peers());
+        private final Part<NetworkEndpoint> endpoints = new Part<>(endpoints());
+        private final Part<NetworkService> services = new Part<>(services());
+        private final Part<String> logins = new Part<>(logins());
+        private final Part<StorageWork> works = new Part<>(works());
+        private final Part<CsiWork> csiWorks = new Part<>(csiWorks());
+        private final Part<ProxySettings> proxy = new Part<>(proxy());
+        private final Part<VirtualHost> virtualHosts = new Part<>(virtualHosts());
+        private final Part<Blob> sharedImages = new Part<>(sharedImages());
 
         void apply(AssignmentChange change) {
             switch (change.getChangeCase()) {

@@ -22,8 +22,8 @@ record LayerCalls(ManagerLink link, ManagerLinks links, String sessionId) implem
     @Override
     public Optional<FindSourceResponse> find(FindSourceRequest request) {
         try {
-            return Optional.of(
-                    link.findSource(request.toBuilder().setSessionId(sessionId).build(), TIMEOUT));
+            var own = request.toBuilder().setSessionId(sessionId).build();
+            return Optional.of(link.call(TIMEOUT, manager -> manager.findSource(own)));
         } catch (LinkFailure e) {
             LOG.log(System.Logger.Level.DEBUG, "no source for {0}: {1}", request.getDigest(), e.getMessage());
             return Optional.empty();
@@ -32,12 +32,8 @@ record LayerCalls(ManagerLink link, ManagerLinks links, String sessionId) implem
 
     @Override
     public void report(List<LayerReport> layers) {
-        link.reportLayers(
-                ReportLayersRequest.newBuilder()
-                        .setSessionId(sessionId)
-                        .addAllLayers(layers)
-                        .build(),
-                TIMEOUT);
+        var request = ReportLayersRequest.newBuilder().setSessionId(sessionId).addAllLayers(layers);
+        link.call(TIMEOUT, manager -> manager.reportLayers(request.build()));
     }
 
     @Override

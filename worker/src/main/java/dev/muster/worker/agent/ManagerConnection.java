@@ -1,20 +1,17 @@
 package dev.muster.worker.agent;
 
+import dev.muster.api.AnnounceRestartRequest;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Generation;
-import dev.muster.api.KnownTable;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.Peer;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.worker.agent.AssignmentApplier.NetworkSettings;
-import dev.muster.worker.csi.CsiNode;
-import dev.muster.worker.image.ClusterImages;
 import dev.muster.worker.journal.JournalFailure;
-import dev.muster.worker.route.RouteProxy;
 import dev.muster.worker.storage.StorageExecutor;
-import dev.muster.worker.task.RequiredAttachments;
+import dev.muster.worker.task.NodeServices;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -24,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -32,7 +28,7 @@ import java.util.random.RandomGenerator;
  * Finds a manager and runs one session after another, on one thread, until that thread is interrupted. Sessions call
  * back from their own threads.
  */
-final class ManagerConnection implements AgentSession.Owner {
+final class ManagerConnection {
     private static final Logger LOG = System.getLogger(ManagerConnection.class.getName());
 
     /** How long a stopping daemon looks for the leader: longer than an election. */
@@ -48,16 +44,14 @@ final class ManagerConnection implements AgentSession.Owner {
             StatusOutbox outbox,
             LogShipper logs,
             CallServer calls,
-            RequiredAttachments attachments,
+
             StorageExecutor storage,
-            CsiNode csi,
-            ClusterImages images,
-            RouteProxy proxy,
+            NodeServices node,
             SessionFile sessionFile,
             Supplier<NodeDescription> description,
             Supplier<NodeUsage> usage,
             Consumer<AssignmentSet> resend,
-            LongSupplier nanoClock,
+
             RandomGenerator random) {}
 
     private final Parts parts;
@@ -78,7 +72,7 @@ final class ManagerConnection implements AgentSession.Owner {
         this.listener = listener;
         this.backoff = new ReconnectPauses(parts.random());
         this.directory = new ManagerDirectory(config.managers());
-        this.search = new ManagerSearch(directory, backoff, parts.nanoClock());
+        this.search = new ManagerSearch(directory, backoff, parts.node().nanoClock());
         directory.learn(addresses(parts.memory().session().getManagersList()));
     }
 
@@ -143,18 +137,19 @@ final class ManagerConnection implements AgentSession.Owner {
      * new session would cancel the announcement.
      */
     void announceRestart() throws InterruptedException {
-        long deadline = parts.nanoClock().getAsLong() + ANNOUNCEMENT_TIMEOUT.toNanos();
+        long deadline = parts.node().nanoClock().getAsLong() + ANNOUNCEMENT_TIMEOUT.toNanos();
         directory.follow(address);
         int unanswered = 0;
         while (true) {
             try (var link = links.open(directory.next())) {
-                link.announceRestart(ANNOUNCEMENT_CALL_TIMEOUT);
+                var request = AnnounceRestartRequest.getDefaultInstance();
+                link.call(ANNOUNCEMENT_CALL_TIMEOUT, manager -> manager.announceRestart(request));
                 return;
             } catch (LinkFailure e) {
                 unanswered = e.electing() ? 0 : unanswered + 1;
                 if (e.unknownCall()
                         || unanswered > directory.all().size()
-                        || parts.nanoClock().getAsLong() - deadline >= 0) {
+                        || parts.node().nanoClock().getAsLong() - deadline >= 0) {
                     LOG.log(
                             Level.INFO,
                             "could not tell the leader that this daemon is stopping, so its tasks may be"
@@ -172,7 +167,7 @@ final class ManagerConnection implements AgentSession.Owner {
     /** Ends this node's tasks. The managers have reassigned them, so they would otherwise run twice. */
     private void endTasks() {
         parts.storage().forget();
-        parts.csi().assign(Map.of());
+        parts.node().csi().assign(Map.of());
         parts.memory().forget().ifPresent(nothing -> {
             LOG.log(Level.WARNING, "this node was removed from its cluster: stopping its tasks");
             parts.applier()
@@ -195,8 +190,7 @@ final class ManagerConnection implements AgentSession.Owner {
         }
     }
 
-    @Override
-    public void registered(String id, SessionMessage message) {
+    void registered(String id, SessionMessage message) {
         parts.memory().sessionId(id);
         search.registered();
         lastReason = "";
@@ -204,12 +198,11 @@ final class ManagerConnection implements AgentSession.Owner {
         setConnected(true, address);
     }
 
-    @Override
-    public void changed(SessionMessage message) {
+    void changed(SessionMessage message) {
         var now = remembered(message);
         var before = parts.memory().replaceSession(now);
         parts.applier().settings(settings(now), now.getDefaultLogDriver());
-        parts.applier().closeToContainers(UserEndpoints.closed(now.getManagersList()));
+        parts.node().networks().closeToContainers(UserEndpoints.closed(now.getManagersList()));
         if (!now.equals(before)) {
             parts.sessionFile().save(now);
         }
@@ -248,13 +241,8 @@ final class ManagerConnection implements AgentSession.Owner {
         }
     }
 
-    @Override
-    public List<KnownTable> known() {
-        return parts.memory().known();
-    }
-
-    @Override
-    public boolean assigned(List<AssignmentsMessage> messages, AssignmentApplier.Acknowledgement acknowledgement) {
+    /** Takes a complete set of messages; false if it comes from an older leadership than one seen before. */
+    boolean assigned(List<AssignmentsMessage> messages, AssignmentApplier.Acknowledgement acknowledgement) {
         var next = parts.memory().apply(messages);
         if (next.isEmpty()) {
             return false;
@@ -263,7 +251,7 @@ final class ManagerConnection implements AgentSession.Owner {
         var generation = messages.getLast().getGeneration();
         parts.applier().offer(new AssignmentApplier.Target(next.get(), generation, acknowledgement, complete));
         parts.storage().assign(next.get().works());
-        parts.csi().assign(next.get().csiWorks());
+        parts.node().csi().assign(next.get().csiWorks());
         if (complete) {
             parts.resend().accept(next.get());
         }

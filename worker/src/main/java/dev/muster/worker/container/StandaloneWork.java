@@ -12,7 +12,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
 import dev.muster.worker.health.HealthCheck;
-import dev.muster.worker.health.HealthListener;
+import dev.muster.worker.health.HealthState;
 import dev.muster.worker.health.HealthWatch;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.log.PersistentOutput;
@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -145,7 +146,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
         }
     }
 
-    Optional<HealthWatch> watchHealth(HealthListener listener) {
+    Optional<HealthWatch> watchHealth(Consumer<HealthState> listener) {
         var node = parts.node();
         var since = Duration.between(
                 Timestamps.instant(now.getStartedAt()), node.clock().instant());

@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -49,9 +50,10 @@ public final class HealthMonitor implements AutoCloseable {
      *
      * @param runningFor how long it has been running
      * @param healthy whether it is known to be healthy, as for a container that an earlier process started
+     * @param listener called after each probe that changed the state; must return quickly
      */
     public HealthWatch watch(
-            HealthCheck check, Duration runningFor, boolean healthy, Prober prober, HealthListener listener) {
+            HealthCheck check, Duration runningFor, boolean healthy, Prober prober, Consumer<HealthState> listener) {
         try (var _ = lock.hold()) {
             long now = nanoClock.getAsLong();
             var state = healthy ? HealthState.HEALTHY : HealthState.STARTING;

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The checks of one container, until closed. Its fields are guarded by its monitor's lock. */
@@ -23,7 +24,7 @@ public final class HealthWatch implements AutoCloseable {
     private final HealthMonitor monitor;
     final HealthCheck check;
     private final Prober prober;
-    private final HealthListener listener;
+    private final Consumer<HealthState> listener;
 
     /** On the monotonic clock. */
     final long startedNanos;
@@ -44,7 +45,7 @@ public final class HealthWatch implements AutoCloseable {
             HealthMonitor monitor,
             HealthCheck check,
             Prober prober,
-            HealthListener listener,
+            Consumer<HealthState> listener,
             long startedNanos,
             HealthState state) {
         this.monitor = monitor;
@@ -111,6 +112,6 @@ public final class HealthWatch implements AutoCloseable {
     }
 
     void notifyListener(HealthState changed) {
-        listener.changed(changed);
+        listener.accept(changed);
     }
 }

@@ -2,6 +2,7 @@ package dev.muster.worker.task;
 
 import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.Durations;
 import dev.muster.api.Explained;
 import dev.muster.api.Hooks;
 import dev.muster.api.NodeProblem;
@@ -42,6 +43,7 @@ final class TaskController {
 
     private final NodeServices node;
     private final TaskListener listener;
+    private final TaskControllers all;
     private final TaskProgress progress;
     private final String taskId;
     private final String containerId;
@@ -62,9 +64,11 @@ final class TaskController {
     /** 0 if an earlier process started the container, or if its start time is already recorded. */
     private long startedNanos;
 
-    TaskController(NodeServices node, AssignedTask assigned, TaskStatus status, TaskListener listener) {
+    TaskController(
+            NodeServices node, AssignedTask assigned, TaskStatus status, TaskListener listener, TaskControllers all) {
         this.node = node;
         this.listener = listener;
+        this.all = all;
         this.progress = new TaskProgress(assigned, status);
         this.taskId = assigned.id();
         this.containerId = ContainerIds.of(taskId);
@@ -139,6 +143,7 @@ final class TaskController {
                     lastFailure.clear();
                     failingSinceNanos = Optional.empty();
                     if (step.get() instanceof TaskStep.Erase) {
+                        all.forget(taskId);
                         listener.erased(taskId);
                         return;
                     }
@@ -179,7 +184,7 @@ final class TaskController {
         }
         progress.found(Container.of(found), found.flatMap(summary -> summary.exit()));
         if (found.filter(summary -> summary.phase() == Phase.PAUSED).isPresent()) {
-            listener.foundPaused(taskId);
+            all.notePaused(taskId, true);
         }
         if (progress.container() == Container.RUNNING) {
             // The status that an earlier process kept may be from before the start.
@@ -382,8 +387,7 @@ final class TaskController {
 
     /** The requested pause, limited by the remaining retry time. After that, another node may do better. */
     static Duration pause(Duration notBefore, Duration remaining) {
-        var wanted = notBefore.compareTo(RETRY_PAUSE) > 0 ? notBefore : RETRY_PAUSE;
-        return wanted.compareTo(remaining) < 0 ? wanted : remaining;
+        return Durations.min(notBefore.compareTo(RETRY_PAUSE) > 0 ? notBefore : RETRY_PAUSE, remaining);
     }
 
     /** A failure that the task's status does not show, and that is being retried. */

@@ -58,28 +58,7 @@ public final class TaskControllers implements AutoCloseable {
     /** Loads the statuses from the journal. */
     public TaskControllers(NodeServices node, TaskListener listener) {
         this.node = node;
-        this.listener = new TaskListener() {
-            @Override
-            public void reported(AssignedTask task, TaskStatus status) {
-                listener.reported(task, status);
-            }
-
-            @Override
-            public void foundPaused(String taskId) {
-                paused.set(taskId, true);
-            }
-
-            @Override
-            public void detached(AssignedTask task) {
-                listener.detached(task);
-            }
-
-            @Override
-            public void erased(String taskId) {
-                forget(taskId);
-                listener.erased(taskId);
-            }
-        };
+        this.listener = listener;
         this.journaled = new HashMap<>(node.journal().statuses());
         this.pullAhead = new PullAhead(node.images());
         node.networks().whenLost(this::fail);
@@ -171,7 +150,7 @@ public final class TaskControllers implements AutoCloseable {
     private void begin(AssignedTask task) {
         var own = journaled.remove(task.id());
         var status = own != null ? own : firstStatus(task);
-        var controller = new TaskController(node, task, status, listener);
+        var controller = new TaskController(node, task, status, listener, this);
         controllers.put(task.id(), controller);
         controller.start();
     }
@@ -184,7 +163,8 @@ public final class TaskControllers implements AutoCloseable {
                 : known;
     }
 
-    private void forget(String taskId) {
+    /** Called when nothing is left of the task. */
+    void forget(String taskId) {
         try (var _ = lock.hold()) {
             controllers.remove(taskId);
             paused.set(taskId, false);

@@ -8,9 +8,6 @@ public interface TaskListener {
     /** The task's status has changed. */
     void reported(AssignedTask task, TaskStatus status);
 
-    /** The task's container was found paused. */
-    default void foundPaused(String taskId) {}
-
     /** The task's container has left its networks. */
     void detached(AssignedTask task);
 

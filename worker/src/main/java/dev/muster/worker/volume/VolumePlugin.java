@@ -21,8 +21,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** A plugin that speaks Docker's protocol for volumes: JSON by HTTP POST, on one connection for each call. */
-record VolumePlugin(String name, SocketAddress address, Duration timeout) implements VolumeDriver {
+/**
+ * A plugin that speaks Docker's protocol for volumes: JSON by HTTP POST, on one connection for each call. Thread-safe;
+ * every call has a time limit. Throws {@link VolumeFailure}: of the kind {@code INVALID} if the plugin has refused.
+ * With any other kind it is unknown whether the call had an effect.
+ */
+record VolumePlugin(String name, SocketAddress address, Duration timeout) {
     private static final ObjectMapper JSON = JsonMapper.builder().build();
     private static final int MAX_ANSWER_BYTES = 1 << 20;
     private static final int MAX_REASON_LENGTH = 500;
@@ -45,8 +49,8 @@ record VolumePlugin(String name, SocketAddress address, Duration timeout) implem
         }
     }
 
-    @Override
-    public void create(String volume, Map<String, String> options) {
+    /** Creates the volume unless the plugin has it. */
+    void create(String volume, Map<String, String> options) {
         if (!has(volume)) {
             call("VolumeDriver.Create", "creating volume " + volume, Map.of("Name", volume, "Opts", options));
         }
@@ -65,8 +69,8 @@ record VolumePlugin(String name, SocketAddress address, Duration timeout) implem
         }
     }
 
-    @Override
-    public Path mount(String volume, String user) {
+    /** Returns where the content is on this host. Not repeatable: a user's mount needs its unmount first. */
+    Path mount(String volume, String user) {
         var what = "mounting volume " + volume;
         var path = call("VolumeDriver.Mount", what, Map.of("Name", volume, "ID", user))
                 .path("Mountpoint")
@@ -77,13 +81,11 @@ record VolumePlugin(String name, SocketAddress address, Duration timeout) implem
         return Path.of(path);
     }
 
-    @Override
-    public void unmount(String volume, String user) {
+    void unmount(String volume, String user) {
         call("VolumeDriver.Unmount", "unmounting volume " + volume, Map.of("Name", volume, "ID", user));
     }
 
-    @Override
-    public void remove(String volume) {
+    void remove(String volume) {
         if (has(volume)) {
             call("VolumeDriver.Remove", "removing volume " + volume, Map.of("Name", volume));
         }

@@ -106,7 +106,7 @@ public final class VolumePlugins implements AutoCloseable {
         return forVolumes;
     }
 
-    VolumeDriver driver(String name) {
+    VolumePlugin driver(String name) {
         return find(name)
                 .filter(this::isForVolumes)
                 .orElseThrow(() -> new VolumeFailure(
