@@ -15,18 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Measures the disk usage of images, containers and volumes. Images that are being removed are left out. */
-final class DiskMeter {
-    private final ContainerdClient client;
-    private final UserImages images;
-    private final Containers here;
-    private final NodeVolumes volumes;
-
-    DiskMeter(ContainerdClient client, UserImages images, Containers here, NodeVolumes volumes) {
-        this.client = client;
-        this.images = images;
-        this.here = here;
-        this.volumes = volumes;
-    }
+record DiskMeter(ContainerdClient client, UserImages images, Containers here, NodeVolumes volumes) {
 
     /** Throws {@link RuntimeFailure} if containerd does not answer. */
     DiskUse measure() {

@@ -29,14 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** A channel to one manager and the calls that agents make on it. Thread-safe. All calls throw {@link LinkFailure}. */
-final class ManagerLink implements AutoCloseable {
-    private final String address;
-    private final ManagedChannel channel;
-
-    ManagerLink(String address, ManagedChannel channel) {
-        this.address = address;
-        this.channel = channel;
-    }
+record ManagerLink(String address, ManagedChannel channel) implements AutoCloseable {
 
     MessageStream<SessionRequest, SessionMessage> session(SessionRequest request) {
         var stream = new MessageStream<SessionRequest, SessionMessage>(address);

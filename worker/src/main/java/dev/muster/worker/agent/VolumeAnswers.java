@@ -20,16 +20,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Tells managers about the volumes of this node, and removes them. Thread-safe. */
-final class VolumeAnswers {
+record VolumeAnswers(NodeVolumes volumes, Function<String, Optional<AssignedTask>> tasks) {
     private static final int MAX_USERS = 10;
-
-    private final NodeVolumes volumes;
-    private final Function<String, Optional<AssignedTask>> tasks;
-
-    VolumeAnswers(NodeVolumes volumes, Function<String, Optional<AssignedTask>> tasks) {
-        this.tasks = tasks;
-        this.volumes = volumes;
-    }
 
     ListVolumesResponse list(ListVolumesRequest request) {
         try {

@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
  * A file that is replaced atomically: a temporary file is written and then renamed. The content is old or new, never a
  * mixture. A checksum detects disk corruption. Mode 0600. One writer at a time.
  */
-final class CheckedFile {
+record CheckedFile(Path file) {
     /** "MJ" and the format's number. */
     private static final int MAGIC = 0x4d4a0002;
 
@@ -28,16 +28,6 @@ final class CheckedFile {
     private static final int PAGE_BYTES = 4096;
 
     private static final FileAttribute<?> FOR_ROOT = AtomicFiles.mode("rw-------");
-
-    private final Path file;
-
-    CheckedFile(Path file) {
-        this.file = file;
-    }
-
-    Path path() {
-        return file;
-    }
 
     /** Empty if there is no such file. */
     Optional<byte[]> read() {

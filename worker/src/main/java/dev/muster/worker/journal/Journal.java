@@ -165,17 +165,17 @@ public final class Journal {
         return builder.build();
     }
 
-    private static <M extends Message> Optional<M> read(CheckedFile file, Parser<M> parser) {
+    private static <M extends Message> Optional<M> read(CheckedFile stored, Parser<M> parser) {
         try {
-            var content = file.read();
+            var content = stored.read();
             return content.isEmpty() ? Optional.empty() : Optional.of(parser.parseFrom(content.get()));
         } catch (JournalFailure | InvalidProtocolBufferException e) {
-            var aside = file.path().resolveSibling(file.path().getFileName() + ".bad");
+            var aside = stored.file().resolveSibling(stored.file().getFileName() + ".bad");
             LOG.log(Level.WARNING, "{0}; moved to {1}, the managers will send it again", e.getMessage(), aside);
             try {
-                Files.move(file.path(), aside, StandardCopyOption.REPLACE_EXISTING);
+                Files.move(stored.file(), aside, StandardCopyOption.REPLACE_EXISTING);
             } catch (IOException again) {
-                throw new JournalFailure("could not move aside " + file.path() + ": " + again.getMessage(), again);
+                throw new JournalFailure("could not move aside " + stored.file() + ": " + again.getMessage(), again);
             }
             return Optional.empty();
         }

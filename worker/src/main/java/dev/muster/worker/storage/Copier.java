@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
  * Brings a directory up to date with a volume, by rsync. Sizes and times do not show all changes, so the files that
  * were written since the directory's last complete pass are compared by content. Thread-safe.
  */
-final class Copier {
+record Copier(Disk disk, LongSupplier nanoClock) {
     /** In a copy: the start of its last complete pass, and a line that says for which source and boot it is valid. */
     static final String SINCE = "since";
 
@@ -53,14 +53,6 @@ final class Copier {
             "--timeout=300",
             "--blocking-io",
             SHELL);
-
-    private final Disk disk;
-    private final LongSupplier nanoClock;
-
-    Copier(Disk disk, LongSupplier nanoClock) {
-        this.disk = disk;
-        this.nanoClock = nanoClock;
-    }
 
     /** Repeats a pass over volumes that are in use, so that little is left for the last one. */
     void ahead(Freezer.Step pass) throws IOException, InterruptedException {

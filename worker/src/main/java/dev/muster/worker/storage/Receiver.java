@@ -21,7 +21,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Does {@link ReceiveWork}. Thread-safe. */
-final class Receiver {
+record Receiver(
+        StorageLayout layout,
+        Disk disk,
+        Copier copier,
+        Installer installer,
+        TransferServer transfers,
+        LongSupplier nanoClock) {
     /** How long the sender may be away: it gets its work at about the same time, and its daemon may restart. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     /** How often a long pass may break off. */
@@ -32,28 +38,6 @@ final class Receiver {
     private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(15);
     /** The first clone without reflinks is a whole copy. */
     private static final Duration CLONE_TIMEOUT = Duration.ofHours(6);
-
-    private final StorageLayout layout;
-    private final Disk disk;
-    private final Copier copier;
-    private final Installer installer;
-    private final TransferServer transfers;
-    private final LongSupplier nanoClock;
-
-    Receiver(
-            StorageLayout layout,
-            Disk disk,
-            Copier copier,
-            Installer installer,
-            TransferServer transfers,
-            LongSupplier nanoClock) {
-        this.layout = layout;
-        this.disk = disk;
-        this.copier = copier;
-        this.installer = installer;
-        this.transfers = transfers;
-        this.nanoClock = nanoClock;
-    }
 
     void receive(StorageWork work) throws IOException, InterruptedException {
         var directories = layout.copies(work, work.getReceive().getMode() == ReceiveWork.Mode.STANDBY);

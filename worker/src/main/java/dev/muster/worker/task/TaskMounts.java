@@ -9,13 +9,11 @@ import dev.muster.api.VolumeOptions;
 import dev.muster.api.container.DockerDirectory;
 import dev.muster.api.container.MountRules;
 import dev.muster.host.DurationText;
-import dev.muster.worker.image.ImageService;
 import dev.muster.worker.mount.BlockingCalls;
 import dev.muster.worker.mount.HeldPath;
 import dev.muster.worker.mount.MountFailure;
 import dev.muster.worker.runtime.ContainerMount;
 import dev.muster.worker.runtime.ImageHandle;
-import dev.muster.worker.volume.LocalVolumes;
 import dev.muster.worker.volume.Volume;
 import dev.muster.worker.volume.VolumeFiller;
 import dev.muster.worker.volume.VolumeRequest;
@@ -29,21 +27,15 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /** Turns a spec's mounts into what the runtime mounts. */
-final class TaskMounts {
+record TaskMounts(NodeServices node) {
     /** The timeout for a volume on a file server. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** They are part of the task's status. */
     private static final int MAX_HIDDEN = 8;
 
-    private final LocalVolumes volumes;
-    private final ImageService images;
-    private final TaskTmpfs memory;
-
-    TaskMounts(NodeServices node) {
-        this.volumes = node.volumes();
-        this.images = node.images();
-        this.memory = node.directories().memory();
+    private TaskTmpfs memory() {
+        return node.directories().memory();
     }
 
     /**
@@ -75,7 +67,7 @@ final class TaskMounts {
 
     /** The mounts in the spec's order. Volumes are created, mounted and filled as a side effect. */
     List<ContainerMount> resolve(String taskId, ContainerSpec spec, ImageHandle image) {
-        memory.releaseAll(taskId);
+        memory().releaseAll(taskId);
         var mounts = new ArrayList<ContainerMount>();
         for (var mount : spec.getMountsList()) {
             mounts.add(resolve(taskId, mount, image));
@@ -85,9 +77,7 @@ final class TaskMounts {
 
     private ContainerMount resolve(String taskId, Mount mount, ImageHandle image) {
         if (!mount.getTarget().startsWith("/")) {
-            throw TaskFailure.fatal(
-                    Code.MOUNT_FAILED,
-                    "invalid mount target, must be an absolute path in the container: " + mount.getTarget());
+            throw failure("invalid mount target, must be an absolute path in the container: " + mount.getTarget());
         }
         return switch (mount.getType()) {
             case BIND -> bind(mount);
@@ -99,17 +89,10 @@ final class TaskMounts {
                         mount.getTmpfs().getMode(),
                         mount.getTmpfs().getOptionsList(),
                         mount.getReadOnly());
-            case NPIPE ->
-                throw TaskFailure.fatal(
-                        Code.MOUNT_FAILED, "mounts of type npipe are for Windows: " + mount.getTarget());
-            case CLUSTER ->
-                throw TaskFailure.fatal(
-                        Code.MOUNT_FAILED, "only services can mount cluster volumes: " + mount.getSource());
-            case IMAGE ->
-                throw TaskFailure.fatal(
-                        Code.MOUNT_FAILED, "mounts of type image are not supported yet: " + mount.getSource());
-            case UNRECOGNIZED ->
-                throw TaskFailure.fatal(Code.MOUNT_FAILED, "unknown type of mount for " + mount.getTarget());
+            case NPIPE -> throw failure("mounts of type npipe are for Windows: " + mount.getTarget());
+            case CLUSTER -> throw failure("only services can mount cluster volumes: " + mount.getSource());
+            case IMAGE -> throw failure("mounts of type image are not supported yet: " + mount.getSource());
+            case UNRECOGNIZED -> throw failure("unknown type of mount for " + mount.getTarget());
         };
     }
 
@@ -122,16 +105,15 @@ final class TaskMounts {
             bind(mount);
         } else if (mount.getType() == Mount.Type.VOLUME
                 && !MountRules.isLocal(driver)
-                && !volumes.plugins().names().contains(driver.replaceFirst(":latest$", ""))) {
-            throw TaskFailure.fatal(Code.MOUNT_FAILED, "there is no volume plugin " + driver);
+                && !node.volumes().plugins().names().contains(driver.replaceFirst(":latest$", ""))) {
+            throw failure("there is no volume plugin " + driver);
         }
     }
 
     private ContainerMount bind(Mount mount) {
         var source = Path.of(mount.getSource());
         if (!source.isAbsolute()) {
-            throw TaskFailure.fatal(
-                    Code.MOUNT_FAILED, "invalid bind mount source, must be an absolute path: " + mount.getSource());
+            throw failure("invalid bind mount source, must be an absolute path: " + mount.getSource());
         }
         if (!Files.exists(source)) {
             // An empty directory in the place of a link would let a tool run and find nothing.
@@ -139,20 +121,17 @@ final class TaskMounts {
                     .filter(link -> Files.notExists(Path.of(link)))
                     .isPresent();
             if (lacksLink || !mount.getBind().getCreateMountpoint()) {
-                throw TaskFailure.fatal(
-                        Code.MOUNT_FAILED,
-                        "invalid bind mount source, source path not found: " + mount.getSource()
-                                + DockerDirectory.advice(
-                                                mount.getSource(),
-                                                String.valueOf(volumes.root().getParent()))
-                                        .map(advice -> " (" + advice + ")")
-                                        .orElse(""));
+                throw failure("invalid bind mount source, source path not found: " + mount.getSource()
+                        + DockerDirectory.advice(
+                                        mount.getSource(),
+                                        String.valueOf(node.volumes().root().getParent()))
+                                .map(advice -> " (" + advice + ")")
+                                .orElse(""));
             }
             try {
                 Files.createDirectories(source);
             } catch (IOException e) {
-                throw TaskFailure.fatal(
-                        Code.MOUNT_FAILED, "could not create bind mount source " + source + ": " + e.getMessage());
+                throw failure("could not create bind mount source " + source + ": " + e.getMessage());
             }
         }
         return new ContainerMount.Bind(
@@ -175,7 +154,8 @@ final class TaskMounts {
                         options.getLabelsMap(),
                         false);
         boolean copies = !options.getNoCopy() && options.getSubpath().isEmpty();
-        var volume = volumes.use(taskId, request, copies ? filler(image, mount.getTarget()) : VolumeFiller.none());
+        var volume =
+                node.volumes().use(taskId, request, copies ? filler(image, mount.getTarget()) : VolumeFiller.none());
         var source =
                 options.getSubpath().isEmpty() ? volume.mountpoint() : subpath(taskId, volume, options.getSubpath());
         return ContainerMount.Bind.own(source, mount.getTarget(), mount.getReadOnly());
@@ -189,14 +169,14 @@ final class TaskMounts {
                             "subpath-" + volume.name(),
                             TIMEOUT,
                             () -> held(taskId, volume, subpath),
-                            late -> late.ifPresent(memory::release))
+                            late -> late.ifPresent(memory()::release))
                     .orElseThrow(() -> TaskFailure.temporary(
                             Code.MOUNT_FAILED,
                             what + " cannot be read within " + DurationText.exact(TIMEOUT)
                                     + ": is its server responding?"))
-                    .orElseThrow(() -> TaskFailure.fatal(Code.MOUNT_FAILED, "there is no " + what));
+                    .orElseThrow(() -> failure("there is no " + what));
         } catch (MountFailure e) {
-            throw TaskFailure.fatal(Code.MOUNT_FAILED, "cannot use " + what + ": " + e.getMessage());
+            throw failure("cannot use " + what + ": " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw TaskFailure.temporary(Code.MOUNT_FAILED, "interrupted while checking " + what);
@@ -205,7 +185,7 @@ final class TaskMounts {
 
     private Optional<Path> held(String taskId, Volume volume, String subpath) {
         try (var found = HeldPath.beneath(volume.mountpoint(), subpath).orElse(null)) {
-            return Optional.ofNullable(found).map(part -> memory.hold(taskId, part));
+            return Optional.ofNullable(found).map(part -> memory().hold(taskId, part));
         }
     }
 
@@ -221,7 +201,7 @@ final class TaskMounts {
     }
 
     private VolumeFiller filler(ImageHandle image, String target) {
-        return directory -> images.copyDirectory(image, target, directory);
+        return directory -> node.images().copyDirectory(image, target, directory);
     }
 
     /** The names of the volumes that a task with this spec uses, including its image's volumes. Used for adoption. */
@@ -236,6 +216,10 @@ final class TaskMounts {
             }
         }
         return names;
+    }
+
+    private static TaskFailure failure(String message) {
+        return TaskFailure.fatal(Code.MOUNT_FAILED, message);
     }
 
     /** Normalizes a path. */

@@ -16,18 +16,12 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** containerd's container calls, which manage the records of containers, running or not. Thread safe. */
-final class ContainerRecords {
+record ContainerRecords(ContainerdClient client) {
     private static final String RUNTIME = "io.containerd.runc.v2";
     private static final String SPEC_TYPE = "types.containerd.io/opencontainers/runtime-spec/1/Spec";
 
     /** containerd refuses containers with longer labels, key and value together. */
     private static final int LABEL_LIMIT_BYTES = 4096;
-
-    private final ContainerdClient client;
-
-    ContainerRecords(ContainerdClient client) {
-        this.client = client;
-    }
 
     /** @param spec the OCI runtime spec */
     void create(ContainerPlan plan, Any runtimeOptions, byte[] spec) {

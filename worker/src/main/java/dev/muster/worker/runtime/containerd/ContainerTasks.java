@@ -29,13 +29,7 @@ import java.util.Optional;
  * containerd's task calls, which manage the processes of containers. After a failed call, this class asks for the state
  * to learn what happened, because the errors of containerd 1.6 and its shims have no reliable codes. Thread safe.
  */
-final class ContainerTasks {
-
-    private final ContainerdClient client;
-
-    ContainerTasks(ContainerdClient client) {
-        this.client = client;
-    }
+record ContainerTasks(ContainerdClient client) {
 
     /** @param input a named pipe for client input; without a terminal the runtime's script finds it by itself */
     void create(ContainerPlan plan, List<Mount> mounts, Optional<Path> input) {

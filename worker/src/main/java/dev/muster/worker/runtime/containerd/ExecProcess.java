@@ -20,24 +20,15 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** The containerd calls for one command in a container. Thread safe. */
-final class ExecProcess {
+/**
+ * The containerd calls for one command in a container. Thread safe.
+ *
+ * @param execId unique in the container
+ */
+record ExecProcess(ContainerdClient client, LongSupplier nanos, String containerId, String execId) {
     private static final String PROCESS_TYPE = "types.containerd.io/opencontainers/runtime-spec/1/Process";
 
     private static final Duration RECHECK = Duration.ofSeconds(2);
-
-    private final ContainerdClient client;
-    private final LongSupplier nanos;
-    private final String containerId;
-    private final String execId;
-
-    /** @param execId unique in the container */
-    ExecProcess(ContainerdClient client, LongSupplier nanos, String containerId, String execId) {
-        this.client = client;
-        this.nanos = nanos;
-        this.containerId = containerId;
-        this.execId = execId;
-    }
 
     /** Paths of named pipes; empty for a stream that the command does not have. */
     record Streams(String input, String output, String errors, boolean terminal) {}

@@ -13,18 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The options that tell containers' shims about the {@link OciRuntime}. Immutable. */
-final class RuncOptions {
+record RuncOptions(Any standard, Any openStdin, List<InstalledScript> scripts) {
     private static final String TYPE = "containerd.runc.v1.Options";
-
-    private final Any standard;
-    private final Any openStdin;
-    private final List<InstalledScript> scripts;
-
-    private RuncOptions(Any standard, Any openStdin, List<InstalledScript> scripts) {
-        this.standard = standard;
-        this.openStdin = openStdin;
-        this.scripts = scripts;
-    }
 
     static RuncOptions prepare(ContainerdConfig config, OciRuntime runtime) {
         String program = runtime.program();
