@@ -56,13 +56,6 @@ record DiskMeter(ContainerdClient client, UserImages images, Containers here, No
     }
 
     private static long written(ContainerSummary container, SnapshotSizes sizes) {
-        try {
-            return sizes.bytes(container.id());
-        } catch (RuntimeFailure e) {
-            if (e.kind() == RuntimeFailure.Kind.NOT_FOUND) {
-                return 0;
-            }
-            throw e;
-        }
+        return RuntimeFailure.unlessGone(() -> sizes.bytes(container.id())).orElse(0L);
     }
 }

@@ -98,8 +98,7 @@ public sealed interface ContainerMount {
             if (word.isEmpty()) {
                 return RPRIVATE;
             }
-            throw new RuntimeFailure(
-                    RuntimeFailure.Kind.INVALID,
+            throw RuntimeFailure.invalid(
                     "unknown bind propagation '" + word + "': use private, rprivate, shared, rshared, slave or rslave");
         }
 
@@ -119,9 +118,7 @@ public sealed interface ContainerMount {
 
     private static void requireAbsolute(String target) {
         if (!target.startsWith("/")) {
-            throw new RuntimeFailure(
-                    RuntimeFailure.Kind.INVALID,
-                    "mount target '" + target + "' must be an absolute path in the container");
+            throw RuntimeFailure.invalid("mount target '" + target + "' must be an absolute path in the container");
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.worker.runtime;
 import dev.muster.api.Explained;
 import dev.muster.api.Reason;
 import dev.muster.api.Reason.Code;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A runtime operation failed. The message names the operation, the container or image, and the reason. */
@@ -42,6 +43,32 @@ public final class RuntimeFailure extends RuntimeException {
         super(error.text(), cause);
         this.kind = kind;
         this.reason = error.reason();
+    }
+
+    public static RuntimeFailure invalid(String message) {
+        return new RuntimeFailure(Kind.INVALID, message);
+    }
+
+    /** The message is the failed step, followed by the cause's message. */
+    public static RuntimeFailure internal(String what, Exception cause) {
+        return new RuntimeFailure(Kind.INTERNAL, what + ": " + cause.getMessage(), cause);
+    }
+
+    /** A call to the runtime. */
+    public interface Call<T, E extends Exception> {
+        T run() throws E;
+    }
+
+    /** The call's result; empty if it fails because its container or process does not exist. */
+    public static <T, E extends Exception> Optional<T> unlessGone(Call<T, E> call) throws E {
+        try {
+            return Optional.of(call.run());
+        } catch (RuntimeFailure e) {
+            if (e.kind() != Kind.NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     public Reason reason() {

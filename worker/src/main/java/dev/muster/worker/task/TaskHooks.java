@@ -103,14 +103,9 @@ record TaskHooks(NodeServices node, TaskProgress progress, Consumer<TaskStatus> 
     }
 
     private Optional<ContainerExit> await(Duration left) throws InterruptedException {
-        try {
-            return node.runtime().await(containerId(), left.isNegative() ? Duration.ZERO : left);
-        } catch (RuntimeFailure e) {
-            if (e.kind() != RuntimeFailure.Kind.NOT_FOUND) {
-                throw e;
-            }
-            return Optional.of(ContainerExit.lost());
-        }
+        var atMost = left.isNegative() ? Duration.ZERO : left;
+        return RuntimeFailure.unlessGone(() -> node.runtime().await(containerId(), atMost))
+                .orElse(Optional.of(ContainerExit.lost()));
     }
 
     void concludePreStart() {

@@ -51,25 +51,20 @@ final class Teardown {
             preStopFailure = new HookCommands(node, containerId, spec.getHooks()).preStop(grace);
             grace = grace.minusNanos(node.nanoClock().getAsLong() - begun);
         }
+        var left = grace.isNegative() ? Duration.ZERO : grace;
+        return RuntimeFailure.unlessGone(() -> signalAndAwait(spec, left));
+    }
+
+    private ContainerExit signalAndAwait(ContainerSpec spec, Duration grace) throws InterruptedException {
         var runtime = node.runtime();
-        try {
-            runtime.kill(containerId, Signals.number(spec.getStopSignal()), false);
-            if (runtime.find(containerId)
-                    .filter(found -> found.phase() == ContainerSummary.Phase.PAUSED)
-                    .isPresent()) {
-                runtime.resume(containerId);
-            }
-            var exit = runtime.await(containerId, grace.isNegative() ? Duration.ZERO : grace);
-            if (exit.isPresent()) {
-                return exit;
-            }
-            return kill();
-        } catch (RuntimeFailure e) {
-            if (e.kind() == RuntimeFailure.Kind.NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw e;
+        runtime.kill(containerId, Signals.number(spec.getStopSignal()), false);
+        if (runtime.find(containerId)
+                .filter(found -> found.phase() == ContainerSummary.Phase.PAUSED)
+                .isPresent()) {
+            runtime.resume(containerId);
         }
+        var exit = runtime.await(containerId, grace);
+        return exit.isPresent() ? exit.get() : kill();
     }
 
     /** Shows a failure of pre_stop in a status that has no other error. */
@@ -82,14 +77,13 @@ final class Teardown {
                 .orElse(status);
     }
 
-    private Optional<ContainerExit> kill() throws InterruptedException {
+    private ContainerExit kill() throws InterruptedException {
         node.runtime().kill(containerId, Signals.SIGKILL, true);
-        var exit = node.runtime().await(containerId, KILL_TIMEOUT);
-        if (exit.isEmpty()) {
-            throw TaskFailure.temporary("SIGKILL did not stop it within " + DurationText.exact(KILL_TIMEOUT)
-                    + ": a process of container " + ContainerIds.shortId(containerId) + " may be stuck in the kernel");
-        }
-        return exit;
+        return node.runtime()
+                .await(containerId, KILL_TIMEOUT)
+                .orElseThrow(() -> TaskFailure.temporary("SIGKILL did not stop it within "
+                        + DurationText.exact(KILL_TIMEOUT) + ": a process of container "
+                        + ContainerIds.shortId(containerId) + " may be stuck in the kernel"));
     }
 
     /** An ended task only takes up space, so its cleanup waits until no container is being started. */

@@ -43,8 +43,7 @@ final class CommandPipes implements AutoCloseable {
             streams = new ExecProcess.Streams(in.toString(), out.toString(), errors.toString(), terminal);
         } catch (IOException | RuntimeFailure e) {
             close();
-            throw new RuntimeFailure(
-                    RuntimeFailure.Kind.INTERNAL, "cannot create the pipes of a command: " + e.getMessage(), e);
+            throw RuntimeFailure.internal("cannot create the pipes of a command", e);
         }
     }
 

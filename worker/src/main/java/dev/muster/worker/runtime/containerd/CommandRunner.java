@@ -65,7 +65,7 @@ final class CommandRunner {
                 }
             }
         } catch (IOException e) {
-            throw new RuntimeFailure(Kind.INTERNAL, "cannot use the directory " + pipes + ": " + e.getMessage(), e);
+            throw RuntimeFailure.internal("cannot use the directory " + pipes, e);
         }
     }
 

@@ -22,16 +22,14 @@ record ContainerDisks(ContainerdClient client, InstantSource clock) {
 
     /** Creates the container's file system. Fails with ALREADY_EXISTS if it has one. */
     List<Mount> make(String containerId, ImageHandle image) {
+        var request = PrepareSnapshotRequest.newBuilder()
+                .setSnapshotter(ContainerdClient.SNAPSHOTTER)
+                .setKey(containerId)
+                .setParent(image.chainId())
+                .putLabels(GC_ROOT, clock.instant().toString());
         return client.call(
                 "create the file system of container " + containerId,
-                () -> client.snapshots()
-                        .prepare(PrepareSnapshotRequest.newBuilder()
-                                .setSnapshotter(ContainerdClient.SNAPSHOTTER)
-                                .setKey(containerId)
-                                .setParent(image.chainId())
-                                .putLabels(GC_ROOT, clock.instant().toString())
-                                .build())
-                        .getMountsList());
+                () -> client.snapshots().prepare(request.build()).getMountsList());
     }
 
     /** Adds the file by which programs notice that they run in a container. Call it before the files are mounted. */
@@ -44,21 +42,13 @@ record ContainerDisks(ContainerdClient client, InstantSource clock) {
         } catch (FileAlreadyExistsException _) {
             // From an earlier run.
         } catch (IOException e) {
-            throw new RuntimeFailure(
-                    RuntimeFailure.Kind.INTERNAL, "cannot write " + ContainerDisk.MARK + ": " + e.getMessage(), e);
+            throw RuntimeFailure.internal("cannot write " + ContainerDisk.MARK, e);
         }
     }
 
     /** The container's existing file system, or a new one. */
     List<Mount> keep(String containerId, ImageHandle image) {
-        try {
-            return mounts(containerId);
-        } catch (RuntimeFailure e) {
-            if (e.kind() != RuntimeFailure.Kind.NOT_FOUND) {
-                throw e;
-            }
-            return make(containerId, image);
-        }
+        return RuntimeFailure.unlessGone(() -> mounts(containerId)).orElseGet(() -> make(containerId, image));
     }
 
     void remove(String containerId) {
@@ -66,14 +56,12 @@ record ContainerDisks(ContainerdClient client, InstantSource clock) {
     }
 
     private List<Mount> mounts(String containerId) {
+        var request = MountsRequest.newBuilder()
+                .setSnapshotter(ContainerdClient.SNAPSHOTTER)
+                .setKey(containerId);
         return client.call(
                 "find the files of container " + containerId,
-                () -> client.snapshots()
-                        .mounts(MountsRequest.newBuilder()
-                                .setSnapshotter(ContainerdClient.SNAPSHOTTER)
-                                .setKey(containerId)
-                                .build())
-                        .getMountsList());
+                () -> client.snapshots().mounts(request.build()).getMountsList());
     }
 
     ContainerDisk of(String containerId) {

@@ -34,12 +34,8 @@ record ContainerRecords(ContainerdClient client) {
                 .setSnapshotter(ContainerdClient.SNAPSHOTTER)
                 .setSnapshotKey(plan.id())
                 .build();
-        client.call(
-                "record container " + plan.id(),
-                () -> client.containers()
-                        .create(CreateContainerRequest.newBuilder()
-                                .setContainer(container)
-                                .build()));
+        var request = CreateContainerRequest.newBuilder().setContainer(container);
+        client.call("record container " + plan.id(), () -> client.containers().create(request.build()));
     }
 
     static Map<String, String> recorded(Map<String, String> labels) {
@@ -53,11 +49,10 @@ record ContainerRecords(ContainerdClient client) {
     }
 
     Container find(String containerId) {
+        var request = GetContainerRequest.newBuilder().setId(containerId);
         return client.call(
                 "find container " + containerId,
-                () -> client.containers()
-                        .get(GetContainerRequest.newBuilder().setId(containerId).build())
-                        .getContainer());
+                () -> client.containers().get(request.build()).getContainer());
     }
 
     /** Applies a function to each container. They are streamed, because with their specs they exceed one message. */
@@ -72,11 +67,9 @@ record ContainerRecords(ContainerdClient client) {
     }
 
     void delete(String containerId) {
+        var request = DeleteContainerRequest.newBuilder().setId(containerId);
         client.callUnlessGone(
                 "delete the record of container " + containerId,
-                () -> client.containers()
-                        .delete(DeleteContainerRequest.newBuilder()
-                                .setId(containerId)
-                                .build()));
+                () -> client.containers().delete(request.build()));
     }
 }

@@ -123,14 +123,13 @@ record ContainerTasks(ContainerdClient client) {
     }
 
     void resize(String containerId, ExecCommand.Screen screen) {
+        var request = ResizePtyRequest.newBuilder()
+                .setContainerId(containerId)
+                .setWidth(screen.columns())
+                .setHeight(screen.rows());
         client.call(
                 "resize the terminal of container " + containerId,
-                () -> client.tasks()
-                        .resizePty(ResizePtyRequest.newBuilder()
-                                .setContainerId(containerId)
-                                .setWidth(screen.columns())
-                                .setHeight(screen.rows())
-                                .build()));
+                () -> client.tasks().resizePty(request.build()));
     }
 
     /** @param resources as in an OCI spec */
@@ -146,20 +145,12 @@ record ContainerTasks(ContainerdClient client) {
     }
 
     void pause(String containerId) {
-        client.call(
-                "pause container " + containerId,
-                () -> client.tasks()
-                        .pause(PauseTaskRequest.newBuilder()
-                                .setContainerId(containerId)
-                                .build()));
+        var request = PauseTaskRequest.newBuilder().setContainerId(containerId);
+        client.call("pause container " + containerId, () -> client.tasks().pause(request.build()));
     }
 
     void resume(String containerId) {
-        client.call(
-                "resume container " + containerId,
-                () -> client.tasks()
-                        .resume(ResumeTaskRequest.newBuilder()
-                                .setContainerId(containerId)
-                                .build()));
+        var request = ResumeTaskRequest.newBuilder().setContainerId(containerId);
+        client.call("resume container " + containerId, () -> client.tasks().resume(request.build()));
     }
 }

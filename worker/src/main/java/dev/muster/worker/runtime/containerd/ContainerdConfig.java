@@ -60,8 +60,7 @@ public record ContainerdConfig(
         // containerd adds ".ttrpc" for its second socket.
         int length = socket.toString().getBytes(StandardCharsets.UTF_8).length + ".ttrpc".length();
         if (length > SOCKET_PATH_LIMIT_BYTES) {
-            throw new RuntimeFailure(
-                    RuntimeFailure.Kind.INVALID,
+            throw RuntimeFailure.invalid(
                     "the path of containerd's socket is " + length + " bytes long, but the limit is "
                             + SOCKET_PATH_LIMIT_BYTES + ": choose a shorter run directory than " + runDir);
         }

@@ -308,14 +308,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
 
     @Override
     public Optional<ContainerSummary> find(String containerId) {
-        try {
-            return Optional.of(summary(records.find(containerId), tasks.find(containerId)));
-        } catch (RuntimeFailure e) {
-            if (e.kind() == Kind.NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return RuntimeFailure.unlessGone(() -> summary(records.find(containerId), tasks.find(containerId)));
     }
 
     private ContainerSummary summary(Container container, Optional<Process> process) {

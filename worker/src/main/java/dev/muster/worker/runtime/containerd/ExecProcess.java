@@ -34,20 +34,17 @@ record ExecProcess(ContainerdClient client, LongSupplier nanos, String container
     record Streams(String input, String output, String errors, boolean terminal) {}
 
     void prepare(byte[] process, Streams streams) {
+        var request = ExecProcessRequest.newBuilder()
+                .setContainerId(containerId)
+                .setExecId(execId)
+                .setStdin(streams.input())
+                .setStdout(streams.output())
+                .setStderr(streams.errors())
+                .setTerminal(streams.terminal())
+                .setSpec(Any.newBuilder().setTypeUrl(PROCESS_TYPE).setValue(ByteString.copyFrom(process)));
         client.call(
                 "run a command in container " + containerId,
-                () -> client.tasks()
-                        .exec(ExecProcessRequest.newBuilder()
-                                .setContainerId(containerId)
-                                .setExecId(execId)
-                                .setStdin(streams.input())
-                                .setStdout(streams.output())
-                                .setStderr(streams.errors())
-                                .setTerminal(streams.terminal())
-                                .setSpec(Any.newBuilder()
-                                        .setTypeUrl(PROCESS_TYPE)
-                                        .setValue(ByteString.copyFrom(process)))
-                                .build()));
+                () -> client.tasks().exec(request.build()));
     }
 
     /**
@@ -78,14 +75,10 @@ record ExecProcess(ContainerdClient client, LongSupplier nanos, String container
     Optional<Integer> awaitEnd(Duration atMost, ExitEvents.Waiter waiter) throws InterruptedException {
         long end = nanos.getAsLong() + atMost.toNanos();
         while (true) {
+            var request = GetRequest.newBuilder().setContainerId(containerId).setExecId(execId);
             Process process = client.call(
                     "get the state of a command in container " + containerId,
-                    () -> client.tasks()
-                            .get(GetRequest.newBuilder()
-                                    .setContainerId(containerId)
-                                    .setExecId(execId)
-                                    .build())
-                            .getProcess());
+                    () -> client.tasks().get(request.build()).getProcess());
             if (process.getStatus() == Status.STATUS_STOPPED) {
                 return Optional.of(process.getExitStatus());
             }
@@ -98,14 +91,13 @@ record ExecProcess(ContainerdClient client, LongSupplier nanos, String container
     }
 
     void kill() {
+        var request = KillRequest.newBuilder()
+                .setContainerId(containerId)
+                .setExecId(execId)
+                .setSignal(Signals.SIGKILL);
         client.callUnlessGone(
                 "kill a command in container " + containerId,
-                () -> client.tasks()
-                        .kill(KillRequest.newBuilder()
-                                .setContainerId(containerId)
-                                .setExecId(execId)
-                                .setSignal(Signals.SIGKILL)
-                                .build()));
+                () -> client.tasks().kill(request.build()));
     }
 
     /** Removes the process. This lets the shim close the pipes, even if a process in the container holds them. */
@@ -125,26 +117,24 @@ record ExecProcess(ContainerdClient client, LongSupplier nanos, String container
     }
 
     void resize(ExecCommand.Screen screen) {
+        var request = ResizePtyRequest.newBuilder()
+                .setContainerId(containerId)
+                .setExecId(execId)
+                .setWidth(screen.columns())
+                .setHeight(screen.rows());
         client.callUnlessGone(
                 "resize the terminal of a command in container " + containerId,
-                () -> client.tasks()
-                        .resizePty(ResizePtyRequest.newBuilder()
-                                .setContainerId(containerId)
-                                .setExecId(execId)
-                                .setWidth(screen.columns())
-                                .setHeight(screen.rows())
-                                .build()));
+                () -> client.tasks().resizePty(request.build()));
     }
 
     /** Signals the end of input. Until then, the shim holds the pipe open too. */
     void endInput() {
+        var request = CloseIORequest.newBuilder()
+                .setContainerId(containerId)
+                .setExecId(execId)
+                .setStdin(true);
         client.callUnlessGone(
                 "close the input of a command in container " + containerId,
-                () -> client.tasks()
-                        .closeIO(CloseIORequest.newBuilder()
-                                .setContainerId(containerId)
-                                .setExecId(execId)
-                                .setStdin(true)
-                                .build()));
+                () -> client.tasks().closeIO(request.build()));
     }
 }

@@ -71,8 +71,7 @@ final class HostDevices {
                 .forEach(path -> {
                     var devices = find(Device.newBuilder().setSource(path).build());
                     if (devices.size() > 1 || !devices.getFirst().type().equals("b")) {
-                        throw new RuntimeFailure(
-                                RuntimeFailure.Kind.INVALID, "cannot limit " + path + ": it is not a block device");
+                        throw RuntimeFailure.invalid("cannot limit " + path + ": it is not a block device");
                     }
                     found.put(path, devices.getFirst());
                 });
@@ -98,7 +97,7 @@ final class HostDevices {
                     RuntimeFailure.Kind.INVALID, "device " + device.getSource() + " cannot be read: " + e, e);
         }
         if (found.isEmpty()) {
-            throw new RuntimeFailure(RuntimeFailure.Kind.INVALID, device.getSource() + " is not a device of this node");
+            throw RuntimeFailure.invalid(device.getSource() + " is not a device of this node");
         }
         return found;
     }

@@ -31,7 +31,7 @@ public final class ImageRoots {
                 left.forEach(ImageRoots::unmount);
             }
         } catch (IOException e) {
-            throw failure("cannot use the directory " + directory, e);
+            throw RuntimeFailure.internal("cannot use the directory " + directory, e);
         }
     }
 
@@ -46,7 +46,7 @@ public final class ImageRoots {
             mountLayers(mounts.getFirst(), place);
             return place;
         } catch (IOException | MountFailure e) {
-            throw failure("cannot inspect the image", e);
+            throw RuntimeFailure.internal("cannot inspect the image", e);
         }
     }
 
@@ -82,11 +82,7 @@ public final class ImageRoots {
             Mounts.unmount(place);
             Files.deleteIfExists(place);
         } catch (IOException | MountFailure e) {
-            throw failure("cannot unmount the image from " + place, e);
+            throw RuntimeFailure.internal("cannot unmount the image from " + place, e);
         }
-    }
-
-    private static RuntimeFailure failure(String what, Exception e) {
-        return new RuntimeFailure(RuntimeFailure.Kind.INTERNAL, what + ": " + e.getMessage(), e);
     }
 }

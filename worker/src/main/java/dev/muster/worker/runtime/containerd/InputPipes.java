@@ -73,7 +73,6 @@ final class InputPipes {
     }
 
     private static RuntimeFailure failure(String containerId, IOException e) {
-        return new RuntimeFailure(
-                RuntimeFailure.Kind.INTERNAL, "standard input of container " + containerId + ": " + e.getMessage(), e);
+        return RuntimeFailure.internal("standard input of container " + containerId, e);
     }
 }

@@ -47,8 +47,7 @@ final class Pauses implements AutoCloseable {
         try {
             guards.put(containerId, guard.start());
         } catch (ProgramFailure e) {
-            throw new RuntimeFailure(
-                    RuntimeFailure.Kind.INTERNAL, "cannot pause container " + containerId + ": " + e.getMessage(), e);
+            throw RuntimeFailure.internal("cannot pause container " + containerId, e);
         }
         tasks.pause(containerId);
     }

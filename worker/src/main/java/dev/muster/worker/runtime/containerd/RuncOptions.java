@@ -49,7 +49,7 @@ record RuncOptions(Any standard, Any openStdin, List<InstalledScript> scripts) {
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new RuntimeFailure(RuntimeFailure.Kind.INTERNAL, "cannot read " + name + ": " + e.getMessage(), e);
+            throw RuntimeFailure.internal("cannot read " + name, e);
         }
     }
 

@@ -26,28 +26,25 @@ public final class SnapshotSizes {
     }
 
     private String parent(String layer) {
+        var request = StatSnapshotRequest.newBuilder()
+                .setSnapshotter(ContainerdClient.SNAPSHOTTER)
+                .setKey(layer);
         return client.call(
                 "inspect file system " + layer,
-                () -> client.snapshots()
-                        .stat(StatSnapshotRequest.newBuilder()
-                                .setSnapshotter(ContainerdClient.SNAPSHOTTER)
-                                .setKey(layer)
-                                .build())
-                        .getInfo()
-                        .getParent());
+                () -> client.snapshots().stat(request.build()).getInfo().getParent());
     }
 
     /** The size that a layer adds to those below it. A container's layer is named by the container's id. */
     public long bytes(String layer) {
-        return bytes.computeIfAbsent(
-                layer,
-                _ -> client.call(
-                        "measure file system " + layer,
-                        () -> client.snapshots()
-                                .usage(UsageRequest.newBuilder()
-                                        .setSnapshotter(ContainerdClient.SNAPSHOTTER)
-                                        .setKey(layer)
-                                        .build())
-                                .getSize()));
+        return bytes.computeIfAbsent(layer, this::measure);
+    }
+
+    private long measure(String layer) {
+        var request = UsageRequest.newBuilder()
+                .setSnapshotter(ContainerdClient.SNAPSHOTTER)
+                .setKey(layer);
+        return client.call(
+                "measure file system " + layer,
+                () -> client.snapshots().usage(request.build()).getSize());
     }
 }

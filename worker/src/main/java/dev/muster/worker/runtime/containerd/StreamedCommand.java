@@ -106,14 +106,8 @@ final class StreamedCommand implements RunningCommand {
 
     private boolean hasEnded(Duration atMost) throws InterruptedException {
         if (code.isEmpty()) {
-            try {
-                code = process.awaitEnd(atMost, waiter);
-            } catch (RuntimeFailure e) {
-                if (e.kind() != RuntimeFailure.Kind.NOT_FOUND) {
-                    throw e;
-                }
-                code = Optional.of(KILLED);
-            }
+            code = RuntimeFailure.unlessGone(() -> process.awaitEnd(atMost, waiter))
+                    .orElse(Optional.of(KILLED));
         }
         return code.isPresent();
     }

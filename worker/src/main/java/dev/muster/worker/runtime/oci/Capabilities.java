@@ -74,8 +74,7 @@ final class Capabilities {
         for (String written : names) {
             String name = name(written);
             if (CAPABILITIES.indexOf(name) > lastCapability) {
-                throw new RuntimeFailure(
-                        RuntimeFailure.Kind.INVALID, "capability '" + written + "' is newer than this node's kernel");
+                throw RuntimeFailure.invalid("capability '" + written + "' is newer than this node's kernel");
             }
             result.add(name);
         }
@@ -86,7 +85,7 @@ final class Capabilities {
         try {
             return KernelRules.capability(written);
         } catch (IllegalArgumentException e) {
-            throw new RuntimeFailure(RuntimeFailure.Kind.INVALID, String.valueOf(e.getMessage()));
+            throw RuntimeFailure.invalid(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.muster.worker.runtime.oci;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.container.SharedNamespaces;
 import dev.muster.worker.runtime.ContainerMount;
@@ -34,7 +33,7 @@ final class OciMounts {
         Set<String> wanted = new HashSet<>();
         for (ContainerMount mount : plan.mounts()) {
             if (!wanted.add(normal(mount.target()))) {
-                throw new RuntimeFailure(RuntimeFailure.Kind.INVALID, "duplicate mount point: " + mount.target());
+                throw RuntimeFailure.invalid("duplicate mount point: " + mount.target());
             }
         }
         if (plan.kernel().getIpcMode().equals(SharedNamespaces.NONE)) {
@@ -47,9 +46,7 @@ final class OciMounts {
             }
         }
         List<Entry> own = new ArrayList<>();
-        for (ContainerMount mount : plan.mounts()) {
-            own.add(entry(mount));
-        }
+        plan.mounts().forEach(mount -> own.add(entry(mount)));
         if (plan.spec().getInit()) {
             own.add(init(host.initBinary()));
         }
@@ -57,11 +54,11 @@ final class OciMounts {
         entries.addAll(own);
         ArrayNode result = JsonNodeFactory.instance.arrayNode();
         for (Entry each : entries) {
-            ObjectNode node = result.addObject();
-            node.put("destination", each.target());
-            node.put("type", each.type());
-            node.put("source", each.source());
-            node.set("options", OciProcess.strings(each.options()));
+            result.addObject()
+                    .put("destination", each.target())
+                    .put("type", each.type())
+                    .put("source", each.source())
+                    .set("options", OciProcess.strings(each.options()));
         }
         return result;
     }
@@ -153,8 +150,7 @@ final class OciMounts {
     }
 
     private static Entry init(Optional<Path> binary) {
-        Path source = binary.orElseThrow(() -> new RuntimeFailure(
-                RuntimeFailure.Kind.INVALID,
+        Path source = binary.orElseThrow(() -> RuntimeFailure.invalid(
                 "the service needs an init process, but this node has none: install Debian's package tini"
                         + " and restart musterd"));
         return new Entry(

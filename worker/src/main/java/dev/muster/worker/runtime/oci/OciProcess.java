@@ -74,8 +74,7 @@ public final class OciProcess {
             result.addAll(spec.getArgsCount() > 0 ? spec.getArgsList() : image.cmd());
         }
         if (result.size() == before) {
-            throw new RuntimeFailure(
-                    RuntimeFailure.Kind.INVALID,
+            throw RuntimeFailure.invalid(
                     spec.getCommandCount() > 0
                             ? "no command specified: without the image's entrypoint, the service must specify a command"
                             : "no command specified: the image has neither entrypoint nor command, so the service"
@@ -124,7 +123,7 @@ public final class OciProcess {
 
     private static void refuse(Optional<String> problem) {
         problem.ifPresent(text -> {
-            throw new RuntimeFailure(RuntimeFailure.Kind.INVALID, text);
+            throw RuntimeFailure.invalid(text);
         });
     }
 

@@ -72,7 +72,7 @@ public final class OciResources {
         long limit = limits.getMemory();
         long reservation = limits.getMemoryReservation();
         if (limit < 0 || reservation < 0) {
-            throw new RuntimeFailure(RuntimeFailure.Kind.INVALID, "memory limit and reservation must not be negative");
+            throw RuntimeFailure.invalid("memory limit and reservation must not be negative");
         }
         if (limit > 0 || reservation > 0) {
             ObjectNode memory = resources.putObject("memory");

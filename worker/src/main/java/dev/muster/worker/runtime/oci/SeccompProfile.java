@@ -49,19 +49,19 @@ final class SeccompProfile {
         try {
             profile = JSON.readTree(text);
         } catch (IOException e) {
-            throw invalid("the seccomp profile is not JSON: " + e.getMessage());
+            throw RuntimeFailure.invalid("the seccomp profile is not JSON: " + e.getMessage());
         }
         if (!profile.path("defaultAction").isTextual()) {
-            throw invalid("the seccomp profile has no defaultAction");
+            throw RuntimeFailure.invalid("the seccomp profile has no defaultAction");
         }
         for (var names = profile.fieldNames(); names.hasNext(); ) {
             String name = names.next();
             if (!KNOWN_KEYS.contains(name)) {
-                throw invalid("the seccomp profile has an unknown key '" + name + "'");
+                throw RuntimeFailure.invalid("the seccomp profile has an unknown key '" + name + "'");
             }
         }
         if (profile.has("archMap") && profile.has("architectures")) {
-            throw invalid("use either 'architectures' or 'archMap' in the seccomp profile, not both");
+            throw RuntimeFailure.invalid("use either 'architectures' or 'archMap' in the seccomp profile, not both");
         }
         return new SeccompProfile(profile);
     }
@@ -129,21 +129,11 @@ final class SeccompProfile {
     }
 
     private static boolean containsAll(List<String> have, JsonNode wanted) {
-        for (JsonNode each : wanted) {
-            if (!have.contains(each.asText())) {
-                return false;
-            }
-        }
-        return true;
+        return wanted.valueStream().map(JsonNode::asText).allMatch(have::contains);
     }
 
     private static boolean containsAny(List<String> have, JsonNode wanted) {
-        for (JsonNode each : wanted) {
-            if (have.contains(each.asText())) {
-                return true;
-            }
-        }
-        return false;
+        return wanted.valueStream().map(JsonNode::asText).anyMatch(have::contains);
     }
 
     private static boolean atLeast(HostFeatures host, String version) {
@@ -151,7 +141,8 @@ final class SeccompProfile {
         try {
             return host.kernelAtLeast(Integer.parseInt(parts[0]), parts.length > 1 ? Integer.parseInt(parts[1]) : 0);
         } catch (NumberFormatException e) {
-            throw invalid("minKernel '" + version + "' in the seccomp profile is not a kernel version such as 4.8");
+            throw RuntimeFailure.invalid(
+                    "minKernel '" + version + "' in the seccomp profile is not a kernel version such as 4.8");
         }
     }
 
@@ -163,7 +154,7 @@ final class SeccompProfile {
             names.add(rule.get("name").asText());
         }
         if (names.isEmpty() || !rule.path("action").isTextual()) {
-            throw invalid("a rule of the seccomp profile is missing names or action: " + rule);
+            throw RuntimeFailure.invalid("a rule of the seccomp profile is missing names or action: " + rule);
         }
         ObjectNode result = JsonNodeFactory.instance.objectNode();
         result.set("names", OciProcess.strings(names));
@@ -173,9 +164,5 @@ final class SeccompProfile {
             }
         }
         return result;
-    }
-
-    private static RuntimeFailure invalid(String message) {
-        return new RuntimeFailure(RuntimeFailure.Kind.INVALID, message);
     }
 }

@@ -17,7 +17,7 @@ final class Sysctls {
         var wanted = plan.spec().getSysctlsMap();
         var network = plan.network();
         KernelRules.problem(wanted).ifPresent(problem -> {
-            throw invalid(problem);
+            throw RuntimeFailure.invalid(problem);
         });
         boolean hostNetwork = network instanceof ContainerNetwork.Host;
         Map<String, String> result = new TreeMap<>();
@@ -34,14 +34,10 @@ final class Sysctls {
         for (Map.Entry<String, String> each : wanted.entrySet()) {
             String name = KernelRules.sysctl(each.getKey());
             if (name.startsWith("net.") && hostNetwork) {
-                throw invalid("sysctl '" + name + "' is not allowed with the host's network");
+                throw RuntimeFailure.invalid("sysctl '" + name + "' is not allowed with the host's network");
             }
             result.put(name, each.getValue());
         }
         return result;
-    }
-
-    private static RuntimeFailure invalid(String message) {
-        return new RuntimeFailure(RuntimeFailure.Kind.INVALID, message);
     }
 }

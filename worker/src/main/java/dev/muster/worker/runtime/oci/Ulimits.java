@@ -36,7 +36,7 @@ final class Ulimits {
         }
         for (Ulimit each : ulimits) {
             KernelRules.problem(each).ifPresent(problem -> {
-                throw new RuntimeFailure(RuntimeFailure.Kind.INVALID, problem);
+                throw RuntimeFailure.invalid(problem);
             });
             add(result, each.getName(), each.getSoft(), KernelRules.hard(each));
         }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -97,15 +96,16 @@ public record UserDatabase(List<User> users, List<Group> groups) {
     }
 
     private static RuntimeFailure unknown(String what, String name, String file) {
-        return new RuntimeFailure(
-                RuntimeFailure.Kind.INVALID,
+        return RuntimeFailure.invalid(
                 "unable to find " + what + " " + name + ": no matching entries in the image's /etc/" + file
                         + "; use a name from that file, or a number from 0 to " + MAX_ID);
     }
 
     private static Optional<Long> number(String text) {
-        OptionalLong parsed = isNumber(text) ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
-        return parsed.isPresent() && parsed.getAsLong() <= MAX_ID ? Optional.of(parsed.getAsLong()) : Optional.empty();
+        return Optional.of(text)
+                .filter(UserDatabase::isNumber)
+                .map(Long::valueOf)
+                .filter(id -> id <= MAX_ID);
     }
 
     private static boolean isNumber(String text) {

@@ -59,7 +59,7 @@ final class Libseccomp implements AutoCloseable {
             throw unchecked(e);
         }
         if (context.equals(MemorySegment.NULL)) {
-            throw failure("libseccomp rejects the seccomp profile's default action");
+            throw RuntimeFailure.invalid("libseccomp rejects the seccomp profile's default action");
         }
     }
 
@@ -81,7 +81,7 @@ final class Libseccomp implements AutoCloseable {
         try (var arena = Arena.ofConfined()) {
             int token = (int) library().architecture.invokeExact(arena.allocateFrom(name));
             if (token == 0) {
-                throw failure("the seccomp profile has an unknown architecture: '" + name + "'");
+                throw RuntimeFailure.invalid("the seccomp profile has an unknown architecture: '" + name + "'");
             }
             return token;
         } catch (Throwable e) {
@@ -153,13 +153,9 @@ final class Libseccomp implements AutoCloseable {
 
     private static void check(int result, String what) {
         if (result < 0) {
-            throw failure(
+            throw RuntimeFailure.invalid(
                     "a seccomp filter cannot be created: libseccomp could not " + what + " (error " + -result + ")");
         }
-    }
-
-    private static RuntimeFailure failure(String message) {
-        return new RuntimeFailure(RuntimeFailure.Kind.INVALID, message);
     }
 
     @Override

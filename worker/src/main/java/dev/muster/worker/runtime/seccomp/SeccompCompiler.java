@@ -140,9 +140,7 @@ final class SeccompCompiler {
     }
 
     private static RuntimeFailure invalid(String what, JsonNode name) {
-        return new RuntimeFailure(
-                RuntimeFailure.Kind.INVALID,
-                "the seccomp profile has an unknown " + what + ": '" + name.asText() + "'");
+        return RuntimeFailure.invalid("the seccomp profile has an unknown " + what + ": '" + name.asText() + "'");
     }
 
     private static OptionalInt newest(int architecture, List<JsonNode> rules) {
