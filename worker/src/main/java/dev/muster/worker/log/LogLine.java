@@ -28,10 +28,6 @@ public record LogLine(
         public static final Role NONE = new Role(false, false);
     }
 
-    public LogLine(Instant time, LogStream stream, ByteString bytes, Map<String, String> attributes) {
-        this(time, stream, bytes, attributes, 0, Role.NONE);
-    }
-
     LogLine as(Role other) {
         return new LogLine(time, stream, bytes, attributes, position, other);
     }

@@ -58,32 +58,6 @@ public record ContainerPlan(
         mounts = List.copyOf(mounts);
     }
 
-    /** A plan for a service's task. */
-    public ContainerPlan(
-            String id,
-            Map<String, String> labels,
-            ImageHandle image,
-            ContainerSpec spec,
-            ResourceRequirements resources,
-            String hostname,
-            ContainerNetwork network,
-            List<ContainerMount> mounts,
-            Optional<String> logUri) {
-        this(
-                id,
-                labels,
-                image,
-                spec,
-                resources,
-                hostname,
-                network,
-                mounts,
-                logUri,
-                Optional.empty(),
-                Map.of(),
-                Optional.empty());
-    }
-
     public ContainerPlan withMounts(List<ContainerMount> others) {
         return new ContainerPlan(
                 id, labels, image, spec, resources, hostname, network, others, logUri, standalone, joined, users);

@@ -26,10 +26,6 @@ public record ContainerDefaults(
         List<AddressPool> addressPools,
         List<Path> pluginDirs) {
 
-    public ContainerDefaults(Driver logDriver, List<Ulimit> ulimits, DnsConfig dns) {
-        this(logDriver, ulimits, dns, Optional.empty(), List.of(), List.of());
-    }
-
     public ContainerDefaults {
         ulimits = List.copyOf(ulimits);
     }

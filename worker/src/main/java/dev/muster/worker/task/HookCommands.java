@@ -6,10 +6,12 @@ import dev.muster.api.HookSpec;
 import dev.muster.api.Hooks;
 import dev.muster.api.ShownText;
 import dev.muster.api.container.Signals;
+import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.ExecPlan;
 import dev.muster.worker.runtime.ExecResult;
 import dev.muster.worker.runtime.RuntimeFailure;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Runs the steps of post_start and pre_stop inside a container. Each method returns the failure, for users. */
@@ -51,15 +53,15 @@ record HookCommands(NodeServices node, String containerId, HookSpec hooks) {
     }
 
     private ExecResult run(Hook step, Duration timeout) throws InterruptedException {
-        var plan = new ExecPlan(
+        var command = new ExecCommand(
                 step.getCommandList(),
                 step.getEnvList(),
                 Optional.of(step.getUser()).filter(user -> !user.isEmpty()),
+                List.of(),
                 Optional.of(step.getDir()).filter(directory -> !directory.isEmpty()),
-                timeout,
-                MAX_OUTPUT_BYTES);
+                Optional.empty());
         try {
-            return node.runtime().exec(containerId, plan);
+            return node.runtime().exec(containerId, new ExecPlan(command, timeout, MAX_OUTPUT_BYTES));
         } catch (RuntimeFailure e) {
             return new ExecResult.NotStarted(String.valueOf(e.getMessage()));
         }

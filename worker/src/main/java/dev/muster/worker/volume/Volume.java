@@ -36,17 +36,6 @@ public record Volume(
         labels = new TreeMap<>(labels);
     }
 
-    /** A volume of the local driver. */
-    public Volume(
-            String name,
-            Map<String, String> options,
-            Map<String, String> labels,
-            Instant createdAt,
-            boolean anonymous,
-            Path mountpoint) {
-        this(name, options, labels, createdAt, anonymous, mountpoint, DRIVER);
-    }
-
     public boolean ofPlugin() {
         return !driver.equals(DRIVER);
     }

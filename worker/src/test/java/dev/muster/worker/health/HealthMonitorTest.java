@@ -37,7 +37,7 @@ class HealthMonitorTest {
                 Duration.ZERO,
                 healthy,
                 plan -> {
-                    log.add(second() + " " + String.join(" ", plan.args()) + " " + plan.timeout());
+                    log.add(second() + " " + String.join(" ", plan.command().args()) + " " + plan.timeout());
                     return answer;
                 },
                 state -> log.add(second() + " " + state));

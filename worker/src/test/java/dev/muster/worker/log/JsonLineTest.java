@@ -30,7 +30,9 @@ class JsonLineTest {
                     Instant.ofEpochSecond(i / 3, 5),
                     random.nextBoolean() ? LogStream.LOG_STDERR : LogStream.LOG_STDOUT,
                     ByteString.copyFrom(bytes),
-                    attributes);
+                    attributes,
+                    0,
+                    LogLine.Role.NONE);
             var out = new ByteArrayOutputStream();
 
             writer.write(out, line.time(), line.stream(), bytes, 0, bytes.length);

@@ -11,8 +11,8 @@ import dev.muster.worker.image.TestImage;
 import dev.muster.worker.image.TestRegistry;
 import dev.muster.worker.image.local.ContainerdImages;
 import dev.muster.worker.runtime.ContainerNetwork;
-import dev.muster.worker.runtime.ContainerPlan;
 import dev.muster.worker.runtime.ImageHandle;
+import dev.muster.worker.runtime.TaskPlans;
 import dev.muster.worker.runtime.containerd.ContainerdRuntime;
 import dev.muster.worker.runtime.containerd.RealContainerd;
 import java.io.IOException;
@@ -68,7 +68,7 @@ class LogSpoolRealTest {
     }
 
     private static void run(LogSpool spool, String id, boolean tty, String script) {
-        runtime.create(new ContainerPlan(
+        runtime.create(TaskPlans.of(
                 id,
                 Map.of(),
                 image,
@@ -152,7 +152,7 @@ class LogSpoolRealTest {
             preparing.prepare("flood", Driver.getDefaultInstance(), TestLogs.ORIGIN);
         }
         Path unfollowed = directory.resolveSibling("unfollowed");
-        runtime.create(new ContainerPlan(
+        runtime.create(TaskPlans.of(
                 "flood",
                 Map.of(),
                 image,

@@ -33,7 +33,7 @@ public interface ContainerRuntimeContract {
     ImageHandle image();
 
     default ContainerPlan plan(String... args) {
-        return new ContainerPlan(
+        return TaskPlans.of(
                 "contract" + NUMBERS.incrementAndGet(),
                 Map.of("task", "t1"),
                 image(),
@@ -164,8 +164,7 @@ public interface ContainerRuntimeContract {
                 .isEqualTo(new ExecResult.TimedOut(""));
         assertThat(runtime().exec(plan.id(), ExecPlan.of(List.of("no-such-command"), TIMEOUT)))
                 .isInstanceOf(ExecResult.NotStarted.class);
-        ExecPlan bounded =
-                new ExecPlan(List.of("sh", "-c", "echo 0123456789; exit 0"), List.of(), Optional.empty(), TIMEOUT, 4);
+        ExecPlan bounded = new ExecPlan(ExecCommand.of("sh", "-c", "echo 0123456789; exit 0"), TIMEOUT, 4);
         assertThat(runtime().exec(plan.id(), bounded)).isEqualTo(new ExecResult.Ended(0, "0123"));
     }
 

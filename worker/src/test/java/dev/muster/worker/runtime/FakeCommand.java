@@ -31,8 +31,7 @@ public final class FakeCommand implements RunningCommand {
     FakeCommand(ExecCommand command, Duration maxWait) {
         this.maxWait = maxWait;
         this.command = command;
-        if (FakeProgram.run(
-                        new ExecPlan(command.args(), command.environment(), command.user(), Duration.ofDays(1), 4096))
+        if (FakeProgram.run(new ExecPlan(command, Duration.ofDays(1), 4096))
                 instanceof ExecResult.Ended(var code, var output)) {
             print(output.getBytes(StandardCharsets.UTF_8));
             end(code);

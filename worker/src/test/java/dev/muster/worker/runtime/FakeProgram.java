@@ -53,17 +53,17 @@ final class FakeProgram {
     }
 
     static ExecResult run(ExecPlan plan) {
-        if (!exists(plan.args().getFirst())) {
+        if (!exists(plan.command().args().getFirst())) {
             return new ExecResult.NotStarted("OCI runtime exec failed: executable file not found in $PATH");
         }
         StringBuilder output = new StringBuilder();
-        for (String each : script(plan.args())) {
+        for (String each : script(plan.command().args())) {
             if (each.startsWith("echo ")) {
                 output.append(each.substring("echo ".length())).append('\n');
             }
         }
         String kept = output.substring(0, Math.min(output.length(), plan.outputLimitBytes()));
-        return exitCode(plan.args())
+        return exitCode(plan.command().args())
                 .<ExecResult>map(code -> new ExecResult.Ended(code, kept))
                 .orElseGet(() -> new ExecResult.TimedOut(kept));
     }

@@ -45,7 +45,8 @@ public final class FakeLogs implements ContainerLogs {
         lock.lock();
         try {
             var log = logs.get(containerId);
-            log.lines.add(new LogLine(time, stream, ByteString.copyFromUtf8(text), log.attributes));
+            log.lines.add(
+                    new LogLine(time, stream, ByteString.copyFromUtf8(text), log.attributes, 0, LogLine.Role.NONE));
             changed.signalAll();
         } finally {
             lock.unlock();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a node adds to a container's name resolution, and which hostnames it runs. */
@@ -19,7 +20,8 @@ class NameSettingsTest {
                 .addNameservers("10.0.0.53")
                 .addSearch("corp")
                 .addOptions("rotate");
-        var defaults = new ContainerDefaults(Driver.getDefaultInstance(), List.of(), node.build());
+        var defaults = new ContainerDefaults(
+                Driver.getDefaultInstance(), List.of(), node.build(), Optional.empty(), List.of(), List.of());
         var own = container().setDns(DnsConfig.newBuilder().addSearch("own"));
 
         assertThat(defaults.withDns(own.build()).getDns())

@@ -39,8 +39,13 @@ import org.awaitility.Awaitility;
 
 /** A node with a fake runtime, images, logs and network, and real secrets, volumes and journal: needs root. */
 public final class TaskLab implements AutoCloseable {
-    public static final ContainerDefaults NO_DEFAULTS =
-            new ContainerDefaults(Driver.getDefaultInstance(), List.of(), DnsConfig.getDefaultInstance());
+    public static final ContainerDefaults NO_DEFAULTS = new ContainerDefaults(
+            Driver.getDefaultInstance(),
+            List.of(),
+            DnsConfig.getDefaultInstance(),
+            Optional.empty(),
+            List.of(),
+            List.of());
 
     public static final String IMAGE = "busybox:1";
     private static final Duration DEADLINE = Duration.ofSeconds(20);

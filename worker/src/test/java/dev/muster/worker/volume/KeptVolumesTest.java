@@ -21,7 +21,7 @@ class KeptVolumesTest {
         if (content) {
             Files.writeString(data.resolve("file"), "x");
         }
-        VolumeFile.write(directory, new Volume(name, options, Map.of(), Instant.EPOCH, anonymous, data));
+        VolumeFile.write(directory, new Volume(name, options, Map.of(), Instant.EPOCH, anonymous, data, Volume.DRIVER));
     }
 
     @Test

@@ -72,7 +72,9 @@ class LocalVolumesTest {
 
         var again = reopened().inspect("db");
 
-        assertThat(again).contains(new Volume("db", Map.of(), Map.of("owner", "me"), NOW, false, volume.mountpoint()));
+        assertThat(again)
+                .contains(new Volume(
+                        "db", Map.of(), Map.of("owner", "me"), NOW, false, volume.mountpoint(), Volume.DRIVER));
         assertThat(volume.mountpoint().resolve("row")).hasContent("1");
     }
 

@@ -79,7 +79,7 @@ final class CommandRunner {
             String path = pipe.path().toString();
             command.prepare(process, new ExecProcess.Streams("", path, path, false));
             try {
-                command.start(plan.args().getFirst());
+                command.start(plan.command().args().getFirst());
                 permit.release();
                 starting.close();
                 return follow(command, plan, pipe, waiter);

@@ -21,10 +21,12 @@ import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ContainerRuntimeContract;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.ContainerSummary.Phase;
+import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.ExecPlan;
 import dev.muster.worker.runtime.ExecResult;
 import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.runtime.RuntimeFailure;
+import dev.muster.worker.runtime.TaskPlans;
 import dev.muster.worker.task.TaskLab;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,7 +98,7 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
     }
 
     private ContainerPlan plan(ContainerSpec spec, ResourceRequirements resources, List<ContainerMount> mounts) {
-        return new ContainerPlan(
+        return TaskPlans.of(
                 "real" + NUMBERS.incrementAndGet(),
                 Map.of("rule", "x".repeat(5000)),
                 image,
@@ -175,7 +177,9 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
         String id = started(ContainerSpec.newBuilder().setUser("app").build());
         assertThat(output(id, "id")).isEqualTo("uid=1000(app) gid=1000(app) groups=1000(app),2000(extra)");
         assertThat(output(id, "echo $HOME $HOSTNAME $(hostname)")).isEqualTo("/home/app box box");
-        ExecPlan other = new ExecPlan(List.of("id", "-u"), List.of(), Optional.of("root"), TIMEOUT, 100);
+        var asRoot = new ExecCommand(
+                List.of("id", "-u"), List.of(), Optional.of("root"), List.of(), Optional.empty(), Optional.empty());
+        ExecPlan other = new ExecPlan(asRoot, TIMEOUT, 100);
         assertThat(runtime.exec(id, other)).isEqualTo(new ExecResult.Ended(0, "0\n"));
         String root = started(ContainerSpec.getDefaultInstance());
         assertThat(output(root, "grep -e CapEff -e CapBnd /proc/self/status"))

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.ResourceRequirements;
 import dev.muster.worker.runtime.ContainerNetwork;
-import dev.muster.worker.runtime.ContainerPlan;
 import dev.muster.worker.runtime.ImageConfig;
 import dev.muster.worker.runtime.ImageHandle;
+import dev.muster.worker.runtime.TaskPlans;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ class HostAccessSpecTest {
                 "",
                 Optional.empty(),
                 Map.of());
-        var plan = new ContainerPlan(
+        var plan = TaskPlans.of(
                 "c1",
                 Map.of(),
                 new ImageHandle("x@sha256:0", "sha256:0", "sha256:1", image),

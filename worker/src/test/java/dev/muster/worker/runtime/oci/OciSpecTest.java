@@ -17,15 +17,14 @@ import dev.muster.api.Ulimit;
 import dev.muster.worker.runtime.ContainerMount;
 import dev.muster.worker.runtime.ContainerMount.Propagation;
 import dev.muster.worker.runtime.ContainerNetwork;
-import dev.muster.worker.runtime.ContainerPlan;
-import dev.muster.worker.runtime.ExecPlan;
+import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.ImageConfig;
 import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.runtime.RuntimeFailure;
+import dev.muster.worker.runtime.TaskPlans;
 import dev.muster.worker.runtime.seccomp.SeccompFilters;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -93,7 +92,7 @@ class OciSpecTest {
     }
 
     private JsonNode write() {
-        ContainerPlan plan = new ContainerPlan(
+        var plan = TaskPlans.of(
                 "c1",
                 Map.of(),
                 new ImageHandle("x@sha256:0", "sha256:0", "sha256:1", image),
@@ -363,15 +362,15 @@ class OciSpecTest {
     void aCommandTakesTheContainersProcessWithItsOwnArguments() throws IOException {
         spec.setTty(true);
         byte[] written = new ObjectMapper().writeValueAsBytes(write());
-        ExecPlan plan = new ExecPlan(
+        var command = new ExecCommand(
                 List.of("check", "it"),
                 List.of("A=9", "NEW=1", "PATH", "UNSET"),
                 Optional.of("app"),
-                Duration.ofSeconds(1),
-                10);
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
         JsonNode process = new ObjectMapper()
-                .readTree(OciSpec.writeExec(
-                        written, plan.command(), Optional.of(new ContainerUser(5, 6, List.of(6L, 7L)))));
+                .readTree(OciSpec.writeExec(written, command, Optional.of(new ContainerUser(5, 6, List.of(6L, 7L)))));
         assertThat(strings(process.path("args"))).containsExactly("check", "it");
         assertThat(process.path("terminal").asBoolean()).isFalse();
         assertThat(strings(process.path("env")))
