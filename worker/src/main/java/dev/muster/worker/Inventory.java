@@ -30,11 +30,11 @@ public record Inventory(ContainerdClient client, Containers containers, RoutePro
         return counts.build();
     }
 
-    /** How many different images are here. */
     public boolean servesRoutes() {
         return proxy.status().isPresent();
     }
 
+    /** How many different images are here. */
     public int imageCount() {
         var listed = client.call("list images", () -> client.images().list(ListImagesRequest.getDefaultInstance()));
         return listed.getImagesList().stream()

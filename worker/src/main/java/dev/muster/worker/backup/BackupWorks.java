@@ -214,9 +214,7 @@ public final class BackupWorks {
     }
 
     private static void sync(Path directory) throws InterruptedException {
-        new Program("sync", List.of("--file-system", directory.toString()))
-                .run()
-                .check();
+        new Program("sync", "--file-system", directory.toString()).run().check();
     }
 
     void prune(StorageWork work, StorageReport.Builder report) throws InterruptedException {

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -27,7 +26,7 @@ record BuildCache(Path directory) {
     long bytes() throws InterruptedException {
         var bytes = new AtomicLong(-1);
         // du also complains about files that a running build removes.
-        var exit = new Program("du", List.of("-sxB1", directory.toString()))
+        var exit = new Program("du", "-sxB1", directory.toString())
                 .run(line -> bytes.set(Long.parseLong(line.substring(0, line.indexOf('\t')))));
         if (bytes.get() < 0 && Files.exists(directory)) {
             throw exit.failure();

@@ -279,7 +279,7 @@ public final class Containers {
                 .filter(this::hasContainer)
                 .toList();
         if (found.size() > 1) {
-            throw new ContainerFailure(Kind.INVALID, "Multiple IDs found with provided prefix: " + prefix);
+            throw ContainerFailure.invalid("Multiple IDs found with provided prefix: " + prefix);
         }
         return found.stream().findFirst();
     }
@@ -326,7 +326,7 @@ public final class Containers {
         try {
             return Signals.number(signal);
         } catch (IllegalArgumentException e) {
-            throw new ContainerFailure(Kind.INVALID, String.valueOf(e.getMessage()));
+            throw ContainerFailure.invalid(String.valueOf(e.getMessage()));
         }
     }
 
@@ -361,11 +361,9 @@ public final class Containers {
             throw ContainerFailure.notRunning(container);
         }
         if (container.service().getRestart().getCondition() == RestartPolicy.Condition.NONE) {
-            throw new ContainerFailure(
-                    Kind.CONFLICT,
-                    "service " + container.task().getServiceName()
-                            + " does not replace exited containers (--restart-condition none): stop this one, and"
-                            + " update the service with --force to get another");
+            throw ContainerFailure.conflict("service " + container.task().getServiceName()
+                    + " does not replace exited containers (--restart-condition none): stop this one, and"
+                    + " update the service with --force to get another");
         }
         controllers.get().replace(container.task().getId(), "restarted by " + who, how);
         await(container);

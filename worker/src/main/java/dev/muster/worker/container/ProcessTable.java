@@ -45,14 +45,13 @@ public record ProcessTable(List<String> titles, List<List<String>> processes) {
                     .code();
             String text = output.toString(StandardCharsets.UTF_8);
             if (code != 0) {
-                throw new ContainerFailure(
-                        Kind.INVALID, "ps: " + text.lines().findFirst().orElse("it does not respond"));
+                throw ContainerFailure.invalid("ps: " + text.lines().findFirst().orElse("it does not respond"));
             }
             return text;
         } catch (ProgramFailure e) {
             throw e.kind() == ProgramFailure.Kind.UNAVAILABLE
                     ? new ContainerFailure(Kind.UNSUPPORTED, "this host has no ps: install procps")
-                    : new ContainerFailure(Kind.INVALID, String.valueOf(e.getMessage()));
+                    : ContainerFailure.invalid(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ContainerFailure(Kind.CONFLICT, "interrupted");
@@ -65,7 +64,7 @@ public record ProcessTable(List<String> titles, List<List<String>> processes) {
         var titles = lines.isEmpty() ? List.<String>of() : words(lines.getFirst(), Integer.MAX_VALUE);
         int number = titles.indexOf(NUMBER);
         if (number < 0) {
-            throw new ContainerFailure(Kind.INVALID, "Couldn't find PID field in ps output");
+            throw ContainerFailure.invalid("Couldn't find PID field in ps output");
         }
         return new ProcessTable(
                 titles,

@@ -50,18 +50,16 @@ public record HealthCheck(
         if (service.getTestCount() > 0) {
             merged.clearTest().addAllTest(service.getTestList());
         }
-        if (service.hasInterval() && !Durations.duration(service.getInterval()).isZero()) {
+        if (!Durations.duration(service.getInterval()).isZero()) {
             merged.setInterval(service.getInterval());
         }
-        if (service.hasTimeout() && !Durations.duration(service.getTimeout()).isZero()) {
+        if (!Durations.duration(service.getTimeout()).isZero()) {
             merged.setTimeout(service.getTimeout());
         }
-        if (service.hasStartPeriod()
-                && !Durations.duration(service.getStartPeriod()).isZero()) {
+        if (!Durations.duration(service.getStartPeriod()).isZero()) {
             merged.setStartPeriod(service.getStartPeriod());
         }
-        if (service.hasStartInterval()
-                && !Durations.duration(service.getStartInterval()).isZero()) {
+        if (!Durations.duration(service.getStartInterval()).isZero()) {
             merged.setStartInterval(service.getStartInterval());
         }
         if (service.getRetries() > 0) {

@@ -72,7 +72,7 @@ public final class HealthWatch implements AutoCloseable {
     }
 
     /** The result of a probe. */
-    record Outcome(boolean success, int exitCode, String output) {}
+    record Outcome(int exitCode, String output) {}
 
     Outcome probe() throws InterruptedException {
         ExecResult result;
@@ -80,18 +80,17 @@ public final class HealthWatch implements AutoCloseable {
             result = prober.probe(ExecPlan.of(check.command(), check.timeout()));
         } catch (RuntimeFailure e) {
             // The container may be ending right now. Other components detect that.
-            return new Outcome(false, -1, String.valueOf(e.getMessage()));
+            return new Outcome(-1, String.valueOf(e.getMessage()));
         }
         return switch (result) {
-            case ExecResult.Ended(var code, var output) -> new Outcome(code == 0, code, output);
+            case ExecResult.Ended(var code, var output) -> new Outcome(code, output);
             case ExecResult.TimedOut timedOut ->
                 new Outcome(
-                        false,
                         -1,
                         "Health check exceeded timeout (" + DurationText.compact(check.timeout()) + "): "
                                 + timedOut.output());
             case ExecResult.NotStarted(var reason) ->
-                new Outcome(false, -1, lacksShell(reason) ? reason + NEEDS_SHELL : reason);
+                new Outcome(-1, lacksShell(reason) ? reason + NEEDS_SHELL : reason);
         };
     }
 
@@ -107,7 +106,7 @@ public final class HealthWatch implements AutoCloseable {
         }
         recent.addLast(new ProbeRecord(start, end, outcome.exitCode(), outcome.output()));
         var before = state;
-        state = state.after(outcome.success(), startedAfter, check);
+        state = state.after(outcome.exitCode() == 0, startedAfter, check);
         return state.phase() != before.phase();
     }
 

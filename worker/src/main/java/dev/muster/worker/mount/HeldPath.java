@@ -1,5 +1,10 @@
 package dev.muster.worker.mount;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
 import dev.muster.tar.FileNames;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -7,7 +12,6 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,20 +57,13 @@ public final class HeldPath implements AutoCloseable {
     private static final int ATTEMPTS = 1000;
 
     /** struct open_how: flags, mode, resolve. */
-    private static final MemoryLayout HOW = MemoryLayout.sequenceLayout(3, ValueLayout.JAVA_LONG);
+    private static final MemoryLayout HOW = MemoryLayout.sequenceLayout(3, JAVA_LONG);
 
     private static final MethodHandle SYSCALL = Libc.handle(
             "syscall",
-            FunctionDescriptor.of(
-                    ValueLayout.JAVA_LONG,
-                    ValueLayout.JAVA_LONG,
-                    ValueLayout.JAVA_INT,
-                    ValueLayout.ADDRESS,
-                    ValueLayout.ADDRESS,
-                    ValueLayout.JAVA_LONG),
+            FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_INT, ADDRESS, ADDRESS, JAVA_LONG),
             Linker.Option.firstVariadicArg(1));
-    private static final MethodHandle CLOSE =
-            Libc.handle("close", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
+    private static final MethodHandle CLOSE = Libc.function("close", JAVA_INT);
 
     private final int descriptor;
     private boolean closed;
@@ -97,13 +94,13 @@ public final class HeldPath implements AutoCloseable {
         try (var arena = Arena.ofConfined()) {
             var state = Libc.state(arena);
             var how = arena.allocate(HOW);
-            how.setAtIndex(ValueLayout.JAVA_LONG, 0, PATH_ONLY);
+            how.setAtIndex(JAVA_LONG, 0, PATH_ONLY);
             int top = call(state, CURRENT_DIRECTORY, arena.allocateFrom(directory.toString()), how);
             if (top < 0) {
                 throw Libc.failure("could not open " + directory, state);
             }
             try (var _ = new HeldPath(top)) {
-                how.setAtIndex(ValueLayout.JAVA_LONG, 2, resolve | NO_MAGIC_LINKS);
+                how.setAtIndex(JAVA_LONG, 2, resolve | NO_MAGIC_LINKS);
                 int found = call(state, top, name(arena, path.isEmpty() ? "." : path), how);
                 if (found >= 0) {
                     return Optional.of(new HeldPath(found));
@@ -125,7 +122,7 @@ public final class HeldPath implements AutoCloseable {
 
     private static MemorySegment name(Arena arena, String path) {
         var bytes = FileNames.bytes(path);
-        return arena.allocateFrom(ValueLayout.JAVA_BYTE, Arrays.copyOf(bytes, bytes.length + 1));
+        return arena.allocateFrom(JAVA_BYTE, Arrays.copyOf(bytes, bytes.length + 1));
     }
 
     private static int call(MemorySegment state, int directory, MemorySegment path, MemorySegment how)

@@ -1,8 +1,9 @@
 package dev.muster.worker.mount;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,10 +23,8 @@ public final class LayerMount {
     /** linux/sched.h: gives the thread its own working directory. */
     private static final int CLONE_FS = 0x200;
 
-    private static final MethodHandle UNSHARE =
-            Libc.handle("unshare", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
-    private static final MethodHandle CHDIR =
-            Libc.handle("chdir", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
+    private static final MethodHandle UNSHARE = Libc.function("unshare", JAVA_INT);
+    private static final MethodHandle CHDIR = Libc.function("chdir", ADDRESS);
 
     private LayerMount() {}
 

@@ -33,6 +33,11 @@ final class Libc {
         return LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow(name), descriptor, options);
     }
 
+    /** Like {@link #handle}, for a function that returns an int. */
+    static MethodHandle function(String name, MemoryLayout... arguments) {
+        return handle(name, FunctionDescriptor.of(ValueLayout.JAVA_INT, arguments));
+    }
+
     /** The memory in which a call stores its errno. */
     static MemorySegment state(SegmentAllocator arena) {
         return arena.allocate(STATE);

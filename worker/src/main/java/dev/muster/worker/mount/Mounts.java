@@ -1,8 +1,10 @@
 package dev.muster.worker.mount;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 
@@ -55,21 +57,10 @@ public final class Mounts {
 
     private static final long STATFS_FLAGS_OFFSET = 80;
 
-    private static final MethodHandle MOUNT = Libc.handle(
-            "mount",
-            FunctionDescriptor.of(
-                    ValueLayout.JAVA_INT,
-                    ValueLayout.ADDRESS,
-                    ValueLayout.ADDRESS,
-                    ValueLayout.ADDRESS,
-                    ValueLayout.JAVA_LONG,
-                    ValueLayout.ADDRESS));
-    private static final MethodHandle UNMOUNT = Libc.handle(
-            "umount2", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT));
-    private static final MethodHandle STATFS = Libc.handle(
-            "statfs", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.ADDRESS));
-    private static final MethodHandle GETPAGESIZE =
-            Libc.handle("getpagesize", FunctionDescriptor.of(ValueLayout.JAVA_INT));
+    private static final MethodHandle MOUNT = Libc.function("mount", ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS);
+    private static final MethodHandle UNMOUNT = Libc.function("umount2", ADDRESS, JAVA_INT);
+    private static final MethodHandle STATFS = Libc.function("statfs", ADDRESS, ADDRESS);
+    private static final MethodHandle GETPAGESIZE = Libc.function("getpagesize");
 
     private Mounts() {}
 
@@ -134,6 +125,13 @@ public final class Mounts {
         }
     }
 
+    /** Detaches all mounts that are stacked on the path. */
+    public static void unmountAll(Path target) {
+        while (unmount(target)) {
+            Thread.onSpinWait();
+        }
+    }
+
     /** Whether the path lies on a tmpfs. */
     public static boolean onTmpfs(Path path) {
         return statfs(path, 0) == TMPFS_MAGIC;
@@ -161,7 +159,7 @@ public final class Mounts {
             if (result != 0) {
                 throw Libc.failure("could not find the file system of " + path, state);
             }
-            return statfs.get(ValueLayout.JAVA_LONG, offset);
+            return statfs.get(JAVA_LONG, offset);
         } catch (Throwable e) {
             throw Libc.unchecked(e);
         }

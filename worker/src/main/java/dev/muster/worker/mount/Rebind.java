@@ -41,11 +41,10 @@ public final class Rebind {
             Linker.Option.firstVariadicArg(1));
     private static final MethodHandle OPEN =
             Libc.handle("open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT), Linker.Option.firstVariadicArg(2));
-    private static final MethodHandle CLOSE = Libc.handle("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
-    private static final MethodHandle UNSHARE = Libc.handle("unshare", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
-    private static final MethodHandle SETNS = Libc.handle("setns", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
-    private static final MethodHandle UNMOUNT =
-            Libc.handle("umount2", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+    private static final MethodHandle CLOSE = Libc.function("close", JAVA_INT);
+    private static final MethodHandle UNSHARE = Libc.function("unshare", JAVA_INT);
+    private static final MethodHandle SETNS = Libc.function("setns", JAVA_INT, JAVA_INT);
+    private static final MethodHandle UNMOUNT = Libc.function("umount2", ADDRESS, JAVA_INT);
 
     private Rebind() {}
 

@@ -1,8 +1,9 @@
 package dev.muster.worker.mount;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 
@@ -12,15 +13,8 @@ public final class Renames {
     private static final int AT_FDCWD = -100;
     private static final int RENAME_EXCHANGE = 2;
 
-    private static final MethodHandle RENAME = Libc.handle(
-            "renameat2",
-            FunctionDescriptor.of(
-                    ValueLayout.JAVA_INT,
-                    ValueLayout.JAVA_INT,
-                    ValueLayout.ADDRESS,
-                    ValueLayout.JAVA_INT,
-                    ValueLayout.ADDRESS,
-                    ValueLayout.JAVA_INT));
+    private static final MethodHandle RENAME =
+            Libc.function("renameat2", JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, JAVA_INT);
 
     private Renames() {}
 

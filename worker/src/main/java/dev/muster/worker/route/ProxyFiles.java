@@ -64,9 +64,7 @@ record ProxyFiles(Path directory) {
     }
 
     void remove() throws IOException {
-        while (Mounts.unmount(directory)) {
-            Thread.onSpinWait();
-        }
+        Mounts.unmountAll(directory);
         Files.deleteIfExists(directory);
     }
 }

@@ -85,9 +85,7 @@ public final class SecretMounts {
             return;
         }
         // There may be several mounts if an earlier process ended between two attempts.
-        while (Mounts.unmount(root)) {
-            Thread.onSpinWait();
-        }
+        Mounts.unmountAll(root);
         try {
             Files.deleteIfExists(root);
         } catch (IOException e) {

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -70,16 +69,8 @@ public final class Clones {
         for (var clone : directories.entrySet()) {
             var options =
                     layout.volume(clone.getKey()).resolve(StorageLayout.OPTIONS).toString();
-            if (new Program(
-                                    "cp",
-                                    List.of(
-                                            "--reflink=always",
-                                            options,
-                                            StorageLayout.create(clone.getValue())
-                                                    .toString()))
-                            .run()
-                            .code()
-                    != 0) {
+            var target = StorageLayout.create(clone.getValue()).toString();
+            if (new Program("cp", "--reflink=always", options, target).run().code() != 0) {
                 return false;
             }
         }
@@ -92,12 +83,11 @@ public final class Clones {
             // "auto", because btrfs cannot clone a file that has the attribute C.
             new Program(
                             "cp",
-                            List.of(
-                                    "-a",
-                                    "--reflink=auto",
-                                    volume.resolve(StorageLayout.CONTENT).toString(),
-                                    volume.resolve(StorageLayout.OPTIONS).toString(),
-                                    clone.getValue().toString()))
+                            "-a",
+                            "--reflink=auto",
+                            volume.resolve(StorageLayout.CONTENT).toString(),
+                            volume.resolve(StorageLayout.OPTIONS).toString(),
+                            clone.getValue().toString())
                     .run()
                     .check();
         }

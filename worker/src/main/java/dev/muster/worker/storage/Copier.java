@@ -201,7 +201,7 @@ record Copier(Disk disk, LongSupplier nanoClock) {
     /** Writing in place would change all names of a file, even if the source no longer links them. */
     private static boolean hasHardLinks(Path content) throws InterruptedException {
         var found = new AtomicBoolean();
-        new Program("find", List.of(content.toString(), "-type", "f", "-links", "+1", "-print", "-quit"))
+        new Program("find", content.toString(), "-type", "f", "-links", "+1", "-print", "-quit")
                 .run(_ -> found.set(true))
                 .check();
         return found.get();

@@ -7,7 +7,6 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The file system of the volumes. Thread-safe. */
@@ -35,7 +34,7 @@ public record Disk(Path directory, String hostname) {
     /** The space that a tree takes; 0 if it is missing. Files may vanish meanwhile, so errors are ignored. */
     static long bytes(Path tree) throws InterruptedException {
         var total = new AtomicLong();
-        var _ = new Program("du", List.of("-sB1", tree.toString()))
+        var _ = new Program("du", "-sB1", tree.toString())
                 .background(true)
                 .run(line -> total.set(Long.parseLong(line.split("\t", -1)[0])));
         return total.get();
@@ -43,13 +42,13 @@ public record Disk(Path directory, String hostname) {
 
     /** Writes all changes to the disk. The next write to a mapped page then changes its file's times. */
     void sync() throws InterruptedException {
-        new Program("sync", List.of("-f", directory.toString())).run().check();
+        new Program("sync", "-f", directory.toString()).run().check();
     }
 
     /** Unlike Java, rm has no limit on the length of paths. */
     static void delete(Path tree) throws InterruptedException {
         if (Files.exists(tree, LinkOption.NOFOLLOW_LINKS)) {
-            new Program("rm", List.of("-rf", "--one-file-system", tree.toString()))
+            new Program("rm", "-rf", "--one-file-system", tree.toString())
                     .background(true)
                     .run()
                     .check();

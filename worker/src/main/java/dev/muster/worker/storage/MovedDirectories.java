@@ -70,7 +70,7 @@ final class MovedDirectories {
         var found = LongStream.builder();
         var hash = new CRC32C();
         // A path may have any bytes. With its parent, each directory below gets a new one.
-        var running = new Program("find", List.of(content.toString(), "-type", "d", "-printf", "%i/%P\\0")).start();
+        var running = new Program("find", content.toString(), "-type", "d", "-printf", "%i/%P\\0").start();
         try (running;
                 var in = new Scanner(running.output(), ISO_8859_1).useDelimiter("\0")) {
             while (in.hasNext()) {

@@ -115,7 +115,7 @@ final class VolumeReader {
                         .toString()
                 : live;
         if (request.getKind() == TransferRequest.Kind.RSYNC) {
-            var daemon = new Program("rsync", List.of("--server", "--daemon", "--config=" + config, "."))
+            var daemon = new Program("rsync", "--server", "--daemon", "--config=" + config, ".")
                     .environment(Map.of("MUSTER_VOLUME", content));
             // The client gets the daemon's errors.
             return new ProgramConversation(daemon.background(!request.getLast()).start(), false);

@@ -155,9 +155,7 @@ final class TaskTmpfs {
     private static void remove(Path place) throws IOException {
         // There may be several mounts if an earlier process ended between two attempts. Unmount before accessing the
         // path, because an unreachable file server would never answer.
-        while (Mounts.unmount(place)) {
-            Thread.onSpinWait();
-        }
+        Mounts.unmountAll(place);
         Files.deleteIfExists(place);
     }
 

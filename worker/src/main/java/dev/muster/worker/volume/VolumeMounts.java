@@ -102,8 +102,6 @@ final class VolumeMounts {
             Mounts.mount("none", mountpoint, "none", Mounts.PRIVATE | Mounts.RECURSIVE, "");
         }
         // There may be several mounts if a server finally answered several attempts.
-        while (Mounts.unmount(mountpoint)) {
-            Thread.onSpinWait();
-        }
+        Mounts.unmountAll(mountpoint);
     }
 }
