@@ -7,9 +7,11 @@ import dev.muster.api.label.ValueType;
 import dev.muster.cli.Muster;
 import dev.muster.cli.command.Command;
 import dev.muster.node.host.DaemonOptions;
+import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
@@ -61,10 +63,16 @@ class ReferencePagesTest {
 
     @Test
     void routes() throws IOException {
-        var page = new StringBuilder("\n| Route | Minimum role |\n|---|---|\n");
-        DeclaredRoutes.ofApi()
-                .forEach(route ->
-                        page.append(row(route.name(), route.rule().role().word())));
+        var page = new StringBuilder();
+        for (var role : UserRole.values()) {
+            var byObject = new TreeMap<String, List<String>>();
+            DeclaredRoutes.ofApi().stream()
+                    .filter(route -> route.rule().role() == role)
+                    .forEach(route -> byObject.computeIfAbsent(route.name().split("/")[1], _ -> new ArrayList<>())
+                            .add(code(route.name())));
+            page.append("\n### Minimum role: " + role.word() + "\n\n");
+            byObject.values().forEach(routes -> page.append("- " + String.join(", ", routes) + "\n"));
+        }
         check("api.md", page);
     }
 
