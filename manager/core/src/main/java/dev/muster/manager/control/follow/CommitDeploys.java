@@ -13,8 +13,8 @@ import dev.muster.api.Kind;
 import dev.muster.api.ShownText;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.git.GitFailure;
+import dev.muster.manager.control.git.GitServers;
 import dev.muster.manager.control.git.Remote;
-import dev.muster.manager.control.git.Repositories;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.StackCheck;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * Deploys the commits of followed stacks. A commit is recorded in the change set of its deploy, so no leader repeats it.
  * Blocks; any thread.
  */
-public record CommitDeploys(Transactions transactions, Stacks stacks, Repositories git, InstantSource clock) {
+public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers git, InstantSource clock) {
     private static final System.Logger LOG = System.getLogger(CommitDeploys.class.getName());
 
     /** A refused commit may lack only an image that is still being built. Each attempt asks the registries again. */

@@ -6,7 +6,7 @@ import dev.muster.api.GitSource;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackVariables;
 import dev.muster.manager.control.git.Checkout;
-import dev.muster.manager.control.git.Repositories.Commit;
+import dev.muster.manager.control.git.GitServers.Commit;
 import dev.muster.stack.StackFiles;
 import dev.muster.stack.StackResult;
 import dev.muster.stack.StackTexts;

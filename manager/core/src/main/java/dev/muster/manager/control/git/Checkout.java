@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * The files of one commit, as if they were below {@link #ROOT}. They are read from git's objects, and git follows links
  * within the commit, so no path or link can lead to a file of the host. One thread.
  */
-public final class Checkout implements Repositories.Commit {
+public final class Checkout implements GitServers.Commit {
     public static final Path ROOT = Path.of("/muster-checkout");
 
     private static final int MAX_FILES = 1000;

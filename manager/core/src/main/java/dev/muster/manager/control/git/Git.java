@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param maxBytes of one commit, as the server packs it
  */
 public record Git(Map<String, String> environment, InstantSource clock, Duration timeout, long maxBytes)
-        implements Repositories {
+        implements GitServers {
     /** Short, so that a server that hangs does not keep other repositories waiting. */
     private static final Duration HEAD_TIMEOUT = Duration.ofSeconds(30);
 

@@ -1,11 +1,11 @@
 package dev.muster.manager.control.loop;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Durations;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Service;
 import dev.muster.api.label.FollowSpec;
 import dev.muster.manager.control.follow.CommitDeploys;
-import dev.muster.manager.control.git.Repositories;
+import dev.muster.manager.control.git.GitServers;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.service.ImagePins;
@@ -63,7 +63,7 @@ public final class Follower implements LeaderJob {
             Proposer proposer,
             ClusterStates states,
             ImageResolver images,
-            Repositories git,
+            GitServers git,
             InstantSource clock,
             RandomGenerator random) {
         var transactions = new Transactions(proposer, states, images.signatures(), clock);

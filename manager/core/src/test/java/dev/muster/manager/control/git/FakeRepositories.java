@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  *
  * @param answers waits as a request does, and says whether it has succeeded
  */
-public record FakeRepositories(BooleanSupplier answers, Supplier<String> commit) implements Repositories {
+public record FakeRepositories(BooleanSupplier answers, Supplier<String> commit) implements GitServers {
     @Override
     public String head(Remote remote) {
         if (!answers.getAsBoolean()) {

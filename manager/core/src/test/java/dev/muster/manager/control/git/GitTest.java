@@ -46,7 +46,7 @@ class GitTest {
         return new Remote(server.url(), "main", Stream.of(login).findFirst());
     }
 
-    private static String text(Repositories.Commit checkout, String path) {
+    private static String text(GitServers.Commit checkout, String path) {
         try {
             return new String(checkout.read(Checkout.ROOT.resolve(path).toString(), 5), UTF_8);
         } catch (IOException e) {
@@ -129,7 +129,7 @@ class GitTest {
         Map.of("light", tagged, "v1.0", tagged, "main", newest, "refs/tags/main", tagged)
                 .forEach((name, commit) -> {
                     var remote = new Remote(server.url(), name, Optional.empty());
-                    assertThat(List.of(git.head(remote), git.read(remote, Repositories.Commit::commit)))
+                    assertThat(List.of(git.head(remote), git.read(remote, GitServers.Commit::commit)))
                             .as(name)
                             .containsOnly(commit);
                 });
@@ -202,7 +202,7 @@ class GitTest {
         server.commit();
 
         assertThatThrownBy(() ->
-                        new Git(Map.of(), CLOCK, git.timeout(), 1 << 20).read(remote(), Repositories.Commit::commit))
+                        new Git(Map.of(), CLOCK, git.timeout(), 1 << 20).read(remote(), GitServers.Commit::commit))
                 .hasMessageContaining("more than 1 MB");
     }
 

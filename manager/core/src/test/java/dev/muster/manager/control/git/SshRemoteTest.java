@@ -75,7 +75,7 @@ class SshRemoteTest {
         String other = key("other");
         String url = "ssh://root@127.0.0.1:" + port + repository;
         Function<String, String> fetch =
-                secret -> git.read(new Remote(url, "main", Optional.of(secret)), Repositories.Commit::commit);
+                secret -> git.read(new Remote(url, "main", Optional.of(secret)), GitServers.Commit::commit);
 
         try (var server = new GitServer(repository);
                 var _ = sshd(port)) {

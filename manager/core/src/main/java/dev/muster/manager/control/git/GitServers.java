@@ -4,7 +4,7 @@ import dev.muster.stack.load.FileReader;
 import java.util.function.Function;
 
 /** What the leader asks git servers. A boundary. Methods block and throw {@link GitFailure}. */
-public interface Repositories {
+public interface GitServers {
     /** The files of a commit, below {@link Checkout#ROOT}. */
     interface Commit extends FileReader {
         String commit();
