@@ -28,7 +28,7 @@ build_and_lint() {
 scripts() {
     local file
     for file in "$deploy"/*.sh "$deploy"/lib/{.,test}/*.sh "$deploy"/dist/*.sh "$deploy"/dist/debian/* "$deploy"/bin/* "$tree"/.ci/run "$tree"/integration-tests/images/build.sh \
-        "$tree"/integration-tests/src/test/resources/transcripts/*.sh \
+        "$tree"/integration-tests/src/test/resources/{transcripts,manual}/*.sh \
         "$tree"/integration-tests/images/*/rootfs/*.sh "$tree"/integration-tests/images/*/rootfs/usr/local/bin/*; do
         if [ -f "$file" ] && head -1 "$file" | grep -qE 'sh$|shell=(ba)?sh'; then printf '%s\n' "$file"; fi
     done

@@ -1,6 +1,6 @@
 /**
- * Checks the examples of the manual and of the README against the real loader of stack files and the real flags of the
- * command, without a cluster. Start at {@code ExamplesTest}.
+ * Checks the manual. {@code ExamplesTest} parses all its stack files and command lines, and {@code ManualIT} runs them on
+ * a real cluster. {@code SiteTest} builds the static site, and {@code LinksTest} checks the links of all Markdown files.
  */
 @NullMarked
 package dev.muster.manual;
