@@ -2,6 +2,7 @@ package dev.muster.docker.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Message;
+import dev.muster.api.Annotations;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
 import dev.muster.api.Config;
@@ -75,10 +76,19 @@ final class ClusterEvents {
     /**
      * An object as clients see it.
      *
-     * @param json without the fields that change with each write; only an update needs it
+     * @param json only an update needs it
      * @param details the values whose changes an update event reports
      */
-    private record View(String name, Meta meta, Supplier<ObjectNode> json, Map<String, String> details) {}
+    private record View(String name, Meta meta, Supplier<Json> json, Map<String, String> details) {
+        View(Annotations annotations, Meta meta, Supplier<Json> json) {
+            this(annotations.getName(), meta, json, Map.of());
+        }
+
+        /** The JSON without the fields that change with each write. */
+        ObjectNode content() {
+            return json.get().node().without(List.of("Version", "UpdatedAt"));
+        }
+    }
 
     private ClusterEvents() {}
 
@@ -169,7 +179,7 @@ final class ClusterEvents {
             var made = Timestamps.instant(current.meta().getCreatedAt());
             return Optional.of(event(key, "create", current, Map.of(), made));
         }
-        return before.filter(old -> !old.json().get().equals(current.json().get()))
+        return before.filter(old -> !old.content().equals(current.content()))
                 .map(old -> event(
                         key,
                         "update",
@@ -200,45 +210,33 @@ final class ClusterEvents {
 
     /** Empty for an object that is being removed, and for kinds that have no events in Docker. */
     private static Optional<View> view(Message object) {
-        return switch (object) {
-            case Service service
-            when !service.getPendingDelete() ->
-                Optional.of(view(
-                        service.getSpec().getAnnotations().getName(),
-                        service.getMeta(),
-                        () -> ObjectJson.service(service, Optional.empty()),
-                        details(service)));
-            case Network network
-            when !network.getPendingDelete() ->
-                Optional.of(view(
-                        network.getSpec().getAnnotations().getName(),
-                        network.getMeta(),
-                        () -> ObjectJson.network(network),
-                        Map.of()));
-            case Node node ->
-                Optional.of(view(
-                        node.getDescription().getHostname(),
-                        node.getMeta(),
-                        () -> ObjectJson.node(node),
-                        details(node)));
-            case Secret secret ->
-                Optional.of(view(
-                        secret.getSpec().getAnnotations().getName(),
-                        secret.getMeta(),
-                        () -> ObjectJson.secret(secret),
-                        Map.of()));
-            case Config config ->
-                Optional.of(view(
-                        config.getSpec().getAnnotations().getName(),
-                        config.getMeta(),
-                        () -> ObjectJson.config(config),
-                        Map.of()));
-            default -> Optional.empty();
-        };
-    }
-
-    private static View view(String name, Meta meta, Supplier<Json> json, Map<String, String> details) {
-        return new View(name, meta, () -> json.get().node().without(List.of("Version", "UpdatedAt")), details);
+        return Optional.ofNullable(
+                switch (object) {
+                    case Service service
+                    when !service.getPendingDelete() ->
+                        new View(
+                                service.getSpec().getAnnotations().getName(),
+                                service.getMeta(),
+                                () -> ObjectJson.service(service, Optional.empty()),
+                                details(service));
+                    case Network network
+                    when !network.getPendingDelete() ->
+                        new View(
+                                network.getSpec().getAnnotations(),
+                                network.getMeta(),
+                                () -> ObjectJson.network(network));
+                    case Node node ->
+                        new View(
+                                node.getDescription().getHostname(),
+                                node.getMeta(),
+                                () -> ObjectJson.node(node),
+                                details(node));
+                    case Secret secret ->
+                        new View(secret.getSpec().getAnnotations(), secret.getMeta(), () -> ObjectJson.secret(secret));
+                    case Config config ->
+                        new View(config.getSpec().getAnnotations(), config.getMeta(), () -> ObjectJson.config(config));
+                    default -> null;
+                });
     }
 
     private static Map<String, String> details(Service service) {

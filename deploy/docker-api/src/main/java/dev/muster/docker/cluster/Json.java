@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.LetterCase;
+import dev.muster.api.Timestamps;
 import dev.muster.docker.request.DockerJson;
 import java.time.Instant;
 import java.util.Collection;
@@ -118,9 +119,7 @@ final class Json {
 
     /** RFC 3339; the API's zero time when nothing is set. */
     static String time(Timestamp value) {
-        if (value.getSeconds() == 0 && value.getNanos() == 0) {
-            return "0001-01-01T00:00:00Z";
-        }
-        return Instant.ofEpochSecond(value.getSeconds(), value.getNanos()).toString();
+        var time = Timestamps.instant(value);
+        return time.equals(Instant.EPOCH) ? "0001-01-01T00:00:00Z" : time.toString();
     }
 }

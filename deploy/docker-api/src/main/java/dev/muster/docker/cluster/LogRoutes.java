@@ -1,8 +1,6 @@
 package dev.muster.docker.cluster;
 
 import dev.muster.api.ControlCalls;
-import dev.muster.api.GetServiceRequest;
-import dev.muster.api.GetTaskRequest;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
 import dev.muster.api.ServiceLogsRequest;
@@ -18,10 +16,7 @@ final class LogRoutes {
 
     static void add(ManagerRoutes routes) {
         routes.stream("/services/{id}/logs", ControlCalls.serviceLogs().rule(), (calls, request) -> {
-            var service = calls.call(
-                            ControlCalls.getService(),
-                            GetServiceRequest.newBuilder().setId(request.id()).build())
-                    .getService();
+            var service = ServiceRoutes.service(calls, request.id());
             var selector = LogSelector.newBuilder().addServiceIds(service.getId());
             send(
                     calls,
@@ -30,9 +25,7 @@ final class LogRoutes {
                     service.getSpec().getTask().getContainer().getTty());
         });
         routes.stream("/tasks/{id}/logs", ControlCalls.serviceLogs().rule(), (calls, request) -> {
-            var found = calls.call(
-                    ControlCalls.getTask(),
-                    GetTaskRequest.newBuilder().setId(request.id()).build());
+            var found = ServiceRoutes.task(calls, request.id());
             var selector = LogSelector.newBuilder().addTaskIds(found.getTask().getId());
             send(
                     calls,

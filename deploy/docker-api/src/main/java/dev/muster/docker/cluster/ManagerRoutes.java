@@ -1,6 +1,6 @@
 package dev.muster.docker.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.Message;
 import dev.muster.api.LetterCase;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.DockerRouter;
@@ -8,6 +8,7 @@ import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.rpc.Call;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.Rule;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,8 +36,8 @@ record ManagerRoutes(DockerRouter router, Supplier<Control> control) {
     private static final String NOT_YET = "not supported yet";
 
     /** Adds a route that reads. */
-    void get(String pattern, Rule rule, BiFunction<Calls, DockerRequest, JsonNode> read) {
-        router.get(pattern, rule, request -> read.apply(calls(request), request));
+    void get(String pattern, Rule rule, BiFunction<Calls, DockerRequest, Json> read) {
+        router.get(pattern, rule, request -> read.apply(calls(request), request).node());
     }
 
     /** Adds a route that returns a list, which may be long. */
@@ -52,8 +54,12 @@ record ManagerRoutes(DockerRouter router, Supplier<Control> control) {
     }
 
     /** Adds a route that makes a change and responds with a body. */
-    void post(String pattern, Rule rule, int status, BiFunction<Calls, DockerRequest, JsonNode> change) {
-        router.add("POST", pattern, rule, request -> request.respond(status, changed(request, change)));
+    void post(String pattern, Rule rule, int status, BiFunction<Calls, DockerRequest, Json> change) {
+        router.add(
+                "POST",
+                pattern,
+                rule,
+                request -> request.respond(status, changed(request, change).node()));
     }
 
     /** Adds a route that makes a change and responds without a body. */
@@ -65,6 +71,16 @@ record ManagerRoutes(DockerRouter router, Supplier<Control> control) {
             });
             request.exchange().respond(status);
         });
+    }
+
+    /** Adds a route that only makes one call, and responds without a body. */
+    <Q extends Message> void call(
+            String method,
+            String pattern,
+            int status,
+            Call<Q, ? extends Message> call,
+            Function<DockerRequest, Q> message) {
+        withoutBody(method, pattern, call.rule(), status, (calls, request) -> calls.call(call, message.apply(request)));
     }
 
     /**

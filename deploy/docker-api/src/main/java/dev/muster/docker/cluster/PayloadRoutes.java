@@ -33,9 +33,8 @@ final class PayloadRoutes {
         });
         routes.get("/secrets/{id}", ControlCalls.getSecret().rule(), (calls, request) -> {
             var message = GetSecretRequest.newBuilder().setId(request.id());
-            return ObjectJson.secret(calls.call(ControlCalls.getSecret(), message.build())
-                            .getSecret())
-                    .node();
+            var found = calls.call(ControlCalls.getSecret(), message.build());
+            return ObjectJson.secret(found.getSecret());
         });
         routes.post(
                 "/secrets/create",
@@ -46,28 +45,24 @@ final class PayloadRoutes {
                     var secret = calls.call(ControlCalls.createSecret(), message.build())
                             .getSecret();
                     WarningLog.write(LabelPlace.SECRET.warnings(secret.getSpec().getAnnotations()));
-                    return Json.object().put("ID", secret.getId()).node();
+                    return Json.object().put("ID", secret.getId());
                 });
-        routes.withoutBody(
+        routes.call(
                 "POST",
                 "/secrets/{id}/update",
-                ControlCalls.updateSecret().rule(),
                 200,
-                (calls, request) -> calls.call(
-                        ControlCalls.updateSecret(),
-                        UpdateSecretRequest.newBuilder()
-                                .setId(request.id())
-                                .setVersion(request.version("secret"))
-                                .setSpec(request.body(ClusterForms.SECRET))
-                                .build()));
-        routes.withoutBody(
+                ControlCalls.updateSecret(),
+                request -> UpdateSecretRequest.newBuilder()
+                        .setId(request.id())
+                        .setVersion(request.version("secret"))
+                        .setSpec(request.body(ClusterForms.SECRET))
+                        .build());
+        routes.call(
                 "DELETE",
                 "/secrets/{id}",
-                ControlCalls.removeSecret().rule(),
                 204,
-                (calls, request) -> calls.call(
-                        ControlCalls.removeSecret(),
-                        RemoveSecretRequest.newBuilder().setId(request.id()).build()));
+                ControlCalls.removeSecret(),
+                request -> RemoveSecretRequest.newBuilder().setId(request.id()).build());
     }
 
     private static void configs(ManagerRoutes routes) {
@@ -78,9 +73,8 @@ final class PayloadRoutes {
         });
         routes.get("/configs/{id}", ControlCalls.getConfig().rule(), (calls, request) -> {
             var message = GetConfigRequest.newBuilder().setId(request.id());
-            return ObjectJson.config(calls.call(ControlCalls.getConfig(), message.build())
-                            .getConfig())
-                    .node();
+            var found = calls.call(ControlCalls.getConfig(), message.build());
+            return ObjectJson.config(found.getConfig());
         });
         routes.post(
                 "/configs/create",
@@ -91,27 +85,23 @@ final class PayloadRoutes {
                     var config = calls.call(ControlCalls.createConfig(), message.build())
                             .getConfig();
                     WarningLog.write(LabelPlace.CONFIG.warnings(config.getSpec().getAnnotations()));
-                    return Json.object().put("ID", config.getId()).node();
+                    return Json.object().put("ID", config.getId());
                 });
-        routes.withoutBody(
+        routes.call(
                 "POST",
                 "/configs/{id}/update",
-                ControlCalls.updateConfig().rule(),
                 200,
-                (calls, request) -> calls.call(
-                        ControlCalls.updateConfig(),
-                        UpdateConfigRequest.newBuilder()
-                                .setId(request.id())
-                                .setVersion(request.version("config"))
-                                .setSpec(request.body(ClusterForms.CONFIG))
-                                .build()));
-        routes.withoutBody(
+                ControlCalls.updateConfig(),
+                request -> UpdateConfigRequest.newBuilder()
+                        .setId(request.id())
+                        .setVersion(request.version("config"))
+                        .setSpec(request.body(ClusterForms.CONFIG))
+                        .build());
+        routes.call(
                 "DELETE",
                 "/configs/{id}",
-                ControlCalls.removeConfig().rule(),
                 204,
-                (calls, request) -> calls.call(
-                        ControlCalls.removeConfig(),
-                        RemoveConfigRequest.newBuilder().setId(request.id()).build()));
+                ControlCalls.removeConfig(),
+                request -> RemoveConfigRequest.newBuilder().setId(request.id()).build());
     }
 }

@@ -6,6 +6,7 @@ import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.Filter;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetTaskRequest;
+import dev.muster.api.GetTaskResponse;
 import dev.muster.api.Hooks;
 import dev.muster.api.ImageBuilds;
 import dev.muster.api.ListNetworksRequest;
@@ -13,6 +14,7 @@ import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.RemoveServiceRequest;
+import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
@@ -43,13 +45,9 @@ final class ServiceRoutes {
     static void add(ManagerRoutes routes) {
         routes.list("/services", ControlCalls.listServices().rule(), ServiceRoutes::list);
         routes.get("/services/{id}", ControlCalls.getService().rule(), (calls, request) -> {
-            var service = calls.call(
-                            ControlCalls.getService(),
-                            GetServiceRequest.newBuilder().setId(request.id()).build())
-                    .getService();
+            var service = service(calls, request.id());
             return ObjectJson.service(
-                            request.isOn("insertDefaults") ? SpecDefaults.fill(service) : service, Optional.empty())
-                    .node();
+                    request.isOn("insertDefaults") ? SpecDefaults.fill(service) : service, Optional.empty());
         });
         routes.post(
                 "/services/create",
@@ -57,23 +55,27 @@ final class ServiceRoutes {
                 201,
                 ServiceRoutes::create);
         routes.post("/services/{id}/update", ControlCalls.updateService().rule(), 200, ServiceRoutes::update);
-        routes.withoutBody(
+        routes.call(
                 "DELETE",
                 "/services/{id}",
-                ControlCalls.removeService().rule(),
                 200,
-                (calls, request) -> calls.call(
-                        ControlCalls.removeService(),
-                        RemoveServiceRequest.newBuilder().setId(request.id()).build()));
+                ControlCalls.removeService(),
+                request -> RemoveServiceRequest.newBuilder().setId(request.id()).build());
         routes.list("/tasks", ControlCalls.listTasks().rule(), ServiceRoutes::tasks);
         routes.get("/tasks/{id}", ControlCalls.getTask().rule(), (calls, request) -> {
-            var response = calls.call(
-                    ControlCalls.getTask(),
-                    GetTaskRequest.newBuilder().setId(request.id()).build());
-            return taskForms(calls, List.of(response.getTask()))
-                    .of(response.getTask(), _ -> response.getRevision())
-                    .node();
+            var response = task(calls, request.id());
+            return taskForms(calls, List.of(response.getTask())).of(response.getTask(), _ -> response.getRevision());
         });
+    }
+
+    static Service service(Calls calls, String reference) {
+        var message = GetServiceRequest.newBuilder().setId(reference).build();
+        return calls.call(ControlCalls.getService(), message).getService();
+    }
+
+    static GetTaskResponse task(Calls calls, String reference) {
+        var message = GetTaskRequest.newBuilder().setId(reference).build();
+        return calls.call(ControlCalls.getTask(), message);
     }
 
     private static Stream<Json> list(Calls calls, DockerRequest request) {
@@ -89,7 +91,7 @@ final class ServiceRoutes {
                         counts ? Optional.ofNullable(response.getCountsMap().get(service.getId())) : Optional.empty()));
     }
 
-    private static JsonNode create(Calls calls, DockerRequest request) {
+    private static Json create(Calls calls, DockerRequest request) {
         var response = calls.call(
                 ControlCalls.createService(),
                 CreateServiceRequest.newBuilder()
@@ -99,10 +101,10 @@ final class ServiceRoutes {
                         .build());
         // `docker stack deploy` prints only those of updates.
         WarningLog.write(response.getWarningsList());
-        return warnings(Json.object().put("ID", response.getService().getId()), response.getWarningsList());
+        return Json.object().put("ID", response.getService().getId()).orNull("Warnings", response.getWarningsList());
     }
 
-    private static JsonNode update(Calls calls, DockerRequest request) {
+    private static Json update(Calls calls, DockerRequest request) {
         var message = UpdateServiceRequest.newBuilder()
                 .setId(request.id())
                 .setVersion(request.version("service"))
@@ -115,9 +117,8 @@ final class ServiceRoutes {
             case "previous" -> message.setRollback(true);
             case String unknown -> throw new HttpFailure(500, "unrecognized rollback option " + unknown);
         }
-        return warnings(
-                Json.object(),
-                calls.call(ControlCalls.updateService(), message.build()).getWarningsList());
+        var response = calls.call(ControlCalls.updateService(), message.build());
+        return Json.object().orNull("Warnings", response.getWarningsList());
     }
 
     /**
@@ -126,10 +127,7 @@ final class ServiceRoutes {
      */
     private static ServiceSpec withKept(Calls calls, String service, JsonNode body) {
         var sent = spec(body);
-        var stored = calls.call(
-                ControlCalls.getService(),
-                GetServiceRequest.newBuilder().setId(service).build());
-        var before = stored.getService().getSpec();
+        var before = service(calls, service).getSpec();
         var kept = Hooks.keeping(before, PortAddresses.keeping(before, sent));
         return body.at("/TaskTemplate/Runtime").asText("").isEmpty()
                 ? kept
@@ -162,18 +160,11 @@ final class ServiceRoutes {
         };
     }
 
-    private static JsonNode warnings(Json json, List<String> warnings) {
-        return json.orNull("Warnings", warnings).node();
-    }
-
     private static Stream<Json> tasks(Calls calls, DockerRequest request) {
         for (Filter filter : request.filters()) {
             if (filter.getKey().equals("service")) {
                 // An unknown service gives an error, not an empty list.
-                filter.getValuesList()
-                        .forEach(service -> calls.call(
-                                ControlCalls.getService(),
-                                GetServiceRequest.newBuilder().setId(service).build()));
+                filter.getValuesList().forEach(service -> service(calls, service));
             }
         }
         var response = calls.call(

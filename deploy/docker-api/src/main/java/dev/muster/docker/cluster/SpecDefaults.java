@@ -2,9 +2,6 @@ package dev.muster.docker.cluster;
 
 import com.google.protobuf.Duration;
 import dev.muster.api.Durations;
-import dev.muster.api.EndpointSpec;
-import dev.muster.api.ResourceRequirements;
-import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
@@ -23,10 +20,9 @@ final class SpecDefaults {
     }
 
     private static ServiceSpec fill(ServiceSpec spec) {
-        ServiceSpec.Builder filled = spec.toBuilder().setTask(fill(spec.getTask()));
-        if (!spec.hasEndpoint()) {
-            filled.setEndpoint(EndpointSpec.getDefaultInstance());
-        }
+        ServiceSpec.Builder filled =
+                spec.toBuilder().setTask(fill(spec.getTask())).setEndpoint(spec.getEndpoint());
+
         if (!spec.hasReplicatedJob() && !spec.hasGlobalJob()) {
             filled.setUpdate(fill(spec.hasUpdate(), spec.getUpdate()))
                     .setRollback(fill(spec.hasRollback(), spec.getRollback()));
@@ -46,22 +42,16 @@ final class SpecDefaults {
     }
 
     private static TaskSpec fill(TaskSpec task) {
-        TaskSpec.Builder filled = task.toBuilder();
+        // Setting a part to itself makes it present.
+        TaskSpec.Builder filled =
+                task.toBuilder().setResources(task.getResources()).setPlacement(task.getPlacement());
         if (!task.getContainer().hasStopGracePeriod()) {
             filled.getContainerBuilder().setStopGracePeriod(seconds(10));
         }
-        if (!task.hasRestart()) {
-            filled.setRestart(RestartPolicy.getDefaultInstance());
-        }
-        if (!filled.getRestart().hasDelay()) {
+        if (!task.getRestart().hasDelay()) {
             filled.getRestartBuilder().setDelay(seconds(5));
         }
-        if (!task.hasResources()) {
-            filled.setResources(ResourceRequirements.getDefaultInstance());
-        }
-        if (!task.hasPlacement()) {
-            filled.setPlacement(task.getPlacement());
-        }
+
         return filled.build();
     }
 

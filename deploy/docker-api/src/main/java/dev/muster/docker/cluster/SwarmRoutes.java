@@ -23,8 +23,7 @@ final class SwarmRoutes {
                 "/swarm",
                 ControlCalls.getCluster().rule().needing(UserRole.ADMIN),
                 (calls, request) -> ObjectJson.swarm(
-                                calls.call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance()))
-                        .node());
+                        calls.call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance())));
         routes.withoutBody(
                 "POST",
                 "/swarm/update",
@@ -41,7 +40,7 @@ final class SwarmRoutes {
                                 .build()));
         routes.get("/swarm/unlockkey", ControlCalls.getUnlockKey().rule(), (calls, request) -> {
             var key = calls.call(ControlCalls.getUnlockKey(), GetUnlockKeyRequest.getDefaultInstance());
-            return Json.object().put("UnlockKey", key.getUnlockKey()).node();
+            return Json.object().put("UnlockKey", key.getUnlockKey());
         });
         nodes(routes);
     }
@@ -54,9 +53,8 @@ final class SwarmRoutes {
         });
         routes.get("/nodes/{id}", ControlCalls.getNode().rule(), (calls, request) -> {
             var message = GetNodeRequest.newBuilder().setId(request.id());
-            return ObjectJson.node(
-                            calls.call(ControlCalls.getNode(), message.build()).getNode())
-                    .node();
+            var found = calls.call(ControlCalls.getNode(), message.build());
+            return ObjectJson.node(found.getNode());
         });
         routes.withoutBody(
                 "POST", "/nodes/{id}/update", ControlCalls.updateNode().rule(), 200, (calls, request) -> {
@@ -69,16 +67,14 @@ final class SwarmRoutes {
                             "node " + request.id(),
                             message.getSpec().getAnnotations().getLabelsMap().keySet()));
                 });
-        routes.withoutBody(
+        routes.call(
                 "DELETE",
                 "/nodes/{id}",
-                ControlCalls.removeNode().rule(),
                 200,
-                (calls, request) -> calls.call(
-                        ControlCalls.removeNode(),
-                        RemoveNodeRequest.newBuilder()
-                                .setId(request.id())
-                                .setForce(request.isOn("force"))
-                                .build()));
+                ControlCalls.removeNode(),
+                request -> RemoveNodeRequest.newBuilder()
+                        .setId(request.id())
+                        .setForce(request.isOn("force"))
+                        .build());
     }
 }

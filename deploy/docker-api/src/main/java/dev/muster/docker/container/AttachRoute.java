@@ -29,7 +29,8 @@ record AttachRoute(Containers containers) {
         var container = containers.running(request.id());
         containers.events(container).publish("attach");
         boolean raw = container.spec().getTty();
-        containers.node().logs().read(container.id(), LogRoute.NO_LINE, _ -> false);
+        var logs = containers.node().logs();
+        logs.read(container.id(), LogRoute.NO_LINE, _ -> false);
         var input = input(request, container);
         var reader = Thread.currentThread();
         try (var client = request.exchange().hijack(StreamFrames.contentType(request, raw))) {
@@ -37,13 +38,10 @@ record AttachRoute(Containers containers) {
             var frames = new StreamFrames(client.output(), raw);
             try (var _ = new ClientWatch(client, input, frames, reader::interrupt)) {
                 if (request.isOn("stdout") || request.isOn("stderr")) {
-                    containers
-                            .node()
-                            .logs()
-                            .read(
-                                    container.id(),
-                                    query(request, request.isOn("stream")),
-                                    line -> LogRoute.write(frames, line));
+                    logs.read(
+                            container.id(),
+                            query(request, request.isOn("stream")),
+                            line -> LogRoute.write(frames, line));
                 } else {
                     containers.await(container);
                 }

@@ -117,7 +117,7 @@ final class ContainerFilter {
                 Attachments.of(container).stream()
                         .anyMatch(network -> network.getNetworkId().startsWith(value)
                                 || Attachments.name(container, network).equals(value));
-            case "status" -> LetterCase.lower(container.state().name()).equals(value);
+            case "status" -> SummaryJson.word(container.state()).equals(value);
             case "volume" ->
                 container.mounts().stream()
                         .anyMatch(mount -> MountPoints.volume(mount).equals(value)

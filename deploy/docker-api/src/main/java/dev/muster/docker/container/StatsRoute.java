@@ -118,16 +118,9 @@ record StatsRoute(Containers containers, HostUsage host) {
         var json = DockerJson.object();
         var bytes = json.putArray("io_service_bytes_recursive");
         for (var disk : used.disks()) {
-            bytes.addObject()
-                    .put("major", disk.major())
-                    .put("minor", disk.minor())
-                    .put("op", "read")
-                    .put("value", disk.readBytes());
-            bytes.addObject()
-                    .put("major", disk.major())
-                    .put("minor", disk.minor())
-                    .put("op", "write")
-                    .put("value", disk.writtenBytes());
+            var device = DockerJson.object().put("major", disk.major()).put("minor", disk.minor());
+            bytes.add(device.deepCopy().put("op", "read").put("value", disk.readBytes()));
+            bytes.add(device.put("op", "write").put("value", disk.writtenBytes()));
         }
         return json;
     }

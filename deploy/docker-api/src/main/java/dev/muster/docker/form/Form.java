@@ -165,11 +165,9 @@ public final class Form<M extends Message> implements Codec<M> {
 
     /** Sets the message's fields from the JSON object. */
     void read(JsonNode json, String where, Message.Builder message) {
-        if (!json.isObject()) {
-            throw Codec.mismatch(where, "an object", json);
-        }
+        ObjectNode object = Part.object(json, where);
         for (Part<M> part : parts) {
-            part.read((ObjectNode) json, where, message);
+            part.read(object, where, message);
         }
     }
 

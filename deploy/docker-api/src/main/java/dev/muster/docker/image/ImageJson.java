@@ -9,7 +9,6 @@ import dev.muster.worker.image.local.UserImage;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** An image in the format of Docker's API. */
@@ -108,7 +107,7 @@ public final class ImageJson {
 
     /** The image's build steps, newest first. */
     static ArrayNode history(UserImage image) {
-        ArrayNode steps = DockerJson.array();
+
         List<ObjectNode> found = new ArrayList<>();
         int layer = 0;
         for (JsonNode step : image.configuration().path("history")) {
@@ -126,14 +125,11 @@ public final class ImageJson {
         for (; layer < image.layers().size(); layer++) {
             found.add(step(created(image), "", "", image.layers().get(layer).bytes()));
         }
-        Collections.reverse(found);
-        found.forEach(steps::add);
         if (!found.isEmpty()) {
-            found.getFirst().put("Id", image.digest());
-            ArrayNode tags = found.getFirst().putArray("Tags");
+            ArrayNode tags = found.getLast().put("Id", image.digest()).putArray("Tags");
             familiar(image.tags()).forEach(tags::add);
         }
-        return steps;
+        return DockerJson.array().addAll(found.reversed());
     }
 
     private static ObjectNode step(Instant created, String by, String comment, long bytes) {

@@ -24,11 +24,9 @@ final class DockerFilters {
             Filter.Builder filter = Filter.newBuilder().setKey(entry.getKey());
             JsonNode values = entry.getValue();
             if (values.isObject()) {
-                values.properties().forEach(v -> {
-                    if (v.getValue().asBoolean()) {
-                        filter.addValues(v.getKey());
-                    }
-                });
+                values.propertyStream()
+                        .filter(v -> v.getValue().asBoolean())
+                        .forEach(v -> filter.addValues(v.getKey()));
             } else if (values.isArray()) {
                 values.forEach(v -> filter.addValues(v.asText("")));
             } else if (!values.isNull()) {

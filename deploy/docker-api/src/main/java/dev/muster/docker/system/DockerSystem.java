@@ -106,16 +106,13 @@ public record DockerSystem(
 
     private ObjectNode infoJson() {
         NodeInfoResponse info = node.get();
+        var containers = info.getContainers();
         ObjectNode body = DockerJson.object();
         body.put("ID", info.getNodeId())
-                .put(
-                        "Containers",
-                        info.getContainers().getRunning()
-                                + info.getContainers().getPaused()
-                                + info.getContainers().getStopped())
-                .put("ContainersRunning", info.getContainers().getRunning())
-                .put("ContainersPaused", info.getContainers().getPaused())
-                .put("ContainersStopped", info.getContainers().getStopped())
+                .put("Containers", containers.getRunning() + containers.getPaused() + containers.getStopped())
+                .put("ContainersRunning", containers.getRunning())
+                .put("ContainersPaused", containers.getPaused())
+                .put("ContainersStopped", containers.getStopped())
                 .put("Images", info.getImages())
                 .put("Driver", "overlayfs");
         body.putArray("DriverStatus");

@@ -10,19 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The container limits that the kernel supports, under the names used in the Docker API's {@code info}. */
-final class KernelFeatures {
-    private final Path cgroups;
-    private final Path processes;
-
-    /**
-     * @param cgroups where the hierarchies are mounted: {@code /sys/fs/cgroup}
-     * @param processes {@code /proc}
-     */
-    KernelFeatures(Path cgroups, Path processes) {
-        this.cgroups = cgroups;
-        this.processes = processes;
-    }
+/**
+ * The container limits that the kernel supports, under the names used in the Docker API's {@code info}.
+ *
+ * @param cgroups where the hierarchies are mounted: {@code /sys/fs/cgroup}
+ * @param processes {@code /proc}
+ */
+record KernelFeatures(Path cgroups, Path processes) {
 
     /** Reads a few kernel files. */
     Map<String, Boolean> read() {
