@@ -92,7 +92,7 @@ public final class MusterdMain {
             DockerLinks.make(Path.of(DockerDirectory.PATH), options.dataDir)
                     .forEach(problem -> LOG.log(System.Logger.Level.WARNING, problem));
         }
-        Host host = Host.start(options, build, sources);
+        Host host = new Host(options, build, sources);
         ClusterPart part = new ClusterPart(host);
         MetricsRoutes pages = new MetricsRoutes(host, part);
         RemoteApi remote = new RemoteApi(host, part, pages);

@@ -63,7 +63,7 @@ final class CertificateFiles {
         } catch (PkiFailure | IOException e) {
             // While the files are replaced one after the other, they do not match.
             if (server.isEmpty() || Arrays.equals(content, failed)) {
-                complain(reason(e));
+                complain(String.valueOf(e.getMessage()));
             }
             failed = content;
         }
@@ -77,10 +77,6 @@ final class CertificateFiles {
         } catch (IOException e) {
             throw new IOException("cannot read " + file + ": " + e.getMessage(), e);
         }
-    }
-
-    private static String reason(Exception failure) {
-        return String.valueOf(failure.getMessage());
     }
 
     private void complain(String why) {

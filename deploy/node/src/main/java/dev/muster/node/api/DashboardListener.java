@@ -54,23 +54,21 @@ final class DashboardListener implements AutoCloseable {
     private final FailureWatch failures;
     private final Dashboard dashboard;
     private final HttpServer http;
-    private final int port;
+
     private volatile String unproven = "";
 
-    /** @param port the dashboard's port, unless the options set another one */
     DashboardListener(
             Host host,
             NodeIdentity node,
             ManagerNode manager,
             DashboardSettings settings,
             LoginCodes codes,
-            MetricsRoutes metrics,
-            int port) {
+            MetricsRoutes metrics) {
         this.host = host;
         this.node = node;
         this.manager = manager;
         this.settings = settings;
-        this.port = port;
+
         this.certificate = new DashboardCertificate(
                 settings.certificate(), new ListenerCertificate(host, node, Optional.empty()), named);
         this.proxy = settings.proxies().isEmpty()
@@ -154,7 +152,7 @@ final class DashboardListener implements AutoCloseable {
     }
 
     private InetSocketAddress address() {
-        HostPort given = HostPort.parse(host.options().dashboard.address, port);
+        HostPort given = HostPort.parse(host.options().dashboard.address, DashboardSite.PORT);
         return new InetSocketAddress(given.host().isEmpty() ? advertised() : given.host(), given.port());
     }
 
@@ -162,7 +160,7 @@ final class DashboardListener implements AutoCloseable {
         return state().node(node.nodeId())
                 .map(self -> self.getManagerStatus().getAddress())
                 .filter(text -> !text.isEmpty())
-                .map(text -> HostPort.parse(text, port).host())
+                .map(text -> HostPort.parse(text, DashboardSite.PORT).host())
                 .orElseThrow(() -> new HttpFailure(503, "this manager does not know its own address yet"));
     }
 

@@ -11,7 +11,6 @@ import dev.muster.manager.security.trust.TrustFailure;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
-import dev.muster.node.member.Member;
 import dev.muster.node.metrics.MetricsRoutes;
 import io.netty.handler.ssl.SslContext;
 import java.io.UncheckedIOException;
@@ -25,7 +24,9 @@ import java.util.function.Function;
  */
 public final class DashboardSite implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(DashboardSite.class.getName());
-    private static final int PORT = 9377;
+    /** Unless the options set another one. */
+    static final int PORT = 9377;
+
     private static final String OFF = "off";
 
     private final Host host;
@@ -54,18 +55,9 @@ public final class DashboardSite implements AutoCloseable {
         settings.warning().ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, "{0}", warning));
         this.codes =
                 new LoginCodes(host.sources().secureRandom(), host.sources().clock());
-        this.placeholder = new PlaceholderListener(host, part, PORT);
-        this.component = new ManagerComponent("dashboard", host, part, new ManagerComponent.Lifecycle() {
-            @Override
-            public void reconcile(ClusterStates states) {
-                DashboardSite.this.reconcile(states.current().cluster());
-            }
-
-            @Override
-            public void end() {
-                shut();
-            }
-        });
+        this.placeholder = new PlaceholderListener(host, part);
+        this.component =
+                new ManagerComponent("dashboard", host.sources().nanoTime(), part::states, this::reconcile, this::shut);
     }
 
     public void start() {
@@ -78,7 +70,8 @@ public final class DashboardSite implements AutoCloseable {
         return host.options().dashboard.address.equals(OFF);
     }
 
-    private void reconcile(Optional<Cluster> cluster) {
+    private void reconcile(ClusterStates states) {
+        Optional<Cluster> cluster = states.current().cluster();
         try {
             Optional<DashboardStateFile> memory = DashboardStateFile.load(marker);
             if (cluster.isEmpty()) {
@@ -133,8 +126,7 @@ public final class DashboardSite implements AutoCloseable {
 
     /** Opens the port if necessary, and applies the cluster's current settings. */
     private synchronized DashboardListener follow() {
-        ManagerNode manager = part.member()
-                .flatMap(Member::manager)
+        ManagerNode manager = part.manager()
                 .orElseThrow(() ->
                         new HttpFailure(503, "the dashboard is served by managers, and this node is not a manager"));
         Cluster cluster = manager.states()
@@ -143,7 +135,7 @@ public final class DashboardSite implements AutoCloseable {
                 .orElseThrow(() -> new HttpFailure(503, "this manager has not loaded the cluster's state yet"));
         if (site.isEmpty()) {
             var fresh = new DashboardListener(
-                    host, part.member().orElseThrow().identity(), manager, settings, codes, metrics, PORT);
+                    host, part.member().orElseThrow().identity(), manager, settings, codes, metrics);
             fresh.open(cluster);
             site = Optional.of(fresh);
             lastCertificate = Optional.of(fresh.certificate()::tls);

@@ -11,7 +11,6 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
-import dev.muster.node.member.Member;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,9 +21,7 @@ final class LocalPrograms {
     private LocalPrograms() {}
 
     static void add(NodeInfoResponse.Builder answer, Host host, ClusterPart part) {
-        var state = part.member()
-                .flatMap(Member::manager)
-                .map(manager -> manager.states().current());
+        var state = part.manager().map(manager -> manager.states().current());
         var labels = host.worker().volumes().list().stream()
                 .flatMap(volume -> volume.labels().keySet().stream())
                 .collect(Collectors.toSet());

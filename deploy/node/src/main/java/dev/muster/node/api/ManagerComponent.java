@@ -1,12 +1,10 @@
 package dev.muster.node.api;
 
 import dev.muster.api.Kind;
-import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.node.host.Host;
-import dev.muster.node.member.ClusterPart;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -20,38 +18,32 @@ final class ManagerComponent implements AutoCloseable {
     /** The interval between checks whether this node has become a manager or is no longer one. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    /** The component to keep running. One thread calls it. */
-    interface Lifecycle {
-        /**
-         * Brings the component up to date.
-         *
-         * @param states the cluster states of this node's manager; they have no cluster if the node is not a manager
-         */
-        void reconcile(ClusterStates states);
-
-        /** Called when this node's manager has stopped or was replaced by a new one. */
-        void end();
-    }
-
     /** The empty states that a node follows while it is not a manager. */
     private final ClusterStates noStates = new ClusterStates();
 
     private final LongSupplier nanoTime;
     private final Supplier<Optional<ClusterStates>> manager;
-    private final Lifecycle lifecycle;
+    private final Consumer<ClusterStates> reconcile;
+    private final Runnable end;
     private final Thread thread;
 
-    /** Does nothing before {@link #start}. */
-    ManagerComponent(String name, Host host, ClusterPart part, Lifecycle lifecycle) {
-        this(name, host.sources().nanoTime(), () -> part.manager().map(ManagerNode::states), lifecycle);
-    }
-
-    /** @param manager the states of this node's manager; empty while it is not a manager */
+    /**
+     * Does nothing before {@link #start}. One thread calls the component.
+     *
+     * @param manager the states of this node's manager; empty while it is not a manager
+     * @param reconcile brings the component up to date; the states have no cluster if the node is not a manager
+     * @param end called when this node's manager has stopped or was replaced by a new one
+     */
     ManagerComponent(
-            String name, LongSupplier nanoTime, Supplier<Optional<ClusterStates>> manager, Lifecycle lifecycle) {
+            String name,
+            LongSupplier nanoTime,
+            Supplier<Optional<ClusterStates>> manager,
+            Consumer<ClusterStates> reconcile,
+            Runnable end) {
         this.nanoTime = nanoTime;
         this.manager = manager;
-        this.lifecycle = lifecycle;
+        this.reconcile = reconcile;
+        this.end = end;
         this.thread = Thread.ofVirtual().name(name).unstarted(this::run);
     }
 
@@ -67,7 +59,7 @@ final class ManagerComponent implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            lifecycle.end();
+            end.run();
         }
     }
 
@@ -80,7 +72,7 @@ final class ManagerComponent implements AutoCloseable {
             boolean failing = false;
             while (source().equals(states)) {
                 try {
-                    lifecycle.reconcile(states);
+                    reconcile.accept(states);
                     failing = false;
                 } catch (RuntimeException e) {
                     if (!failing) {
@@ -91,14 +83,14 @@ final class ManagerComponent implements AutoCloseable {
                 awaitChange(updates);
             }
         } finally {
-            lifecycle.end();
+            end.run();
         }
     }
 
     /** Returns immediately when clients or the root may have changed. */
     private void awaitChange(ClusterStates.Subscription updates) throws InterruptedException {
-        long end = nanoTime.getAsLong() + POLL_INTERVAL.toNanos();
-        for (long left = POLL_INTERVAL.toNanos(); left > 0; left = end - nanoTime.getAsLong()) {
+        long deadline = nanoTime.getAsLong() + POLL_INTERVAL.toNanos();
+        for (long left = POLL_INTERVAL.toNanos(); left > 0; left = deadline - nanoTime.getAsLong()) {
             var update = updates.await(Duration.ofNanos(left));
             if (update.filter(one -> one.touched().touches(Kind.KIND_CLUSTER)).isPresent()) {
                 return;

@@ -19,7 +19,6 @@ import dev.muster.api.SendStateResponse;
 import dev.muster.api.UnlockRequest;
 import dev.muster.api.UnlockResponse;
 import dev.muster.manager.ManagerLocked;
-import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.assembly.recovery.ManagerBackup;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.node.host.Host;
@@ -42,8 +41,10 @@ import java.util.function.Supplier;
 /**
  * Requests to the local daemon: the calls of {@code muster.v1.NodeControl}. Each call blocks until it is done, and
  * throws {@link ControlFailure} if it is refused.
+ *
+ * @param remote the reason why the API is not served over TCP; empty if there is none
  */
-final class NodeControl {
+record NodeControl(Host host, ClusterPart part, Supplier<String> remote) {
     /** As in Docker. A manager that is catching up with a leader gets more time. */
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(20);
 
@@ -51,17 +52,6 @@ final class NodeControl {
      * At startup the daemon waits this long for a manager without a majority. After that, a new cluster can be forced.
      */
     private static final Duration RESUME_TIMEOUT = Duration.ofSeconds(45);
-
-    private final Host host;
-    private final ClusterPart part;
-    private final Supplier<String> remote;
-
-    /** @param remote the reason why the API is not served over TCP; empty if there is none */
-    NodeControl(Host host, ClusterPart part, Supplier<String> remote) {
-        this.host = host;
-        this.part = part;
-        this.remote = remote;
-    }
 
     InitResponse init(InitRequest given) {
         boolean autolock = given.getAutolock() || given.getSpec().getAutolock();
@@ -76,7 +66,8 @@ final class NodeControl {
 
     private Member found(InitRequest request) {
         return part.enter(members -> members.found(
-                membership(request.getListenAddress(), request.getAdvertiseAddress(), request.getDataPathAddress()),
+                Memberships.of(
+                        host, request.getListenAddress(), request.getAdvertiseAddress(), request.getDataPathAddress()),
                 request));
     }
 
@@ -96,10 +87,6 @@ final class NodeControl {
         return forced;
     }
 
-    private Membership membership(String listen, String advertise, String dataPath) {
-        return Memberships.of(host, listen, advertise, dataPath);
-    }
-
     JoinResponse join(JoinRequest request) {
         return change(Duration.ZERO, () -> {
             part.requireNone();
@@ -111,8 +98,11 @@ final class NodeControl {
             if (request.getRemoteAddressesList().isEmpty()) {
                 throw ControlFailure.invalid("the address of a manager is needed: HOST:2377");
             }
-            Membership membership = membership(
-                            request.getListenAddress(), request.getAdvertiseAddress(), request.getDataPathAddress())
+            Membership membership = Memberships.of(
+                            host,
+                            request.getListenAddress(),
+                            request.getAdvertiseAddress(),
+                            request.getDataPathAddress())
                     .withManagers(List.copyOf(request.getRemoteAddressesList()));
             Member joined = part.enter(members -> members.join(membership, request, JOIN_TIMEOUT));
             awaitJoined(joined);
@@ -143,7 +133,7 @@ final class NodeControl {
                 throw ControlFailure.unavailable(SwarmMessages.LEAVE_LOCKED);
             }
             if (part.isManager() && !request.getForce()) {
-                throw ControlFailure.unavailable(LeaveWarning.of(part.manager().map(ManagerNode::states)));
+                throw ControlFailure.unavailable(LeaveWarning.of(part.states()));
             }
             part.leave();
             return LeaveResponse.getDefaultInstance();
@@ -212,8 +202,8 @@ final class NodeControl {
         return change(Duration.ZERO, () -> {
             part.requireNone();
             ManagerBackup backup = ClusterBackups.read(request, host.sources());
-            Membership membership =
-                    membership(request.getListenAddress(), request.getAdvertiseAddress(), request.getDataPathAddress());
+            Membership membership = Memberships.of(
+                    host, request.getListenAddress(), request.getAdvertiseAddress(), request.getDataPathAddress());
             var warning = ClusterBackups.restoreImages(request, backup, host.options().dataDir);
             Member restored = part.enter(members -> members.restore(membership, backup));
             return ClusterBackups.restored(request, backup, restored.identity(), warning);

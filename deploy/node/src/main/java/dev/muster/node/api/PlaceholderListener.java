@@ -25,15 +25,13 @@ final class PlaceholderListener implements AutoCloseable {
 
     private final Host host;
     private final ClusterPart part;
-    private final int port;
+
     private Optional<HttpServer> http = Optional.empty();
     private volatile PlaceholderPage shown = new PlaceholderPage(PlaceholderPage.Reason.STARTING, "", List.of());
 
-    /** @param port the dashboard's port, unless the options set another one */
-    PlaceholderListener(Host host, ClusterPart part, int port) {
+    PlaceholderListener(Host host, ClusterPart part) {
         this.host = host;
         this.part = part;
-        this.port = port;
     }
 
     /**
@@ -76,9 +74,11 @@ final class PlaceholderListener implements AutoCloseable {
     }
 
     private Optional<HostPort> address(DashboardStateFile memory) {
-        HostPort given = HostPort.parse(host.options().dashboard.address, port);
+        HostPort given = HostPort.parse(host.options().dashboard.address, DashboardSite.PORT);
         return given.host().isEmpty()
-                ? Optional.of(memory.address()).filter(text -> !text.isEmpty()).map(text -> HostPort.parse(text, port))
+                ? Optional.of(memory.address())
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> HostPort.parse(text, DashboardSite.PORT))
                 : Optional.of(given);
     }
 

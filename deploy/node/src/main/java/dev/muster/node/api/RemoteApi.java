@@ -43,18 +43,8 @@ public final class RemoteApi implements AutoCloseable {
         this.address = Optional.ofNullable(host.options().dockerAddress)
                 .map(given -> HostPort.parse(given, DOCKERS_PORT).resolve("--docker-addr " + given));
         this.ownAuthority = OwnAuthorityListener.of(host, part, metrics);
-        this.component = new ManagerComponent("remote-api", host, part, new ManagerComponent.Lifecycle() {
-            @Override
-            public void reconcile(ClusterStates states) {
-                attempt(states);
-            }
-
-            @Override
-            public void end() {
-                listener.ifPresent(CertifiedListener::close);
-                listener = Optional.empty();
-            }
-        });
+        this.component =
+                new ManagerComponent("remote-api", host.sources().nanoTime(), part::states, this::attempt, this::shut);
     }
 
     public void start() {
@@ -93,6 +83,11 @@ public final class RemoteApi implements AutoCloseable {
         } catch (TrustFailure | ManagerFailure | UncheckedIOException e) {
             reportProblem(System.Logger.Level.WARNING, String.valueOf(e.getMessage()));
         }
+    }
+
+    private void shut() {
+        listener.ifPresent(CertifiedListener::close);
+        listener = Optional.empty();
     }
 
     private void reportProblem(System.Logger.Level level, String why) {

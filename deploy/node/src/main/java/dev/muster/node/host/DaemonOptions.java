@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -294,8 +295,7 @@ public final class DaemonOptions {
     }
 
     public Path socketPath() {
-        Path given = socket;
-        return given != null ? given : runDir.resolve("muster.sock");
+        return Objects.requireNonNullElse(socket, runDir.resolve("muster.sock"));
     }
 
     /** The port for Prometheus; 0 if disabled. */

@@ -39,24 +39,25 @@ public final class Host implements AutoCloseable {
     private final Builds builds;
     private final String containerdVersion;
     private final RegistryDigests images;
-    private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
+    private final EventLoopGroup loops;
 
-    private Host(
-            DaemonOptions options,
-            BuildFacts build,
-            TimeAndRandomness sources,
-            PrometheusMeterRegistry meters,
-            HostFacts facts,
-            List<PreflightFinding> warnings,
-            WorkerNode worker) {
+    /**
+     * Adopts the containers that an earlier daemon left.
+     *
+     * @throws IllegalStateException if the host lacks something that every container needs
+     */
+    public Host(DaemonOptions options, BuildFacts build, TimeAndRandomness sources) {
         this.options = options;
-        this.config = workerConfig(options, build, facts);
         this.build = build;
         this.sources = sources;
-        this.meters = meters;
-        this.facts = facts;
-        this.warnings = warnings;
-        this.worker = worker;
+        this.facts = HostFacts.read();
+        this.config = workerConfig(options, build, facts);
+        this.warnings = preflight(config);
+        this.meters = new PrometheusMeterRegistry(
+                PrometheusConfig.DEFAULT, new PrometheusRegistry(), new MeterClock(sources));
+        this.worker = WorkerNode.start(
+                config, sources.split(), meters, containers -> new ContainerApi(containers, config.dataDir()));
+        this.loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
         this.builds = new Builds(
                 config.dataDir(),
                 new BuildSandbox(worker.containers(), worker.ociRuntime().program(), options.cgroupParent),
@@ -67,22 +68,6 @@ public final class Host implements AutoCloseable {
                 worker.userImages());
         // All heartbeats pass this thread. With an equal share among a busy leader's threads, it falls seconds behind.
         loops.execute(ThreadPriority::raise);
-    }
-
-    /**
-     * Adopts the containers that an earlier daemon left.
-     *
-     * @throws IllegalStateException if the host lacks something that every container needs
-     */
-    public static Host start(DaemonOptions options, BuildFacts build, TimeAndRandomness sources) {
-        HostFacts facts = HostFacts.read();
-        WorkerConfig config = workerConfig(options, build, facts);
-        List<PreflightFinding> warnings = preflight(config);
-        PrometheusMeterRegistry meters = new PrometheusMeterRegistry(
-                PrometheusConfig.DEFAULT, new PrometheusRegistry(), new MeterClock(sources));
-        WorkerNode worker = WorkerNode.start(
-                config, sources.split(), meters, containers -> new ContainerApi(containers, config.dataDir()));
-        return new Host(options, build, sources, meters, facts, warnings, worker);
     }
 
     private static WorkerConfig workerConfig(DaemonOptions options, BuildFacts build, HostFacts facts) {

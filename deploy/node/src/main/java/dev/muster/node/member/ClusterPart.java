@@ -9,6 +9,7 @@ import dev.muster.manager.ManagerLocked;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.state.ClusterStates;
 import dev.muster.node.host.Host;
 import dev.muster.pki.IdentitySeal;
 import dev.muster.pki.NodeIdentity;
@@ -59,8 +60,7 @@ public final class ClusterPart implements AutoCloseable {
         this.files = MemberFiles.in(host.options().dataDir);
         this.status = new MemberStatus(files.exist(), RESUME_TIMEOUT);
         this.members = new MemberFactory(host, files);
-        this.events = new EventFeed(
-                () -> manager().map(ManagerNode::states), host.sources().clock());
+        this.events = new EventFeed(this::states, host.sources().clock());
     }
 
     /** Events of cluster objects, as this node's manager sees them. */
@@ -247,6 +247,11 @@ public final class ClusterPart implements AutoCloseable {
     /** Empty while this node is not a manager. */
     public Optional<ManagerNode> manager() {
         return member().flatMap(Member::manager);
+    }
+
+    /** The cluster states of this node's manager; empty while this node is not a manager. */
+    public Optional<ClusterStates> states() {
+        return manager().map(ManagerNode::states);
     }
 
     public Optional<String> nodeId() {

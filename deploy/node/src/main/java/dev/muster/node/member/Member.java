@@ -62,6 +62,7 @@ public final class Member implements AutoCloseable {
                 tls,
                 manager,
                 renewer::renewNow,
+                RoleSwitcher.RETRY,
                 host.worker()::node,
                 contacts::others,
                 host.sources().nanoTime());

@@ -20,7 +20,7 @@ final class RoleSwitcher implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RoleSwitcher.class.getName());
 
     /** The interval between checks, and therefore between retries. The same value as in swarm. */
-    private static final Duration RETRY = Duration.ofSeconds(5);
+    static final Duration RETRY = Duration.ofSeconds(5);
 
     private static final Duration JOIN = Duration.ofSeconds(10);
     private static final Duration CLOSE = Duration.ofSeconds(30);
@@ -64,16 +64,6 @@ final class RoleSwitcher implements AutoCloseable {
      * @param node this node's object as last received; the default instance before that
      * @param managers HOST:PORT of the other managers
      */
-    RoleSwitcher(
-            TlsContexts tls,
-            Manager manager,
-            Runnable renewNow,
-            Supplier<Node> node,
-            Supplier<List<String>> managers,
-            LongSupplier nanoTime) {
-        this(tls, manager, renewNow, RETRY, node, managers, nanoTime);
-    }
-
     RoleSwitcher(
             TlsContexts tls,
             Manager manager,

@@ -5,7 +5,6 @@ import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
-import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.monitoring.metrics.ScrapeTargets;
 import dev.muster.metrics.Families;
 import dev.muster.node.host.Host;
@@ -93,8 +92,7 @@ public final class MetricsRoutes {
 
     /** The scrape targets that this manager knows, whether or not there is a leader. */
     private void targets(Exchange exchange) throws IOException {
-        var state = part.manager()
-                .map(ManagerNode::states)
+        var state = part.states()
                 .orElseThrow(() -> new HttpFailure(503, "this node is not a manager: only managers know the nodes"))
                 .current();
         // Not closed after a failure: that would end the list as if it were complete.

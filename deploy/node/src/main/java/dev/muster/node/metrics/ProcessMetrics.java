@@ -30,14 +30,14 @@ final class ProcessMetrics {
             to.counter("process_cpu_seconds_total", "Total user and system CPU time spent in seconds.")
                     .add((number(status[USER]) + number(status[SYSTEM])) / TICKS_PER_SECOND);
             to.gauge("process_start_time_seconds", "Start time of the process since unix epoch in seconds.")
-                    .add(bootSeconds() + number(status[START]) / TICKS_PER_SECOND);
+                    .add(value(Path.of("/proc/stat"), "btime ") + number(status[START]) / TICKS_PER_SECOND);
             to.gauge("process_virtual_memory_bytes", "Virtual memory size in bytes.")
                     .add(number(status[VIRTUAL]));
             to.gauge("process_resident_memory_bytes", "Resident memory size in bytes.")
                     .add(value(SELF.resolve("status"), "VmRSS:") * 1024);
             to.gauge("process_open_fds", "Number of open file descriptors.").add(files.count());
             to.gauge("process_max_fds", "Maximum number of open file descriptors.")
-                    .add(maxFiles());
+                    .add(value(SELF.resolve("limits"), "Max open files "));
             to.gauge("jvm_threads_current", "Current thread count of a JVM, without virtual threads")
                     .add(number(status[THREADS]));
         } catch (IOException e) {
@@ -54,14 +54,6 @@ final class ProcessMetrics {
 
     private static double number(String text) {
         return Double.parseDouble(text);
-    }
-
-    private static double bootSeconds() throws IOException {
-        return value(Path.of("/proc/stat"), "btime ");
-    }
-
-    private static double maxFiles() throws IOException {
-        return value(SELF.resolve("limits"), "Max open files ");
     }
 
     /** The first number on the line that begins with these words. */

@@ -10,12 +10,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ManagerComponentTest {
-    private static final class FailsOnce implements ManagerComponent.Lifecycle {
+    private static final class FailsOnce {
         private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
         private boolean failed;
 
-        @Override
-        public void reconcile(ClusterStates states) {
+        void reconcile(ClusterStates states) {
             if (!failed) {
                 failed = true;
                 throw new IllegalStateException("a passing failure");
@@ -23,8 +22,7 @@ class ManagerComponentTest {
             calls.add("up to date");
         }
 
-        @Override
-        public void end() {
+        void end() {
             calls.add("ended");
         }
     }
@@ -33,7 +31,8 @@ class ManagerComponentTest {
     void aComponentWhoseUpdateFailsKeepsRunningAndIsUpdatedAgain() throws InterruptedException {
         var states = Optional.of(new ClusterStates());
         var lifecycle = new FailsOnce();
-        try (var pulse = new ManagerComponent("dashboard", System::nanoTime, () -> states, lifecycle)) {
+        try (var pulse = new ManagerComponent(
+                "dashboard", System::nanoTime, () -> states, lifecycle::reconcile, lifecycle::end)) {
             pulse.start();
 
             assertThat(lifecycle.calls.poll(1, TimeUnit.MINUTES)).isEqualTo("up to date");
