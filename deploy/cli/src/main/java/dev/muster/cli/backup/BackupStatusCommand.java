@@ -35,10 +35,7 @@ final class BackupStatusCommand {
         var status = invocation.call(StorageCalls.getBackupStatus(), GetBackupStatusRequest.getDefaultInstance());
         var all = Stream.concat(Stream.of(status.getState()), status.getVolumesList().stream())
                 .toList();
-        LISTING.print(
-                invocation.console(),
-                invocation.text("format"),
-                all.stream().map(one -> row(one, invocation.now())).toList());
+        LISTING.print(invocation, all, one -> row(one, invocation.now()));
         var late = all.stream()
                 .filter(one -> one.getProblemsCount() > 0)
                 .map(CopyStatus::getName)

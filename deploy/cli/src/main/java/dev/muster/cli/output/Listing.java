@@ -70,6 +70,14 @@ public record Listing(Map<String, String> columns, Map<String, String> headers) 
         }
     }
 
+    /** Prints the items as {@code --format} says. */
+    public <T> void print(Invocation invocation, List<T> items, Function<T, Row> row) {
+        print(
+                invocation.console(),
+                invocation.text("format"),
+                items.stream().map(row).toList());
+    }
+
     /** An empty format is the default table. */
     public void print(Console console, String format, List<Row> rows) {
         console.out().print(render(format, rows));

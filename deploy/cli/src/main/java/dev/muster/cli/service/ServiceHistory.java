@@ -15,7 +15,6 @@ import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** {@code service history}: the revisions of a service, and what each of them changed. */
 final class ServiceHistory {
@@ -53,10 +52,7 @@ final class ServiceHistory {
         var versions = invocation.call(ControlCalls.serviceHistory(), request).getVersionsList();
         Instant now = invocation.now();
         if (invocation.has("format")) {
-            LISTING.print(
-                    invocation.console(),
-                    invocation.text("format"),
-                    versions.stream().map(version -> row(version, now)).toList());
+            LISTING.print(invocation, versions, version -> row(version, now));
             return;
         }
         for (ServiceVersion version : versions) {
@@ -96,6 +92,6 @@ final class ServiceHistory {
                 "Rejected",
                 ReleaseText.rejection(version),
                 "Changes",
-                changes(version).stream().collect(Collectors.joining("; ")));
+                String.join("; ", changes(version)));
     }
 }

@@ -60,12 +60,7 @@ final class ServiceRuns {
         if (!JobRuns.isScheduled(job)) {
             throw new CommandFailure("only a job with a schedule keeps the results of its runs");
         }
-        LISTING.print(
-                invocation.console(),
-                invocation.text("format"),
-                JobRuns.newestFirst(job).stream()
-                        .map(run -> row(run, invocation.now()))
-                        .toList());
+        LISTING.print(invocation, JobRuns.newestFirst(job), run -> row(run, invocation.now()));
     }
 
     private static Row row(JobRun run, Instant now) {

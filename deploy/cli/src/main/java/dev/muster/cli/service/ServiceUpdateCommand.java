@@ -101,7 +101,7 @@ final class ServiceUpdateCommand {
                 .setId(service.getId())
                 .setVersion(service.getMeta().getVersion())
                 .setRollback(true)
-                .setToRevision(invocation.has("to") ? invocation.arguments().number("to") : 0)
+                .setToRevision(invocation.arguments().findNumber("to").orElse(0L))
                 .build();
         try {
             finish(invocation, send(invocation, request));

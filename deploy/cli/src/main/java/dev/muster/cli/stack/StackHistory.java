@@ -36,10 +36,7 @@ final class StackHistory {
                     + " has no recorded deploys: only deploys from `muster stack deploy`, the dashboard or a"
                     + " followed repository are recorded");
         }
-        LISTING.print(
-                invocation.console(),
-                invocation.text("format"),
-                deploys.stream().map(deploy -> row(deploy, invocation.now())).toList());
+        LISTING.print(invocation, deploys, deploy -> row(deploy, invocation.now()));
         if (invocation.text("format").isEmpty()) {
             deploys.stream()
                     .filter(deploy -> !deploy.getDetail().isEmpty())

@@ -10,6 +10,7 @@ import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Words;
 import dev.muster.host.SizeText;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -40,31 +41,20 @@ final class DiskUseCommand {
             SUMMARY.print(invocation.console(), invocation.text("format"), summary(use));
             return;
         }
-        print(
-                invocation,
-                "Images space usage:",
-                IMAGES,
-                use.items("Images").stream().map(DiskUseCommand::image).toList());
-        print(
-                invocation,
-                "Containers space usage:",
-                CONTAINERS,
-                use.items("Containers").stream().map(DiskUseCommand::container).toList());
-        print(
-                invocation,
-                "Local Volumes space usage:",
-                VOLUMES,
-                use.items("Volumes").stream().map(DiskUseCommand::volume).toList());
+        print(invocation, "Images space usage:", IMAGES, use.items("Images"), DiskUseCommand::image);
+        print(invocation, "Containers space usage:", CONTAINERS, use.items("Containers"), DiskUseCommand::container);
+        print(invocation, "Local Volumes space usage:", VOLUMES, use.items("Volumes"), DiskUseCommand::volume);
         if (invocation.text("format").isEmpty()) {
             invocation.print("Build cache usage: " + SizeText.onDisk(cacheBytes(use, _ -> true)));
         }
     }
 
-    private static void print(Invocation invocation, String title, Listing listing, List<Row> rows) {
+    private static void print(
+            Invocation invocation, String title, Listing listing, List<JsonValue> items, Function<JsonValue, Row> row) {
         if (invocation.text("format").isEmpty()) {
             invocation.print(title + "\n");
         }
-        listing.print(invocation.console(), invocation.text("format"), rows);
+        listing.print(invocation, items, row);
         if (invocation.text("format").isEmpty()) {
             invocation.print("");
         }

@@ -40,10 +40,7 @@ public final class AuditCommand {
                 .addAllFilters(invocation.filters());
         TimeFlag.given(invocation, "since").map(Timestamps::of).ifPresent(request::setSince);
         var entries = invocation.call(ControlCalls.listAudit(), request.build()).getEntriesList();
-        LISTING.print(
-                invocation.console(),
-                invocation.text("format"),
-                entries.stream().map(AuditCommand::row).toList());
+        LISTING.print(invocation, entries, AuditCommand::row);
     }
 
     private static Row row(AuditEntry entry) {

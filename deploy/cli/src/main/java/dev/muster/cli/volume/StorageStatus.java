@@ -30,12 +30,7 @@ final class StorageStatus {
     static void print(Invocation invocation) {
         var storage = StorageProgress.list(invocation);
         var now = invocation.now();
-        VOLUMES.print(
-                invocation.console(),
-                invocation.text("format"),
-                storage.getVolumesList().stream()
-                        .map(volume -> row(storage, volume, now))
-                        .toList());
+        VOLUMES.print(invocation, storage.getVolumesList(), volume -> row(storage, volume, now));
         var operations = storage.getOperationsList().stream()
                 .filter(one -> !StorageOperations.ended(one)
                         || Timestamps.instant(one.getStepAt()).plus(RECENT).isAfter(now))
