@@ -1,57 +1,60 @@
 package dev.muster.api;
 
+import static dev.muster.api.ControlCalls.call;
+import static dev.muster.rpc.ObjectType.VOLUME;
+import static dev.muster.rpc.UserRole.OPERATOR;
+import static dev.muster.rpc.UserRole.VIEWER;
+
 import dev.muster.rpc.Call;
-import dev.muster.rpc.ObjectType;
-import dev.muster.rpc.UserRole;
 
 /** The calls of the control API about cluster volumes. */
 public final class ClusterVolumeCalls {
     private ClusterVolumeCalls() {}
 
     public static Call<ListClusterVolumesRequest, ListClusterVolumesResponse> list() {
-        return ControlCalls.call(
+        return call(
                 "ListClusterVolumes",
-                UserRole.VIEWER,
-                ObjectType.VOLUME,
+                VIEWER,
+                VOLUME,
                 ListClusterVolumesRequest.parser(),
                 ListClusterVolumesResponse.parser());
     }
 
     /** Returns before the driver has created it. */
     public static Call<CreateClusterVolumeRequest, ClusterVolumeResponse> create() {
-        return ControlCalls.call(
+        return call(
                 "CreateClusterVolume",
-                UserRole.OPERATOR,
-                ObjectType.VOLUME,
+                OPERATOR,
+                VOLUME,
                 CreateClusterVolumeRequest.parser(),
                 ClusterVolumeResponse.parser());
     }
 
     public static Call<UpdateClusterVolumeRequest, ClusterVolumeResponse> update() {
-        return ControlCalls.call(
+        return call(
                 "UpdateClusterVolume",
-                UserRole.OPERATOR,
-                ObjectType.VOLUME,
+                OPERATOR,
+                VOLUME,
                 UpdateClusterVolumeRequest.parser(),
                 ClusterVolumeResponse.parser());
     }
 
     /** Returns before the driver has deleted it. */
     public static Call<RemoveClusterVolumeRequest, ClusterVolumeResponse> remove() {
-        return ControlCalls.call(
+        return call(
                 "RemoveClusterVolume",
-                UserRole.OPERATOR,
-                ObjectType.VOLUME,
+                OPERATOR,
+                VOLUME,
                 RemoveClusterVolumeRequest.parser(),
                 ClusterVolumeResponse.parser());
     }
 
     /** Takes it from the nodes that cannot unmount it. */
     public static Call<DetachClusterVolumeRequest, ClusterVolumeResponse> detach() {
-        return ControlCalls.call(
+        return call(
                 "DetachClusterVolume",
-                UserRole.OPERATOR,
-                ObjectType.VOLUME,
+                OPERATOR,
+                VOLUME,
                 DetachClusterVolumeRequest.parser(),
                 ClusterVolumeResponse.parser());
     }

@@ -1,8 +1,11 @@
 package dev.muster.api;
 
+import static dev.muster.api.ControlCalls.call;
+import static dev.muster.rpc.ObjectType.STACK;
+import static dev.muster.rpc.UserRole.OPERATOR;
+import static dev.muster.rpc.UserRole.VIEWER;
+
 import dev.muster.rpc.Call;
-import dev.muster.rpc.ObjectType;
-import dev.muster.rpc.UserRole;
 
 /** The calls of the control API about stacks that follow a repository. */
 public final class FollowCalls {
@@ -11,28 +14,18 @@ public final class FollowCalls {
     private FollowCalls() {}
 
     public static Call<FollowStackRequest, FollowStackResponse> follow() {
-        return ControlCalls.call(
-                "FollowStack",
-                UserRole.OPERATOR,
-                ObjectType.STACK,
-                FollowStackRequest.parser(),
-                FollowStackResponse.parser());
+        return call("FollowStack", OPERATOR, STACK, FollowStackRequest.parser(), FollowStackResponse.parser());
     }
 
     public static Call<UnfollowStackRequest, UnfollowStackResponse> unfollow() {
-        return ControlCalls.call(
-                "UnfollowStack",
-                UserRole.OPERATOR,
-                ObjectType.STACK,
-                UnfollowStackRequest.parser(),
-                UnfollowStackResponse.parser());
+        return call("UnfollowStack", OPERATOR, STACK, UnfollowStackRequest.parser(), UnfollowStackResponse.parser());
     }
 
     public static Call<ListFollowedStacksRequest, ListFollowedStacksResponse> list() {
-        return ControlCalls.call(
+        return call(
                 "ListFollowedStacks",
-                UserRole.VIEWER,
-                ObjectType.STACK,
+                VIEWER,
+                STACK,
                 ListFollowedStacksRequest.parser(),
                 ListFollowedStacksResponse.parser());
     }

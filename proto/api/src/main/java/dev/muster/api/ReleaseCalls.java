@@ -1,55 +1,42 @@
 package dev.muster.api;
 
+import static dev.muster.api.ControlCalls.call;
+import static dev.muster.rpc.ObjectType.SERVICE;
+import static dev.muster.rpc.ObjectType.STACK;
+import static dev.muster.rpc.UserRole.DEPLOYER;
+import static dev.muster.rpc.UserRole.OPERATOR;
+import static dev.muster.rpc.UserRole.RESPONDER;
+import static dev.muster.rpc.UserRole.VIEWER;
+
 import dev.muster.rpc.Call;
-import dev.muster.rpc.ObjectType;
-import dev.muster.rpc.UserRole;
 
 /** The calls of the control API about releases. Their settings are changed with their services' labels. */
 public final class ReleaseCalls {
     private ReleaseCalls() {}
 
     public static Call<RunJobRequest, UpdateServiceResponse> runJob() {
-        return ControlCalls.call(
-                "RunJob",
-                UserRole.RESPONDER,
-                ObjectType.SERVICE,
-                RunJobRequest.parser(),
-                UpdateServiceResponse.parser());
+        return call("RunJob", RESPONDER, SERVICE, RunJobRequest.parser(), UpdateServiceResponse.parser());
     }
 
     public static Call<RebalanceServiceRequest, UpdateServiceResponse> rebalanceService() {
-        return ControlCalls.call(
+        return call(
                 "RebalanceService",
-                UserRole.RESPONDER,
-                ObjectType.SERVICE,
+                RESPONDER,
+                SERVICE,
                 RebalanceServiceRequest.parser(),
                 UpdateServiceResponse.parser());
     }
 
     public static Call<PromoteServiceRequest, UpdateServiceResponse> promoteService() {
-        return ControlCalls.call(
-                "PromoteService",
-                UserRole.DEPLOYER,
-                ObjectType.SERVICE,
-                PromoteServiceRequest.parser(),
-                UpdateServiceResponse.parser());
+        return call(
+                "PromoteService", DEPLOYER, SERVICE, PromoteServiceRequest.parser(), UpdateServiceResponse.parser());
     }
 
     public static Call<StackHistoryRequest, StackHistoryResponse> stackHistory() {
-        return ControlCalls.call(
-                "StackHistory",
-                UserRole.VIEWER,
-                ObjectType.STACK,
-                StackHistoryRequest.parser(),
-                StackHistoryResponse.parser());
+        return call("StackHistory", VIEWER, STACK, StackHistoryRequest.parser(), StackHistoryResponse.parser());
     }
 
     public static Call<RollBackStackRequest, RollBackStackResponse> rollBackStack() {
-        return ControlCalls.call(
-                "RollbackStack",
-                UserRole.OPERATOR,
-                ObjectType.STACK,
-                RollBackStackRequest.parser(),
-                RollBackStackResponse.parser());
+        return call("RollbackStack", OPERATOR, STACK, RollBackStackRequest.parser(), RollBackStackResponse.parser());
     }
 }

@@ -1,19 +1,16 @@
 package dev.muster.api;
 
+import static dev.muster.api.ControlCalls.call;
+import static dev.muster.rpc.ObjectType.SERVICE;
+import static dev.muster.rpc.UserRole.VIEWER;
+
 import dev.muster.rpc.Call;
-import dev.muster.rpc.ObjectType;
-import dev.muster.rpc.UserRole;
 
 /** The calls of the control API about routes. Routes are changed with their services' labels. */
 public final class RouteCalls {
     private RouteCalls() {}
 
     public static Call<ListRoutesRequest, ListRoutesResponse> listRoutes() {
-        return ControlCalls.call(
-                "ListRoutes",
-                UserRole.VIEWER,
-                ObjectType.SERVICE,
-                ListRoutesRequest.parser(),
-                ListRoutesResponse.parser());
+        return call("ListRoutes", VIEWER, SERVICE, ListRoutesRequest.parser(), ListRoutesResponse.parser());
     }
 }
