@@ -21,18 +21,11 @@ import java.util.regex.Pattern;
  * Settings of a service that Docker's {@code stack deploy} ignores, but Muster's nodes support: devices, privileges, hooks,
  * an empty entrypoint, and the size of {@code /dev/shm}.
  */
-final class ComposeContainer {
-
+record ComposeContainer(LoadContext context) {
     private static final Pattern DEVICE = Pattern.compile("(/[^:]*)(?::(/[^:]*))?(?::([rwm]{1,3}))?");
     private static final Pattern SECURITY = Pattern.compile("([a-z-]+)(?:[=:](.*))?");
     private static final String SHARED_MEMORY = "/dev/shm";
     private static final int MAX_PROFILE_BYTES = 1 << 20;
-
-    private final LoadContext context;
-
-    ComposeContainer(LoadContext context) {
-        this.context = context;
-    }
 
     void put(String name, Value.Mapping service, ContainerSpec.Builder container) {
         container.setPrivileged(service.flag("privileged"));

@@ -9,19 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** A service's {@code credential_spec}: one of a config, a file or a registry value. */
-final class CredentialSpecs {
-
+record CredentialSpecs(Namespace namespace, Value.Mapping stack, Problems problems) {
     private static final List<String> KINDS = List.of("config", "file", "registry");
-
-    private final Namespace namespace;
-    private final Value.Mapping stack;
-    private final Problems problems;
-
-    CredentialSpecs(Namespace namespace, Value.Mapping stack, Problems problems) {
-        this.namespace = namespace;
-        this.stack = stack;
-        this.problems = problems;
-    }
 
     /**
      * Converts the credential spec. If it names a config, the service gets a reference to that config, for the runtime

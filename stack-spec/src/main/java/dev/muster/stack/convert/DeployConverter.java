@@ -28,14 +28,7 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /** Converts a service's {@code deploy} section and its ports, and {@code restart} if deploy has no restart policy. */
-final class DeployConverter {
-
-    private final Problems problems;
-
-    DeployConverter(Problems problems) {
-        this.problems = problems;
-    }
-
+record DeployConverter(Problems problems) {
     void mode(String service, Value.Mapping deploy, ServiceSpec.Builder spec) {
         Optional<Long> replicas = count(deploy, "replicas", service);
         ServiceMode mode =

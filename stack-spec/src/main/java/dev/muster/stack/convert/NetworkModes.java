@@ -8,14 +8,7 @@ import dev.muster.stack.document.Value;
 import dev.muster.stack.load.LoadContext;
 
 /** A service's {@code network_mode}, which stock stack files ignore. */
-final class NetworkModes {
-
-    private final LoadContext context;
-
-    NetworkModes(LoadContext context) {
-        this.context = context;
-    }
-
+record NetworkModes(LoadContext context) {
     /** Whether the service is in no overlay network. */
     static boolean isAlone(Value.Mapping service) {
         return service.text("network_mode").matches("host|none");

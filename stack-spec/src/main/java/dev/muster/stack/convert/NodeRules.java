@@ -13,16 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Finds settings that every node would reject, and their place in the files of the stack. */
-final class NodeRules {
-
-    private final Places places;
-    private final Problems problems;
-
-    NodeRules(Places places, Problems problems) {
-        this.places = places;
-        this.problems = problems;
-    }
-
+record NodeRules(Places places, Problems problems) {
     /**
      * Checks one service.
      *

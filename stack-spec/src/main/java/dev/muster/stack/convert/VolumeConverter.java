@@ -14,19 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Converts a service's volumes from the long form to mounts. Named volumes are looked up among the stack's volumes. */
-final class VolumeConverter {
-
+record VolumeConverter(Namespace namespace, Value.Mapping volumes, Problems problems) {
     private static final List<String> KINDS = List.of("bind", "volume", "tmpfs");
-
-    private final Namespace namespace;
-    private final Value.Mapping volumes;
-    private final Problems problems;
-
-    VolumeConverter(Namespace namespace, Value.Mapping volumes, Problems problems) {
-        this.namespace = namespace;
-        this.volumes = volumes;
-        this.problems = problems;
-    }
 
     /** The mount for a volume. If the volume is invalid, adds a problem and returns empty. */
     Optional<Mount> mount(String service, Value.Mapping volume) {

@@ -15,15 +15,8 @@ import java.util.Optional;
  * Translates keys of the Compose specification into those of stack files. A service's limits move into its
  * {@code deploy} section, which wins if both are set. A network between containers of several nodes becomes an overlay.
  */
-final class ComposeKeys {
-
+record ComposeKeys(LoadContext context) {
     private static final long DEFAULT_PERIOD_MICROS = 100_000;
-
-    private final LoadContext context;
-
-    private ComposeKeys(LoadContext context) {
-        this.context = context;
-    }
 
     /** The merged stack, with the keys of stack files. */
     static Value.Mapping normal(Value.Mapping stack, LoadContext context) {

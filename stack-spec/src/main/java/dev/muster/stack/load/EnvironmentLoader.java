@@ -19,15 +19,8 @@ import java.util.stream.Stream;
  * value takes the caller's value, if there is one. A variable with a missing value may also take it from the stack's
  * own env files.
  */
-final class EnvironmentLoader {
-
+record EnvironmentLoader(LoadContext context) {
     private static final int MAX_BYTES = 1 << 20;
-
-    private final LoadContext context;
-
-    EnvironmentLoader(LoadContext context) {
-        this.context = context;
-    }
 
     Value.Mapping resolve(Value.Mapping service) {
         Value.Mapping result = resolveOwn(service);

@@ -17,18 +17,9 @@ import java.util.Optional;
  * Reads one stack file into the long form. Each stage looks at the whole file before the next begins; loading stops
  * after a stage that found problems.
  */
-final class FileLoader {
-
+record FileLoader(LoadContext context, boolean interpolate) {
     private static final Map<String, String> KINDS =
             Map.of("networks", "network", "volumes", "volume", "secrets", "secret", "configs", "config");
-
-    private final LoadContext context;
-    private final boolean interpolate;
-
-    FileLoader(LoadContext context, boolean interpolate) {
-        this.context = context;
-        this.interpolate = interpolate;
-    }
 
     /** A file in the long form, before its services extend others and take their variables from env files. */
     record Loaded(Value.Mapping document, Replacements replacements, LoadContext context) {}

@@ -5,19 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Converts the entries of the top-level sections networks, volumes, secrets and configs to their long form. */
-final class SectionLoader {
-
+record SectionLoader(LoadContext context) {
     private static final List<String> NOT_OF_EXTERNAL_VOLUMES =
             List.of("driver", "driver_opts", "labels", "x-cluster-spec");
 
     /** Where the content of a secret or config may come from. */
     private static final List<String> SOURCES = List.of("driver", "file", "environment", "content");
-
-    private final LoadContext context;
-
-    SectionLoader(LoadContext context) {
-        this.context = context;
-    }
 
     /** The kind is the section's name in the singular. */
     Value.Mapping load(String kind, String name, Value.Field field) {

@@ -14,18 +14,11 @@ import java.util.stream.Stream;
  * Converts a service's volumes, given as {@code [SOURCE:]TARGET[:OPTIONS]} or in the long form, to the long form with
  * absolute paths.
  */
-final class VolumeLoader {
-
+record VolumeLoader(LoadContext context) {
     /** Options that are accepted but have no effect: SELinux labels and Docker Desktop's consistency. */
     private static final Set<String> NO_EFFECT = Set.of("z", "Z", "cached", "delegated", "consistent", "rw");
 
     private static final String DRIVE = "(?s)[a-zA-Z]:\\\\.*";
-
-    private final LoadContext context;
-
-    VolumeLoader(LoadContext context) {
-        this.context = context;
-    }
 
     Stream<Value> load(Value value) {
         return value instanceof Value.Mapping mount ? Stream.of(longForm(mount)) : shortForm((Value.Scalar) value);

@@ -16,17 +16,9 @@ import java.util.concurrent.TimeUnit;
  * Checks whether enough managers answer to elect a leader. A caller that waits for a leader asks here: an election is
  * worth waiting for, but hosts that are gone are not. Any thread; blocks for up to one request timeout.
  */
-final class QuorumCheck {
+record QuorumCheck(ReadLog log, ClusterStates states) {
     /** Longer than a busy machine takes to answer, shorter than users' patience. */
     private static final Duration BOUND = Duration.ofSeconds(2);
-
-    private final ReadLog log;
-    private final ClusterStates states;
-
-    QuorumCheck(ReadLog log, ClusterStates states) {
-        this.log = log;
-        this.states = states;
-    }
 
     /** Why no manager can lead, and what to do; empty if a majority answers. */
     Optional<String> problem() {

@@ -13,25 +13,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Proposals made at the leader over gRPC. Any thread. */
-final class RemoteProposals implements LeaderProposer.Remote {
+/**
+ * Proposals made at the leader over gRPC. Any thread.
+ *
+ * @param terms this manager's view of the terms
+ * @param random makes unique ids for attempts
+ */
+record RemoteProposals(LeaderLink link, TermProposer terms, RandomGenerator random) implements LeaderProposer.Remote {
     /** Long enough for a leader that is merely busy. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-    private final LeaderLink link;
-    private final TermProposer terms;
-    private final RandomGenerator random;
-
-    /**
-     *
-     * @param terms this manager's view of the terms
-     * @param random makes unique ids for attempts
-     */
-    RemoteProposals(LeaderLink link, TermProposer terms, RandomGenerator random) {
-        this.link = link;
-        this.terms = terms;
-        this.random = random;
-    }
 
     @Override
     public Optional<LeaderProposer.Sent> propose(List<ChangeSet> changeSets, Duration transferTime) {

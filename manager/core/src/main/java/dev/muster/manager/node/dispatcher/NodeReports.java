@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Writes what is learned about nodes into the state. Blocks until it is committed. Any thread. */
-final class NodeReports {
+record NodeReports(ClusterStates states, Proposer proposer, InstantSource clock) {
     private static final System.Logger LOG = System.getLogger(NodeReports.class.getName());
 
     /** Others write a node too (allocator, users), but each only now and then. */
@@ -44,16 +44,6 @@ final class NodeReports {
     static final Duration RESTART_GRACE = Duration.ofMinutes(2);
 
     static final String RESTART_MESSAGE = "its daemon was stopped, and its containers keep running";
-
-    private final ClusterStates states;
-    private final Proposer proposer;
-    private final InstantSource clock;
-
-    NodeReports(ClusterStates states, Proposer proposer, InstantSource clock) {
-        this.states = states;
-        this.proposer = proposer;
-        this.clock = clock;
-    }
 
     /**
      * The node has registered. Empty if there is no such node. The node is written even if nothing is new, so that a

@@ -30,7 +30,7 @@ import java.util.Optional;
  * other. Reports of many agents share log entries, as the proposer batches waiting proposals. Blocks until all is
  * committed. Any thread.
  */
-final class TaskReports {
+record TaskReports(ClusterStates states, Proposer proposer, InstantSource clock) {
     private static final System.Logger LOG = System.getLogger(TaskReports.class.getName());
 
     /** A task is written by loops too, at most a few times in its life. */
@@ -41,16 +41,6 @@ final class TaskReports {
 
     /** Users read this; a whole log in an error text would be kept in memory by every manager. */
     private static final int MAX_TEXT = 4096;
-
-    private final ClusterStates states;
-    private final Proposer proposer;
-    private final InstantSource clock;
-
-    TaskReports(ClusterStates states, Proposer proposer, InstantSource clock) {
-        this.states = states;
-        this.proposer = proposer;
-        this.clock = clock;
-    }
 
     /**
      * Records reports from a node. A report is ignored if its task is gone or on another node, or if it would move the

@@ -29,20 +29,7 @@ import java.util.function.Predicate;
  * the service's {@link UpdateProgress}. A task's mark takes precedence over that list, unless the list names a later
  * task. Immutable.
  */
-final class StartedSlots {
-    private final UpdateProgress stored;
-    private final UpdateSettings settings;
-    private final Instant startedAt;
-    private final Map<Slot, SlotProgress> begun;
-
-    private StartedSlots(
-            UpdateProgress stored, UpdateSettings settings, Instant startedAt, Map<Slot, SlotProgress> begun) {
-        this.stored = stored;
-        this.settings = settings;
-        this.startedAt = startedAt;
-        this.begun = begun;
-    }
-
+record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant startedAt, Map<Slot, SlotProgress> begun) {
     static boolean isAbout(Service service) {
         return service.hasUpdateProgress() && service.getUpdateProgress().getRevision() == service.getRevision();
     }
