@@ -19,9 +19,12 @@ import dev.muster.http.Handler;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.monitoring.health.HealthCache;
+import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
@@ -36,6 +39,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
@@ -67,6 +71,11 @@ public final class MemoryCluster {
                     throw ControlFailure.unavailable("there are no containers");
                 },
                 ExternalAuthority.NONE,
+                Repositories.NONE,
+                Optional.empty(),
+                Map.of(),
+                Map::of,
+                new HealthCache(() -> UsageView.NOTHING, () -> NOW),
                 () -> NOW,
                 new Random(7),
                 new SecureRandom());

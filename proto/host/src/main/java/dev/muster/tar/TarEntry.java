@@ -45,10 +45,6 @@ public record TarEntry(
         return new TarEntry(name, FileType.FILE, 0644, 0, 0, size, modified, "", 0, 0);
     }
 
-    public TarEntry named(String other) {
-        return new TarEntry(other, type, mode, uid, gid, size, modified, link, major, minor);
-    }
-
     /** The same entry with another size. */
     public TarEntry sized(long bytes) {
         return new TarEntry(name, type, mode, uid, gid, bytes, modified, link, major, minor);

@@ -13,7 +13,7 @@ import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpServer;
 import dev.muster.http.Router;
-import dev.muster.manager.control.Control;
+import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver;
@@ -64,7 +64,7 @@ class ClusterRoutesTest {
             exchange -> router.handle(exchange.at(exchange.path(), Map.of(DockerRequest.API_VERSION, version))));
 
     ClusterRoutesTest() {
-        var control = Control.of(
+        var control = TestControl.of(
                 log,
                 log.states(),
                 (image, auth) -> {

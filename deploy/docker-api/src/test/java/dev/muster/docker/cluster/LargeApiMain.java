@@ -3,7 +3,7 @@ package dev.muster.docker.cluster;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
-import dev.muster.manager.control.Control;
+import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.service.ImageResolver;
@@ -124,7 +124,7 @@ public final class LargeApiMain {
 
     private static Router router(ClusterState state, HttpCaller caller) {
         var log = new LocalLog(new ClusterStates(state));
-        var control = Control.of(
+        var control = TestControl.of(
                 log,
                 log.states(),
                 (_, _) -> new ImageResolver.Unresolved(""),

@@ -7,7 +7,7 @@ import dev.muster.api.Service;
 import dev.muster.docker.request.ServedApi;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
-import dev.muster.manager.control.Control;
+import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.security.trust.ExternalAuthority;
@@ -40,7 +40,7 @@ class LocalImageIdTest {
                 return Optional.of(localId);
             }
         };
-        var control = Control.of(
+        var control = TestControl.of(
                 log,
                 log.states(),
                 images,

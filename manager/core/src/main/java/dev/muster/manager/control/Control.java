@@ -45,7 +45,6 @@ import dev.muster.manager.control.user.Users;
 import dev.muster.manager.image.registry.LoginCheck;
 import dev.muster.manager.image.shared.ImageStore;
 import dev.muster.manager.monitoring.health.HealthCache;
-import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.security.login.Passwords;
 import dev.muster.manager.security.trust.ApiSigner;
 import dev.muster.manager.security.trust.ExternalAuthority;
@@ -96,33 +95,6 @@ public record Control(
         Invitations invitations,
         SharedDashboard dashboard,
         Status status) {
-    /** Creates an API that cannot reach a backup target, stores no images, and knows no traffic. */
-    public static Control of(
-            Proposer proposer,
-            ClusterStates states,
-            ImageResolver images,
-            LogSource logs,
-            NodeChannel nodes,
-            ExternalAuthority outside,
-            InstantSource clock,
-            RandomGenerator random,
-            SecureRandom secureRandom) {
-        return of(
-                proposer,
-                states,
-                images,
-                logs,
-                nodes,
-                outside,
-                Repositories.NONE,
-                Optional.empty(),
-                Map.of(),
-                Map::of,
-                new HealthCache(() -> UsageView.NOTHING, clock),
-                clock,
-                random,
-                secureRandom);
-    }
 
     /**
      * Creates the API for the cluster that the proposer writes to.

@@ -59,10 +59,6 @@ public final class RouteStatuses {
         return of(state, state.routes().hosts(), now);
     }
 
-    public static List<RouteStatus> ofService(ClusterState state, String serviceId, Instant now) {
-        return ofServices(state, Set.of(serviceId), now);
-    }
-
     public static List<RouteStatus> ofServices(ClusterState state, Set<String> ids, Instant now) {
         var hosts = new TreeSet<String>();
         ids.forEach(id -> state.routes().ofService(id).forEach(route -> hosts.add(route.getHost())));

@@ -59,7 +59,7 @@ public final class ControlFixture {
         throw new IllegalStateException("nothing is to run");
     });
 
-    public final Control control = Control.of(
+    public final Control control = TestControl.of(
             log,
             log.states(),
             (image, auth) -> {

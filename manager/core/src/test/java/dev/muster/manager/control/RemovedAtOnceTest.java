@@ -54,7 +54,7 @@ class RemovedAtOnceTest {
         }
     };
 
-    private final Control control = Control.of(
+    private final Control control = TestControl.of(
             proposer,
             log.states(),
             (_, _) -> new ImageResolver.Unresolved("no registry"),

@@ -21,9 +21,11 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.allocator.Allocators;
 import dev.muster.manager.consensus.membership.ManagerCountReconciler;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.image.registry.Signatures;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.LoopDriver;
 import dev.muster.manager.monitoring.loop.DeployReconciler;
@@ -98,7 +100,7 @@ public final class Simulation {
     }
 
     public Control control() {
-        return Control.of(
+        return TestControl.of(
                 log,
                 log.states(),
                 (_, _) -> new ImageResolver.Unresolved("there is no registry"),
@@ -363,7 +365,7 @@ public final class Simulation {
 
     /** For calls of the control API. */
     public Transactions transactions() {
-        return new Transactions(log, log.states(), () -> now);
+        return new Transactions(log, log.states(), Signatures.NONE, () -> now);
     }
 
     private void commit(ChangeSetBuilder changes) {

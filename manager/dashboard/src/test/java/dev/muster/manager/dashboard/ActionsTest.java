@@ -16,6 +16,7 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.request.ControlFailure;
@@ -41,7 +42,7 @@ class ActionsTest {
 
     private final ClusterStates states = new ClusterStates();
     private final LocalLog log = new LocalLog(states);
-    private final Control control = Control.of(
+    private final Control control = TestControl.of(
             log,
             states,
             (_, _) -> new ImageResolver.Unresolved("there is no registry"),

@@ -7,7 +7,7 @@ import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.LeaderUsage;
+import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.faults.Quiet;
@@ -92,8 +92,7 @@ public final class DashboardMain {
     private static void measure(ClusterState state, int nodes) throws IOException {
         var now = new AtomicReference<>(Simulation.START);
         var context = new DashboardContext(
-                new Views(
-                        () -> state, new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, now::get, () -> 0)),
+                new Views(() -> state, new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), now::get, () -> 0)),
                 Map::of,
                 () -> {
                     throw new IllegalStateException("nothing is changed here");

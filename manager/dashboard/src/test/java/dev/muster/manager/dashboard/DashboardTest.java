@@ -16,7 +16,7 @@ import dev.muster.manager.dashboard.session.Sessions;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.LeaderUsage;
+import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -41,7 +41,7 @@ class DashboardTest {
             new DashboardContext(
                     new Views(
                             cluster::state,
-                            new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, this::now, () -> 0)),
+                            new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), this::now, () -> 0)),
                     Map::of,
                     () -> {
                         throw ControlFailure.unavailable("no majority of managers responds");

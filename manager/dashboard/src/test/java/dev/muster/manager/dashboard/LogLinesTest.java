@@ -16,13 +16,14 @@ import dev.muster.api.log.LogOrder;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.LeaderUsage;
+import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.simulation.Simulation;
@@ -56,7 +57,7 @@ class LogLinesTest {
     private final List<ServiceLogsResponse> live = new ArrayList<>();
     private final ClusterStates states = new ClusterStates();
     private final LocalLog log = new LocalLog(states);
-    private final Control control = Control.of(
+    private final Control control = TestControl.of(
             log,
             states,
             (_, _) -> new ImageResolver.Unresolved("there is no registry"),
@@ -71,7 +72,7 @@ class LogLinesTest {
     private final LogLines lines = new LogLines(new DashboardContext(
             new Views(
                     states::current,
-                    new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, () -> Simulation.START, () -> 0)),
+                    new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), () -> Simulation.START, () -> 0)),
             Map::of,
             () -> control,
             "node1",

@@ -9,7 +9,7 @@ import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.image.registry.LoginCluster;
 import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.LeaderUsage;
+import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
@@ -31,7 +31,7 @@ record LoginClusterPages(LoginCluster cluster) {
         var context = new DashboardContext(
                 new Views(
                         cluster::state,
-                        new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, () -> cluster.now, () -> 0)),
+                        new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), () -> cluster.now, () -> 0)),
                 Map::of,
                 () -> cluster.control,
                 "node1",

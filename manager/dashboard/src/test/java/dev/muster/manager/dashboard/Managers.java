@@ -5,6 +5,7 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.control.service.ImageResolver;
@@ -16,7 +17,7 @@ import dev.muster.manager.dashboard.session.TrustedProxy;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.LeaderUsage;
+import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -45,7 +46,7 @@ final class Managers {
         throw new IllegalStateException("nothing runs here");
     };
 
-    final Control control = Control.of(
+    final Control control = TestControl.of(
             log,
             log.states(),
             (_, _) -> new ImageResolver.Unresolved("there is no registry"),
@@ -90,7 +91,7 @@ final class Managers {
                 new DashboardContext(
                         new Views(
                                 this::state,
-                                new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, this::now, () -> 0)),
+                                new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), this::now, () -> 0)),
                         Map::of,
                         () -> control,
                         "host",

@@ -31,7 +31,7 @@ import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.LeaderUsage;
+import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -142,7 +142,7 @@ class NarrowViewTest {
     }
 
     private Router pages(ClusterState ofBob, ClusterState whole) {
-        var usage = new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, cluster::now, () -> 0);
+        var usage = new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), cluster::now, () -> 0);
         var views = new Views(
                 () -> whole,
                 usage,

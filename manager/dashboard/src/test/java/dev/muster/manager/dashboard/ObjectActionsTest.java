@@ -15,6 +15,7 @@ import dev.muster.api.channel.CallFrames;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.container.ScriptedNode;
 import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Gate;
@@ -22,7 +23,7 @@ import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.LeaderUsage;
+import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.simulation.Simulation;
@@ -50,7 +51,7 @@ class ObjectActionsTest {
     private final ClusterStates states = new ClusterStates();
     private final LocalLog log = new LocalLog(states);
     private final ScriptedNode nodes = new ScriptedNode(CallFrames.message(Empty.getDefaultInstance()));
-    private final Control control = Control.of(
+    private final Control control = TestControl.of(
             log,
             states,
             (_, _) -> new ImageResolver.Unresolved("there is no registry"),
@@ -63,7 +64,7 @@ class ObjectActionsTest {
     private final DashboardContext context = new DashboardContext(
             new Views(
                     states::current,
-                    new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, () -> Simulation.START, () -> 0)),
+                    new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), () -> Simulation.START, () -> 0)),
             Map::of,
             () -> control,
             "node1",

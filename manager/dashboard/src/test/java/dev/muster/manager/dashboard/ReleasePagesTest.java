@@ -26,7 +26,7 @@ import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.LeaderUsage;
+import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
@@ -53,7 +53,7 @@ class ReleasePagesTest {
     }
 
     private String ask(String method, String path, String body) throws IOException {
-        var usage = new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, cluster::now, () -> 0);
+        var usage = new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), cluster::now, () -> 0);
         var context = new DashboardContext(
                 new Views(cluster::state, usage),
                 Map::of,

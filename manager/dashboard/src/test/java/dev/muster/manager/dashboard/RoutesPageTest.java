@@ -12,7 +12,7 @@ import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.LeaderUsage;
+import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -27,7 +27,7 @@ class RoutesPageTest {
     private final Simulation cluster = new Simulation(1);
 
     private String page(String path) throws IOException {
-        var usage = new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, cluster::now, () -> 0);
+        var usage = new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), cluster::now, () -> 0);
         var context = new DashboardContext(
                 new Views(cluster::state, usage),
                 Map::of,

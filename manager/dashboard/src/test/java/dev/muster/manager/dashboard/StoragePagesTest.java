@@ -19,7 +19,7 @@ import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.LeaderUsage;
+import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -215,7 +215,7 @@ class StoragePagesTest {
     @Test
     void aViewerSeesTheBackupsAndIsOfferedNoAction() throws IOException {
         record();
-        var usage = new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, () -> managers.now, () -> 0);
+        var usage = new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), () -> managers.now, () -> 0);
         var context = new DashboardContext(
                 new Views(managers::state, usage),
                 Map::of,

@@ -25,11 +25,6 @@ public final class Transactions {
     private final ClusterStates states;
     private final Signatures signatures;
 
-    /** Without registries: refuses every image whose signature would have to be looked up. */
-    public Transactions(Proposer proposer, ClusterStates states, InstantSource clock) {
-        this(proposer, states, Signatures.NONE, clock);
-    }
-
     public Transactions(Proposer proposer, ClusterStates states, Signatures signatures, InstantSource clock) {
         this.signatures = signatures;
         this.writer = new Writer(proposer, states, clock);

@@ -12,23 +12,6 @@ import java.util.Optional;
  * blocks for a moment.
  */
 public interface LeaderUsage {
-    /** For a manager that has no other manager to ask. */
-    LeaderUsage NOBODY = new LeaderUsage() {
-        @Override
-        public Optional<LatestUsageResponse> latest(LatestUsageRequest request) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<UsageHistoryResponse> history(String nodeId) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<TaskUsageHistoryResponse> history(TaskUsageHistoryRequest request) {
-            return Optional.empty();
-        }
-    };
 
     /** Empty if this manager leads itself, none does, or it does not answer in time. */
     Optional<LatestUsageResponse> latest(LatestUsageRequest request);

@@ -18,6 +18,7 @@ import dev.muster.api.TargetPasswords;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.image.registry.Signatures;
 import dev.muster.manager.state.write.CurrentActor;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -53,7 +54,7 @@ class BackupTargetsTest {
 
     private BackupTargets targets(ControlFixture of) {
         return new BackupTargets(
-                new Transactions(of.log, of.log.states(), () -> of.now),
+                new Transactions(of.log, of.log.states(), Signatures.NONE, () -> of.now),
                 repositories,
                 () -> of.now,
                 new SecureRandom());

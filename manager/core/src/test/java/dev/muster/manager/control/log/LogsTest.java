@@ -12,6 +12,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.image.registry.Signatures;
 import dev.muster.rpc.RpcCode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,11 +31,13 @@ class LogsTest {
 
     private List<ServiceLogsResponse> read(LogOptions.Builder options, ServiceLogsResponse... leader)
             throws IOException {
-        var logs = new Logs(new Transactions(fixture.log, fixture.log.states(), () -> fixture.now), (_, _, sink) -> {
-            for (var response : leader) {
-                sink.send(response);
-            }
-        });
+        var logs = new Logs(
+                new Transactions(fixture.log, fixture.log.states(), Signatures.NONE, () -> fixture.now),
+                (_, _, sink) -> {
+                    for (var response : leader) {
+                        sink.send(response);
+                    }
+                });
         var taken = new ArrayList<ServiceLogsResponse>();
         var request = ServiceLogsRequest.newBuilder()
                 .setSelector(LogSelector.newBuilder().addNodeIds(ControlFixture.WORKER))

@@ -24,6 +24,7 @@ import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.SigningRegistry;
+import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.git.Git;
 import dev.muster.manager.control.git.GitServer;
@@ -50,7 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SignedImagesTest {
     private final ControlFixture cluster = new ControlFixture();
     private final SigningRegistry registry = new SigningRegistry();
-    private final Control control = Control.of(
+    private final Control control = TestControl.of(
             cluster.log,
             cluster.log.states(),
             registry,

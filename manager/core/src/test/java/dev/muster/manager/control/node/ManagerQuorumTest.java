@@ -10,6 +10,7 @@ import dev.muster.api.Reachability;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.image.registry.Signatures;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
@@ -96,7 +97,8 @@ class ManagerQuorumTest {
     }
 
     private static Nodes nodes(Proposer proposer, LocalLog log) {
-        return new Nodes(new Transactions(proposer, log.states(), () -> Instant.EPOCH), () -> Instant.EPOCH);
+        return new Nodes(
+                new Transactions(proposer, log.states(), Signatures.NONE, () -> Instant.EPOCH), () -> Instant.EPOCH);
     }
 
     private static UpdateNodeRequest demotion(LocalLog log, String id) {

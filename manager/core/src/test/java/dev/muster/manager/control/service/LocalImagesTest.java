@@ -17,6 +17,7 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.service.ImageResolver.Resolution;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.control.stack.StackImages;
+import dev.muster.manager.image.registry.Signatures;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,7 @@ class LocalImagesTest {
 
     private Service update(ControlFixture fixture, Service service) {
         return new Services(
-                        new Transactions(fixture.log, fixture.log.states(), () -> fixture.now),
+                        new Transactions(fixture.log, fixture.log.states(), Signatures.NONE, () -> fixture.now),
                         pins,
                         () -> fixture.now,
                         new Random(1))

@@ -7,6 +7,7 @@ import dev.muster.api.CreateServiceResponse;
 import dev.muster.api.SetRegistryLoginRequest;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.control.TestControl;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -24,7 +25,7 @@ public final class LoginCluster {
     public Instant now = ControlFixture.NOW;
     public final FakeRegistries registries = new FakeRegistries();
     public final LocalLog log = new LocalLog(new ClusterStates());
-    public final Control control = Control.of(
+    public final Control control = TestControl.of(
             new ProposalGate(log, log.states()),
             log.states(),
             registries,

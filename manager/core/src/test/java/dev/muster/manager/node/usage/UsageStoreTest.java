@@ -186,7 +186,7 @@ class UsageStoreTest {
             }
         }
 
-        var alone = new ClusterUsage(follower, LeaderUsage.NOBODY, () -> NOW, nanos::get);
+        var alone = new ClusterUsage(follower, new NoLeader(), () -> NOW, nanos::get);
         assertThat(alone.history("node1")).hasSize(204).isEqualTo(cluster().history("node1"));
         assertThat(alone.history(List.of(task("a"))).get("a"))
                 .hasSize(29)

@@ -2,6 +2,7 @@ package dev.muster.manager.simulation.faults;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.node.dispatcher.DispatcherDriver;
 import dev.muster.manager.security.trust.ExternalAuthority;
@@ -141,7 +142,7 @@ final class SimulatedManager {
     }
 
     private Control openControl() {
-        return Control.of(
+        return TestControl.of(
                 proposer(),
                 states,
                 (_, _) -> new ImageResolver.Unresolved("there is no registry"),

@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.NodeUsage;
 import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.LeaderUsage;
+import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.simulation.Simulation;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class UsageCost {
 
     private void measure(LongSupplier cpuTime, Consumer<Figure> figures) {
         var book = new UsageStore(() -> now);
-        var usage = new ClusterUsage(book, LeaderUsage.NOBODY, () -> Simulation.START, () -> now);
+        var usage = new ClusterUsage(book, new NoLeader(), () -> Simulation.START, () -> now);
         hear(book, heartbeats(tasksOfEach, true));
         long heard = 0;
         long looked = 0;

@@ -1,0 +1,48 @@
+package dev.muster.manager.control;
+
+import dev.muster.api.channel.NodeChannel;
+import dev.muster.manager.control.backup.Repositories;
+import dev.muster.manager.control.log.LogSource;
+import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.monitoring.health.HealthCache;
+import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.security.trust.ExternalAuthority;
+import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.Proposer;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Creates a control API that cannot reach a backup target, stores no images, and knows no traffic. */
+public final class TestControl {
+    private TestControl() {}
+
+    public static Control of(
+            Proposer proposer,
+            ClusterStates states,
+            ImageResolver images,
+            LogSource logs,
+            NodeChannel nodes,
+            ExternalAuthority outside,
+            InstantSource clock,
+            RandomGenerator random,
+            SecureRandom secureRandom) {
+        return Control.of(
+                proposer,
+                states,
+                images,
+                logs,
+                nodes,
+                outside,
+                Repositories.NONE,
+                Optional.empty(),
+                Map.of(),
+                Map::of,
+                new HealthCache(() -> UsageView.NOTHING, clock),
+                clock,
+                random,
+                secureRandom);
+    }
+}
