@@ -41,8 +41,7 @@ public final class AuditText {
     /** Such as {@code service}. */
     public static String type(AuditSubject subject) {
         return subject.getType().isEmpty()
-                ? LetterCase.lower(subject.getKind().name().substring("KIND_".length()))
-                        .replace('_', ' ')
+                ? LetterCase.word(subject.getKind(), "KIND_").replace('_', ' ')
                 : subject.getType();
     }
 

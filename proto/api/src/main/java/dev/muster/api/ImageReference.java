@@ -21,7 +21,7 @@ public record ImageReference(String registry, String repository, Optional<String
             Pattern.compile("(?:\\[[0-9a-fA-F:]+]|" + LABEL + "(?:\\." + LABEL + ")*)(?::[0-9]{1,5})?");
     private static final Pattern COMPONENT = Pattern.compile("[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*");
     private static final Pattern TAG = Pattern.compile("\\w[\\w.-]{0,127}");
-    private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128}");
+
     private static final Pattern BARE_ID = Pattern.compile("[0-9a-f]{64}");
     private static final int NAME_LIMIT = 255;
 
@@ -37,7 +37,7 @@ public record ImageReference(String registry, String repository, Optional<String
         if (at >= 0) {
             digest = Optional.of(rest.substring(at + 1));
             rest = rest.substring(0, at);
-            if (!DIGEST.matcher(digest.get()).matches()) {
+            if (!Digests.wellFormed(digest.get())) {
                 throw invalid(
                         text,
                         "'" + digest.get() + "' is not a digest: expected sha256: followed by 64 hexadecimal digits");

@@ -13,6 +13,11 @@ public final class LetterCase {
         return changed(text, Character::toLowerCase);
     }
 
+    /** A constant's name without its prefix, in lower case: {@code tcp} for {@code PROTOCOL_TCP}. */
+    public static String word(Enum<?> constant, String prefix) {
+        return lower(constant.name().substring(prefix.length()));
+    }
+
     public static String upper(String text) {
         return changed(text, Character::toUpperCase);
     }

@@ -13,6 +13,26 @@ public final class Names {
 
     private Names() {}
 
+    public static String of(Service service) {
+        return of(service.getSpec());
+    }
+
+    public static String of(ServiceSpec spec) {
+        return spec.getAnnotations().getName();
+    }
+
+    public static String of(Network network) {
+        return network.getSpec().getAnnotations().getName();
+    }
+
+    public static String of(Secret secret) {
+        return secret.getSpec().getAnnotations().getName();
+    }
+
+    public static String of(Config config) {
+        return config.getSpec().getAnnotations().getName();
+    }
+
     /** The problem with the name of a service or network; empty if the name is valid. */
     public static Optional<String> problemOfService(String name) {
         if (name.isEmpty()) {

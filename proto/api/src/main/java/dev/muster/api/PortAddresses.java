@@ -96,6 +96,10 @@ public final class PortAddresses {
                 port.getPublishedPort() == 0 ? port.getTargetPort() : 0);
     }
 
+    public static boolean isIngress(PortConfig port) {
+        return port.getPublishMode() == PublishMode.PUBLISH_INGRESS;
+    }
+
     /** Whether a task takes this fixed port on its node. */
     public static boolean isOnHost(PortConfig port) {
         return port.getPublishMode() == PublishMode.PUBLISH_HOST && port.getPublishedPort() != 0;

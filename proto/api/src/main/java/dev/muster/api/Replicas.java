@@ -12,6 +12,15 @@ public final class Replicas {
         return spec.hasReplicated() || spec.getModeCase() == ServiceSpec.ModeCase.MODE_NOT_SET;
     }
 
+    public static boolean isJob(ServiceSpec spec) {
+        return spec.hasReplicatedJob() || spec.hasGlobalJob();
+    }
+
+    /** Whether the service or job has one task on each node. */
+    public static boolean isGlobal(ServiceSpec spec) {
+        return spec.hasGlobal() || spec.hasGlobalJob();
+    }
+
     /** The desired replicas of a replicated service. */
     public static long of(ServiceSpec spec) {
         return of(spec.getReplicated());

@@ -112,8 +112,19 @@ public final class TaskStates {
         return terminal(task.getStatus().getState());
     }
 
+    /** Whether the task's observed state is this one or a later one. */
+    public static boolean reached(Task task, TaskState state) {
+        return !before(task.getStatus().getState(), state);
+    }
+
+    /** Whether the task has failed, or was rejected by its node. */
+    public static boolean failed(Task task) {
+        var observed = task.getStatus().getState();
+        return observed == TaskState.TASK_FAILED || observed == TaskState.TASK_REJECTED;
+    }
+
     /** The state as users read it: {@code running}. */
     public static String display(TaskState state) {
-        return LetterCase.lower(state.name().substring("TASK_".length()));
+        return LetterCase.word(state, "TASK_");
     }
 }

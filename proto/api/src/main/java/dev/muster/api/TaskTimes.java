@@ -26,6 +26,11 @@ public final class TaskTimes {
 
     private TaskTimes() {}
 
+    /** When the managers created the task. */
+    public static Instant created(Task task) {
+        return Timestamps.instant(task.getMeta().getCreatedAt());
+    }
+
     /** The status with the time of its own state, unless it has that already. */
     public static TaskStatus stamped(TaskStatus status) {
         if (!status.hasTimestamp() || ticks(status, status.getState()) != 0) {
@@ -58,10 +63,7 @@ public final class TaskTimes {
         if (ticks == 0) {
             return Optional.of(Timestamps.instant(status.getTimestamp())).filter(_ -> status.getState() == state);
         }
-        long earliest = Timestamps.instant(task.getMeta().getCreatedAt())
-                        .minus(MAX_SKEW)
-                        .toEpochMilli()
-                / MILLIS_PER_TICK;
+        long earliest = created(task).minus(MAX_SKEW).toEpochMilli() / MILLIS_PER_TICK;
         return Optional.of(
                 Instant.ofEpochMilli((earliest + Integer.toUnsignedLong(ticks - (int) earliest)) * MILLIS_PER_TICK));
     }

@@ -31,6 +31,11 @@ public final class UpdateMessages {
         return Explained.of(status).is(Code.SOME_TASKS_FAILED);
     }
 
+    /** Whether an update or a rollback has begun and not completed. It may be paused. */
+    public static boolean isOpen(UpdateStatus status) {
+        return status.getState() == UpdateStatus.State.UPDATING || isPaused(status) || isRollback(status);
+    }
+
     public static boolean isPaused(UpdateStatus status) {
         return status.getState() == UpdateStatus.State.PAUSED
                 || status.getState() == UpdateStatus.State.ROLLBACK_PAUSED;

@@ -1,6 +1,7 @@
 package dev.muster.stack.convert;
 
 import com.google.protobuf.Duration;
+import dev.muster.api.Durations;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.GenericResource;
 import dev.muster.api.Limits;
@@ -238,12 +239,6 @@ record DeployConverter(Problems problems) {
 
     /** The duration under a key of the long form, which has already been checked. */
     static Optional<Duration> duration(Value.Mapping section, String key) {
-        return section.scalar(key).map(scalar -> {
-            long nanos = GoDuration.parse(scalar.text()).toNanos();
-            return Duration.newBuilder()
-                    .setSeconds(nanos / 1_000_000_000)
-                    .setNanos((int) (nanos % 1_000_000_000))
-                    .build();
-        });
+        return section.scalar(key).map(scalar -> Durations.of(GoDuration.parse(scalar.text())));
     }
 }

@@ -1,7 +1,7 @@
 package dev.muster.stack.convert;
 
+import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
-import dev.muster.api.PublishMode;
 import dev.muster.api.StackSpec;
 import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.api.check.StackSpecCheck;
@@ -59,7 +59,7 @@ public final class ManagerRules {
                 if (first != null
                         && port.getPublishedPort() != 0
                         && !first.service().equals(name)
-                        && (isIngress(port) || isIngress(first.port()))) {
+                        && (PortAddresses.isIngress(port) || PortAddresses.isIngress(first.port()))) {
                     conflicts.add("service " + name + ": port '" + port.getPublishedPort()
                             + "' is already in use by service '" + first.service() + "'");
                     break;
@@ -67,9 +67,5 @@ public final class ManagerRules {
             }
         }
         return conflicts;
-    }
-
-    private static boolean isIngress(PortConfig port) {
-        return port.getPublishMode() == PublishMode.PUBLISH_INGRESS;
     }
 }

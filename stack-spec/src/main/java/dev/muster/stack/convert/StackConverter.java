@@ -89,7 +89,7 @@ public final class StackConverter {
         for (ServiceSpec service : result.getServicesList()) {
             service.getTask().getNetworksList().forEach(network -> used.add(network.getTarget()));
         }
-        var objects = objectConverter();
+        var objects = new ObjectConverter(namespace, context);
         Map<String, Value.Field> networks = entries(stack, "networks");
         if (!networks.containsKey(ServiceConverter.DEFAULT_NETWORK)) {
             Position at = stack.at();
@@ -106,10 +106,6 @@ public final class StackConverter {
         });
     }
 
-    private ObjectConverter objectConverter() {
-        return new ObjectConverter(namespace, context);
-    }
-
     private void objects(Value.Mapping stack, StackSpec.Builder result) {
         var usedSecrets = new TreeSet<String>();
         var usedConfigs = new TreeSet<String>();
@@ -118,7 +114,7 @@ public final class StackConverter {
             container.getSecretsList().forEach(secret -> usedSecrets.add(secret.getSecretName()));
             container.getConfigsList().forEach(config -> usedConfigs.add(config.getConfigName()));
         }
-        var objects = objectConverter();
+        var objects = new ObjectConverter(namespace, context);
         Set<String> ofBuilds =
                 context.dialect() == Dialect.COMPOSE ? new Builds(namespace, stack, context).secrets() : Set.of();
         entries(stack, "secrets").forEach((name, field) -> {

@@ -90,8 +90,7 @@ public final class YamlReader {
             Node root = compose(readable);
             return root == null ? Optional.empty() : Optional.of(convert(root, ""));
         } catch (MarkedYAMLException broken) {
-            Problem problem = BrokenYaml.explain(file, readable, broken);
-            problems.add(problem.at(), problem.message(), problem.hint());
+            problems.add(BrokenYaml.explain(file, readable, broken));
         } catch (LimitExceeded exceeded) {
             problems.add(exceeded.at, "yaml: " + exceeded.getMessage());
         } catch (YAMLException broken) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Translates keys of the Compose specification into those of stack files. A service's limits move into its
@@ -126,12 +127,9 @@ record ComposeKeys(LoadContext context) {
         }
     }
 
-    private interface Change {
-        Optional<Value> apply(Value value);
-    }
-
-    private static Value.Mapping move(Value.Mapping service, String key, Change change, String... path) {
-        Optional<Value> moved = service.find(key).flatMap(change::apply);
+    private static Value.Mapping move(
+            Value.Mapping service, String key, Function<Value, Optional<Value>> change, String... path) {
+        Optional<Value> moved = service.find(key).flatMap(change);
         Value.Mapping rest = service.without(key);
         return moved.map(value -> put(rest, value, Arrays.asList(path))).orElse(rest);
     }

@@ -6,6 +6,7 @@ import dev.muster.api.EndpointSpec;
 import dev.muster.api.Explained;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachmentConfig;
+import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
@@ -61,7 +62,7 @@ final class EndpointAllocation {
     }
 
     static boolean usesIngress(EndpointSpec spec) {
-        return spec.getPortsList().stream().anyMatch(PortPool::isIngress);
+        return spec.getPortsList().stream().anyMatch(PortAddresses::isIngress);
     }
 
     private Optional<Explained> publish(Service service, EndpointSpec spec, Endpoint stored, Endpoint.Builder target) {
@@ -75,7 +76,7 @@ final class EndpointAllocation {
         var kept = numbers(stored);
         for (var port : spec.getPortsList()) {
             var published = port;
-            if (port.getPublishedPort() == 0 && PortPool.isIngress(port)) {
+            if (port.getPublishedPort() == 0 && PortAddresses.isIngress(port)) {
                 var number = Optional.ofNullable(kept.get(port))
                         .map(Deque::poll)
                         .filter(earlier -> pool.conflict(service, withNumber(port, earlier))

@@ -6,6 +6,7 @@ import dev.muster.api.DualStack;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Ipv6Subnet;
+import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.Subnet;
@@ -219,8 +220,7 @@ final class NetworkAllocation {
         return state.networks().values().stream()
                 .filter(network -> network.getIpam().getConfigsList().stream()
                         .anyMatch(config -> Subnet.parse(config.getSubnet()).equals(Optional.of(subnet))))
-                .map(network -> subnet + " of network "
-                        + network.getSpec().getAnnotations().getName())
+                .map(network -> subnet + " of network " + Names.of(network))
                 .findFirst()
                 .orElse(subnet + " of another network");
     }

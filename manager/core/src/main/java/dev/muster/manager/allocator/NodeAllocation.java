@@ -126,10 +126,8 @@ final class NodeAllocation {
         if (TaskStates.before(ended.getDesiredState(), TaskState.TASK_COMPLETE)) {
             return true;
         }
-        var slot = ended.getSlot() == 0
-                ? Slot.global(ended.getServiceId(), ended.getNodeId())
-                : Slot.replica(ended.getServiceId(), ended.getSlot());
-        return state.tasksBySlot(slot).stream()
+
+        return state.tasksBySlot(Slot.filed(ended)).stream()
                 .anyMatch(next -> next.getReplaces().equals(ended.getId())
                         && TaskStates.active(next)
                         && !TaskStates.holds(next)

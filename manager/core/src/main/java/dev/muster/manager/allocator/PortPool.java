@@ -2,9 +2,9 @@ package dev.muster.manager.allocator;
 
 import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
+import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
-import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.settings.HostListeners;
@@ -63,7 +63,7 @@ final class PortPool {
     void take(Service service, List<PortConfig> ports) {
         for (var port : ports) {
             if (port.getPublishedPort() != 0) {
-                (isIngress(port) ? ingress : host).putIfAbsent(Port.of(port), service);
+                (PortAddresses.isIngress(port) ? ingress : host).putIfAbsent(Port.of(port), service);
             }
         }
     }
@@ -84,7 +84,9 @@ final class PortPool {
             return Optional.of(conflict(port, ingressOwner) + "as an ingress port");
         }
         var hostOwner = host.get(key);
-        if (isIngress(port) && hostOwner != null && !hostOwner.getId().equals(service.getId())) {
+        if (PortAddresses.isIngress(port)
+                && hostOwner != null
+                && !hostOwner.getId().equals(service.getId())) {
             return Optional.of(conflict(port, hostOwner) + "as a host-published port");
         }
         return Optional.empty();
@@ -107,20 +109,12 @@ final class PortPool {
     }
 
     static String exhaustion(PortProtocol protocol) {
-        return "no free port to publish: all of " + FIRST_DYNAMIC + "-" + LAST_DYNAMIC + "/" + word(protocol)
-                + " are in use; specify a published port";
-    }
-
-    static boolean isIngress(PortConfig port) {
-        return port.getPublishMode() == PublishMode.PUBLISH_INGRESS;
+        return "no free port to publish: all of " + FIRST_DYNAMIC + "-" + LAST_DYNAMIC + "/"
+                + LetterCase.word(protocol, "PROTOCOL_") + " are in use; specify a published port";
     }
 
     private static String conflict(PortConfig port, Service owner) {
         return "port '" + port.getPublishedPort() + "' is already in use by service '"
                 + owner.getSpec().getAnnotations().getName() + "' (" + owner.getId() + ") ";
-    }
-
-    private static String word(PortProtocol protocol) {
-        return LetterCase.lower(protocol.name().substring("PROTOCOL_".length()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.muster.manager.route;
 
 import dev.muster.api.FeatureLevel;
+import dev.muster.api.Names;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.ShownText;
@@ -65,8 +66,7 @@ final class ProxyProblems {
                 .filter(service -> !service.getPendingDelete())
                 .map(Service::getSpec)
                 .flatMap(spec -> RouteConflicts.publishedPort(settings, spec)
-                        .map(port -> "service " + spec.getAnnotations().getName() + " publishes port " + port
-                                + " and gets its requests")
+                        .map(port -> "service " + Names.of(spec) + " publishes port " + port + " and gets its requests")
                         .stream())
                 .findFirst();
     }

@@ -188,8 +188,7 @@ final class Candidate {
      */
     static Optional<Task> formerOf(ClusterState state, Task task) {
         boolean startsLater = task.getDesiredState() == TaskState.TASK_READY
-                || (!TaskStates.active(task)
-                        && TaskStates.before(task.getStatus().getState(), TaskState.TASK_STARTING));
+                || (!TaskStates.active(task) && !TaskStates.reached(task, TaskState.TASK_STARTING));
         return task.getReplaces().isEmpty() || !startsLater
                 ? Optional.empty()
                 : state.task(task.getReplaces())

@@ -132,8 +132,7 @@ final class FilterDetails {
                         ports.stream()
                                 .filter(PortAddresses::isOnHost)
                                 .map(port -> port.getPublishedPort() + "/"
-                                        + LetterCase.lower(
-                                                port.getProtocol().name().substring("PROTOCOL_".length())))
+                                        + LetterCase.word(port.getProtocol(), "PROTOCOL_"))
                                 .toList(),
                         ", ");
     }

@@ -8,6 +8,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
 import dev.muster.host.DurationText;
 import dev.muster.manager.service.placement.RebalanceRule;
@@ -101,8 +102,7 @@ final class Rebalancing {
         }
         var started = Timestamps.instant(status.getStartedAt());
         return state.tasksByService(service.getId()).stream()
-                .filter(task ->
-                        !Timestamps.instant(task.getMeta().getCreatedAt()).isBefore(started))
+                .filter(task -> !TaskTimes.created(task).isBefore(started))
                 .filter(Rebalancing::hasFailed)
                 .findFirst()
                 .map(task -> "the new task of slot " + task.getSlot() + " does not run: "
@@ -110,10 +110,8 @@ final class Rebalancing {
     }
 
     private static boolean hasFailed(Task task) {
-        var observed = task.getStatus().getState();
-        return observed == TaskState.TASK_FAILED
-                || observed == TaskState.TASK_REJECTED
-                || (TaskStates.before(observed, TaskState.TASK_ASSIGNED)
+        return TaskStates.failed(task)
+                || (!TaskStates.reached(task, TaskState.TASK_ASSIGNED)
                         && !task.getStatus().getErr().isEmpty());
     }
 

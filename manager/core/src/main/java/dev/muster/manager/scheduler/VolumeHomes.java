@@ -7,7 +7,8 @@ import dev.muster.api.NodeState;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.Timestamps;
+import dev.muster.api.TaskStates;
+import dev.muster.api.TaskTimes;
 import dev.muster.manager.scheduler.VolumeSharers.Sharer;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.HomeVolumes;
@@ -18,7 +19,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -108,9 +108,7 @@ final class VolumeHomes {
     Optional<Node> mayGetData() {
         return exclusive.isEmpty()
                 ? Optional.empty()
-                : last().filter(former -> !Set.of(TaskState.TASK_FAILED, TaskState.TASK_REJECTED)
-                                .contains(former.getStatus().getState()))
-                        .flatMap(former -> state.node(former.getNodeId()));
+                : last().filter(former -> !TaskStates.failed(former)).flatMap(former -> state.node(former.getNodeId()));
     }
 
     /** For a service with several tasks: the node on which the task's slot left data that the task can reuse. */
@@ -128,8 +126,7 @@ final class VolumeHomes {
                 .filter(other -> Hooks.isPreStart(other)
                         && other.getSlot() == task.getSlot()
                         && other.getStatus().getState() == TaskState.TASK_COMPLETE)
-                .max(Comparator.comparing(
-                        other -> Timestamps.instant(other.getMeta().getCreatedAt())))
+                .max(Comparator.comparing(TaskTimes::created))
                 .flatMap(hook -> state.node(hook.getNodeId()));
     }
 
@@ -149,8 +146,7 @@ final class VolumeHomes {
                         && !other.getNodeId().isEmpty())
                 .filter(other -> HomeVolumes.of(state.revision(other), other.getSlot()).stream()
                         .anyMatch(volumes::contains))
-                .max(Comparator.comparing(
-                        other -> Timestamps.instant(other.getMeta().getCreatedAt())));
+                .max(Comparator.comparing(TaskTimes::created));
     }
 
     /** The task with a note for users, if its volumes on this node may not hold the data that they expect. */

@@ -4,7 +4,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.api.Timestamps;
+import dev.muster.api.TaskTimes;
 import dev.muster.manager.service.placement.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
@@ -91,8 +91,7 @@ final class VolumeSharers {
         return Optional.ofNullable(placed.get(new Key(service.getId(), volumes)))
                 .or(() -> tasks.stream()
                         .filter(task -> !task.getNodeId().isEmpty())
-                        .max(Comparator.comparing(
-                                task -> Timestamps.instant(task.getMeta().getCreatedAt())))
+                        .max(Comparator.comparing(TaskTimes::created))
                         .map(Task::getNodeId));
     }
 }

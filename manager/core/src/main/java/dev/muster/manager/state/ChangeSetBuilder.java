@@ -102,6 +102,11 @@ public final class ChangeSetBuilder {
         return put(key, earlier.getAction(), StoredObjects.withMeta(object, meta));
     }
 
+    /** Creates an object that has no version yet, and updates one that has. */
+    public ChangeSetBuilder createOrUpdate(Message object) {
+        return StoredObjects.meta(object).getVersion() == 0 ? create(object) : update(object);
+    }
+
     /** Removes an object that was read from the state. */
     public ChangeSetBuilder delete(Message object) {
         var key = StoredObjects.key(object);

@@ -20,7 +20,7 @@ public final class Counts {
                     .setDesired(service.hasStopped() ? 0 : Replicas.of(spec))
                     .build();
         }
-        var isJob = spec.hasReplicatedJob() || spec.hasGlobalJob();
+        var isJob = Replicas.isJob(spec);
         var running = 0;
         var wanted = 0;
         var completed = 0;

@@ -75,6 +75,6 @@ public record ObjectKey(Kind kind, String id) implements Comparable<ObjectKey> {
 
     /** The kind as users read it. */
     public static String word(Kind kind) {
-        return LetterCase.lower(kind.name().substring("KIND_".length()));
+        return LetterCase.word(kind, "KIND_");
     }
 }

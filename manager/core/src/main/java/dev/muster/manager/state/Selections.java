@@ -89,9 +89,7 @@ public record Selections(
     }
 
     private static boolean isGlobal(Service service) {
-        return !service.getPendingDelete()
-                && !JobRuns.isIdle(service)
-                && (service.getSpec().hasGlobal() || service.getSpec().hasGlobalJob());
+        return !service.getPendingDelete() && !JobRuns.isIdle(service) && Replicas.isGlobal(service.getSpec());
     }
 
     private static <T> PersistentMap<String, T> select(

@@ -1,6 +1,7 @@
 package dev.muster.manager.state;
 
 import dev.muster.api.ListSharedImagesResponse;
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.SharedImage;
@@ -27,7 +28,7 @@ public final class SharedImageList {
         }
         if (!entries.isEmpty()) {
             state.services().values().stream()
-                    .sorted(Comparator.comparing(SharedImageList::name))
+                    .sorted(Comparator.comparing(Names::of))
                     .forEach(service -> add(state, service, entries));
         }
         var list = ListSharedImagesResponse.newBuilder()
@@ -51,7 +52,8 @@ public final class SharedImageList {
             }
         }
         running.forEach((digest, runs) -> entries.computeIfPresent(
-                digest, (_, entry) -> runs ? entry.addServices(name(service)) : entry.addKeptFor(name(service))));
+                digest,
+                (_, entry) -> runs ? entry.addServices(Names.of(service)) : entry.addKeptFor(Names.of(service))));
     }
 
     private static boolean runs(ClusterState state, Service service, ServiceRevision revision) {
@@ -60,9 +62,5 @@ public final class SharedImageList {
                         && state.tasksByService(service.getId()).stream()
                                 .anyMatch(task ->
                                         task.getRevision() == revision.getRevision() && !TaskStates.ended(task)));
-    }
-
-    private static String name(Service service) {
-        return service.getSpec().getAnnotations().getName();
     }
 }

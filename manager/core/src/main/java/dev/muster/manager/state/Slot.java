@@ -22,7 +22,7 @@ public record Slot(String serviceId, long number, String nodeId) implements Comp
      * The slot under which the index files a task. A task without a number is filed by its node, whatever its service's
      * mode.
      */
-    static Slot filed(Task task) {
+    public static Slot filed(Task task) {
         return task.getSlot() == 0
                 ? global(task.getServiceId(), task.getNodeId())
                 : replica(task.getServiceId(), task.getSlot());

@@ -2,7 +2,7 @@ package dev.muster.manager.state;
 
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
-import dev.muster.api.Timestamps;
+import dev.muster.api.TaskTimes;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.Optional;
 public final class SlotNames {
     private static final Comparator<Task> CURRENT = Comparator.comparing(TaskStates::active)
             .thenComparing(task -> TaskStates.active(task) && TaskStates.up(task))
-            .thenComparing(task -> Timestamps.instant(task.getMeta().getCreatedAt()))
+            .thenComparing(TaskTimes::created)
             .thenComparing(Task::getId);
 
     private SlotNames() {}

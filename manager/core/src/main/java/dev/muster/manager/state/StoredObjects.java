@@ -12,6 +12,7 @@ import dev.muster.api.FollowedStack;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Kind;
 import dev.muster.api.Meta;
+import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.Secret;
@@ -180,16 +181,10 @@ public final class StoredObjects {
     public static String uniqueName(Message object) {
         return switch (object) {
             case Cluster cluster -> cluster.getSpec().getAnnotations().getName();
-            case Service service ->
-                service.getPendingDelete()
-                        ? ""
-                        : service.getSpec().getAnnotations().getName();
-            case Network network ->
-                network.getPendingDelete()
-                        ? ""
-                        : network.getSpec().getAnnotations().getName();
-            case Secret secret -> secret.getSpec().getAnnotations().getName();
-            case Config config -> config.getSpec().getAnnotations().getName();
+            case Service service -> service.getPendingDelete() ? "" : Names.of(service);
+            case Network network -> network.getPendingDelete() ? "" : Names.of(network);
+            case Secret secret -> Names.of(secret);
+            case Config config -> Names.of(config);
             case User user -> user.getName();
             default -> "";
         };

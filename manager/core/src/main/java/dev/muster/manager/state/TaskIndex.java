@@ -134,7 +134,7 @@ record TaskIndex(
     }
 
     private static boolean isPlaceless(Task task) {
-        return TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED)
+        return !TaskStates.reached(task, TaskState.TASK_ASSIGNED)
                 && !task.getStatus().getErr().isEmpty()
                 && !TaskStates.stopRequested(task);
     }

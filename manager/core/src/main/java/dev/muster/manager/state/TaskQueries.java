@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds the tasks of one {@link ClusterState} by their states and revisions, as loops do to find their work. Immutable. */
 public final class TaskQueries {
@@ -25,24 +27,27 @@ public final class TaskQueries {
 
     /** Tasks in this observed state whatever is desired, ordered by desired state, then id. */
     public List<Task> tasksObserved(TaskState observed) {
+        return tasks(pair -> pair.observed() == observed);
+    }
+
+    /** Tasks with this desired state whatever is observed, ordered by observed state, then id. */
+    public List<Task> tasksDesired(TaskState desired) {
+        return tasks(pair -> pair.desired() == desired);
+    }
+
+    private List<Task> tasks(Predicate<TaskIndex.StatePair> wanted) {
         var tasks = new ArrayList<Task>();
         index.byState().entries().forEach((pair, found) -> {
-            if (pair.observed() == observed) {
+            if (wanted.test(pair)) {
                 tasks.addAll(found.values());
             }
         });
         return Collections.unmodifiableList(tasks);
     }
 
-    /** Tasks with this desired state whatever is observed, ordered by observed state, then id. */
-    public List<Task> tasksDesired(TaskState desired) {
-        var tasks = new ArrayList<Task>();
-        index.byState().entries().forEach((pair, found) -> {
-            if (pair.desired() == desired) {
-                tasks.addAll(found.values());
-            }
-        });
-        return Collections.unmodifiableList(tasks);
+    /** The tasks in all slots of a service, without its {@link #extraTasks}. */
+    public Stream<Task> inSlots(String serviceId) {
+        return index.slots(serviceId).entries().values().stream().flatMap(slot -> slot.values().stream());
     }
 
     /** The service's tasks that are outside its slots, by id. */

@@ -17,6 +17,7 @@ import dev.muster.manager.service.placement.HostAccess;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.Platforms;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.settings.HostListeners;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,7 +83,7 @@ public final class Destinations {
 
     /** Why the services of the group could not run on the node with these volumes. */
     public Optional<String> obstacle(VolumeGroup group, Collection<String> arriving, Node node) {
-        var host = Operations.hostname(state, node.getId());
+        var host = NodeName.of(state, node.getId());
         return Operations.obstacle(state, node.getId())
                 .or(() -> NodeEligibility.takesTasks(node)
                         ? Optional.empty()
@@ -149,7 +150,7 @@ public final class Destinations {
         if (!Platforms.fits(task.getPlacement().getPlatformsList(), node)) {
             return Optional.of(" cannot run the image of service " + name);
         }
-        if (HostAccess.isWanted(task) && !HostAccess.fits(task, node)) {
+        if (!HostAccess.fits(task, node)) {
             return Optional.of(" does not allow the privileges of service " + name);
         }
         return Constraints.of(task.getPlacement().getConstraintsList()).all().stream()

@@ -25,6 +25,7 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public final class OperationStep {
                                 || operation.getTo().equals(operation.getFrom())));
     }
 
-    /** @param awaited the operation for which this one has to wait before it begins */
+    /** Takes the next step. The operation does not begin while it has to wait for the {@code awaited} one. */
     public void advance(Optional<StorageOperation> awaited) {
         var report = operation.getReport();
         var obstacle = obstacle();
@@ -112,8 +113,7 @@ public final class OperationStep {
                 && !NodeEligibility.unreachable(state.node(operation.getFrom()))) {
             return Optional.of(Explained.of(
                     Code.OTHER,
-                    Operations.hostname(state, operation.getFrom())
-                            + " is back with newer data, so nothing was replaced"));
+                    NodeName.of(state, operation.getFrom()) + " is back with newer data, so nothing was replaced"));
         }
         boolean readsHome = Set.of(
                         StorageOperation.Type.BACKUP, StorageOperation.Type.MOVE, StorageOperation.Type.STANDBY)
@@ -169,7 +169,7 @@ public final class OperationStep {
         return VolumeRecords.users(state, StorageOperations.names(operation), operation.getFrom()).stream()
                 .filter(task -> TaskStates.active(task)
                         && !TaskStates.extra(task)
-                        && !TaskStates.before(task.getStatus().getState(), TaskState.TASK_STARTING))
+                        && TaskStates.reached(task, TaskState.TASK_STARTING))
                 .map(Ids::revision)
                 .distinct()
                 .toList();
@@ -256,10 +256,10 @@ public final class OperationStep {
     private void fail(Explained failure) {
         var error = failure.text();
         var nodeId = failure.is(Code.WORK_FAILED) ? failure.subject() : "";
-        var node = Operations.hostname(state, nodeId.isEmpty() ? operation.getFrom() : nodeId);
+        var node = NodeName.of(state, nodeId.isEmpty() ? operation.getFrom() : nodeId);
         var text = nodeId.isEmpty() || error.startsWith(node + " ") ? error : node + ": " + error;
         if (operation.getStep() == Step.STARTING) {
-            text = "the data is in place on " + Operations.hostname(state, operation.getTo()) + ", but " + error;
+            text = "the data is in place on " + NodeName.of(state, operation.getTo()) + ", but " + error;
         } else {
             result.failed(StorageFailure.newBuilder()
                     .setAt(now)

@@ -139,7 +139,7 @@ public final class Operations {
 
     /** Such as "move of shop_db to node-3". */
     public static String title(ClusterState state, StorageOperation operation) {
-        return StorageOperations.title(operation, id -> hostname(state, id));
+        return StorageOperations.title(operation, id -> NodeName.of(state, id));
     }
 
     /** Why a node cannot work on volumes now, such as "node-2 is down". */
@@ -149,21 +149,17 @@ public final class Operations {
             return Optional.of("its node is removed");
         }
         if (NodeEligibility.unreachable(node)) {
-            return Optional.of(hostname(state, nodeId) + " is down");
+            return Optional.of(NodeName.of(state, nodeId) + " is down");
         }
         return node.get().getDescription().getFeatureLevel() < FeatureLevel.V0_1_0
-                ? Optional.of(hostname(state, nodeId) + " runs an earlier version: upgrade it")
+                ? Optional.of(NodeName.of(state, nodeId) + " runs an earlier version: upgrade it")
                 : Optional.empty();
-    }
-
-    public static String hostname(ClusterState state, String nodeId) {
-        return NodeName.of(state, nodeId);
     }
 
     /** The record with the node as its home. */
     public static Volume.Builder homed(ClusterState state, Volume.Builder volume, String nodeId, Instant now) {
         return volume.setHome(nodeId)
-                .setHomeName(hostname(state, nodeId))
+                .setHomeName(NodeName.of(state, nodeId))
                 .setHomedAt(Timestamps.of(now))
                 .setGeneration(volume.getGeneration() + 1);
     }

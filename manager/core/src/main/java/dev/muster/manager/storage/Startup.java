@@ -2,10 +2,10 @@ package dev.muster.manager.storage;
 
 import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
+import dev.muster.api.Replicas;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
-import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.host.DurationText;
@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
@@ -57,8 +56,7 @@ sealed interface Startup {
     /** Jobs run when it is their turn. */
     static List<VolumeGroup.Use> awaited(ClusterState state, StorageOperation operation) {
         return VolumeGroup.stoppedBy(state, operation, operation.getTo()).stream()
-                .filter(use -> !use.service().getSpec().hasReplicatedJob()
-                        && !use.service().getSpec().hasGlobalJob())
+                .filter(use -> !Replicas.isJob(use.service().getSpec()))
                 .toList();
     }
 
@@ -97,9 +95,7 @@ sealed interface Startup {
                 .filter(task -> !TaskStates.stopRequested(task))
                 .toList();
         var failed = use.tasks().stream()
-                .filter(task -> Set.of(TaskState.TASK_FAILED, TaskState.TASK_REJECTED)
-                                .contains(task.getStatus().getState())
-                        && !reported(task).isBefore(since))
+                .filter(task -> TaskStates.failed(task) && !reported(task).isBefore(since))
                 .sorted(Comparator.comparing(Startup::reported))
                 .toList();
         if (wanted.stream()

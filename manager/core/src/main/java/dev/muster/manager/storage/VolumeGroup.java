@@ -6,7 +6,7 @@ import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.Timestamps;
+import dev.muster.api.TaskTimes;
 import dev.muster.api.Volume;
 import dev.muster.manager.service.placement.HomeVolumes;
 import dev.muster.manager.service.placement.VolumeRecords;
@@ -72,8 +72,7 @@ public record VolumeGroup(Set<String> names, List<Use> uses) {
                         HomeVolumes.exclusive(service.getSpec(), revision, slot),
                         tasks.stream()
                                 .filter(task -> !task.getNodeId().isEmpty())
-                                .max(Comparator.comparing(task ->
-                                        Timestamps.instant(task.getMeta().getCreatedAt())))
+                                .max(Comparator.comparing(TaskTimes::created))
                                 .map(Task::getNodeId)
                                 .orElse(""));
                 use.names()

@@ -55,7 +55,7 @@ public final class ServiceSpecCheck {
      *     possibly by an earlier version, so the service can still be scaled
      */
     public static void checkChange(ServiceSpec spec, Optional<ServiceSpec> stored) {
-        Names.problemOfService(spec.getAnnotations().getName()).ifPresent(problem -> {
+        Names.problemOfService(Names.of(spec)).ifPresent(problem -> {
             throw SpecFailure.invalid(problem);
         });
         task(spec.getTask());
@@ -82,8 +82,7 @@ public final class ServiceSpecCheck {
      */
     public static List<String> problemsOfNames(ServiceSpec spec) {
         var container = spec.getTask().getContainer().toBuilder();
-        var values = Placeholders.example(
-                spec.getAnnotations().getName(), spec.getAnnotations().getLabelsMap());
+        var values = Placeholders.example(Names.of(spec), spec.getAnnotations().getLabelsMap());
         try {
             container.setHostname(Expansion.text(container.getHostname(), values));
         } catch (TemplateFailure _) {
@@ -222,7 +221,7 @@ public final class ServiceSpecCheck {
         Set<Published> seen = new HashSet<>();
         for (var port : endpoint.getPortsList()) {
             port(port);
-            if (endpoint.getMode() == EndpointSpec.Mode.DNSRR && port.getPublishMode() == PublishMode.PUBLISH_INGRESS) {
+            if (endpoint.getMode() == EndpointSpec.Mode.DNSRR && PortAddresses.isIngress(port)) {
                 throw SpecFailure.invalid(
                         "EndpointSpec: port published with ingress mode can't be used with dnsrr mode");
             }

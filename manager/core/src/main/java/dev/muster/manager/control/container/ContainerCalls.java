@@ -11,7 +11,6 @@ import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.rpc.Conversation;
-import dev.muster.rpc.RpcCode;
 import java.util.concurrent.Semaphore;
 
 /** Requests for containers on any node, except commands ({@link Execs}). Any thread. */
@@ -40,8 +39,7 @@ public final class ContainerCalls {
      */
     public Conversation<RelayInput, RelayOutput> ask(Task task, ContainerRequest request) {
         if (!permits.tryAcquire()) {
-            throw new ControlFailure(
-                    RpcCode.RESOURCE_EXHAUSTED,
+            throw ControlFailure.exhausted(
                     MAX + " requests for containers of other nodes are in progress: end one, or use another manager");
         }
         try {

@@ -10,7 +10,6 @@ import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.rpc.Conversation;
-import dev.muster.rpc.RpcCode;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -46,8 +45,7 @@ public final class Execs {
                 .clearRequest()
                 .build();
         if (!permits.tryAcquire()) {
-            throw new ControlFailure(
-                    RpcCode.RESOURCE_EXHAUSTED,
+            throw ControlFailure.exhausted(
                     MAX + " commands are running in containers through this manager: end one, or use another manager");
         }
         try {
@@ -72,8 +70,7 @@ public final class Execs {
             throw ControlFailure.invalid("no command specified");
         }
         if (order.getPrivileged()) {
-            throw new ControlFailure(
-                    RpcCode.PERMISSION_DENIED,
+            throw ControlFailure.denied(
                     "a command cannot have more privileges than its container: run a service with --privileged"
                             + " instead");
         }

@@ -73,8 +73,7 @@ public final class NodeDisks {
     /** Skips an item that a service names now, or that a rollback needs of which the plan did not tell. */
     public PruneNodeResponse prune(PruneNodeRequest request) {
         if (request.getItemsCount() > PrunePlans.MAX_ITEMS) {
-            throw new ControlFailure(
-                    RpcCode.INVALID_ARGUMENT, "a clean-up removes at most " + PrunePlans.MAX_ITEMS + " items");
+            throw ControlFailure.invalid("a clean-up removes at most " + PrunePlans.MAX_ITEMS + " items");
         }
         var state = transactions.read();
         var node = Lookup.exactNode(state, request.getNode());
@@ -126,8 +125,7 @@ public final class NodeDisks {
             throw ControlFailure.unavailable("node " + name(node) + " is down");
         }
         if (!permits.tryAcquire()) {
-            throw new ControlFailure(
-                    RpcCode.RESOURCE_EXHAUSTED,
+            throw ControlFailure.exhausted(
                     "this manager is waiting for " + MAX + " responses from nodes: try" + " again");
         }
         try (var conversation = nodes.open(node.getId(), call, request)) {

@@ -15,7 +15,6 @@ import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
-import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -82,8 +81,7 @@ public final class Volumes {
 
     private <Q extends MessageLite, R extends MessageLite> R ask(Node node, NodeCall<Q, Empty, R> call, Q request) {
         if (!permits.tryAcquire()) {
-            throw new ControlFailure(
-                    RpcCode.RESOURCE_EXHAUSTED, "this manager is already querying " + MAX + " volumes: try again");
+            throw ControlFailure.exhausted("this manager is already querying " + MAX + " volumes: try again");
         }
         try (var conversation = nodes.open(node.getId(), call, request)) {
             return NodeAnswer.await(name(node), conversation, TIMEOUT)

@@ -195,11 +195,7 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
                     .build();
             Owners.require(state, stack, changes.at());
             changes.require(Lookup.cluster(state));
-            if (stack.getMeta().getVersion() == 0) {
-                changes.create(stack);
-            } else {
-                changes.update(stack);
-            }
+            changes.createOrUpdate(stack);
         });
         return Stream.concat(response.getWarningsList().stream(), read.warnings().stream())
                 .toList();

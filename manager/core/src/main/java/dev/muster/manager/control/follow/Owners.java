@@ -9,7 +9,6 @@ import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.UserRole;
 import java.time.Instant;
 
@@ -27,8 +26,8 @@ final class Owners {
                 .filter(client -> caller.name().equals("client " + client.getName()))
                 .map(ApiClient::getFingerprint)
                 .findFirst()
-                .orElseThrow(() -> new ControlFailure(
-                        RpcCode.PERMISSION_DENIED, caller.name() + " is neither root nor a client of this cluster"));
+                .orElseThrow(
+                        () -> ControlFailure.denied(caller.name() + " is neither root nor a client of this cluster"));
     }
 
     /** Refuses unless the owner could deploy the stack now. */
@@ -41,8 +40,7 @@ final class Owners {
                         .anyMatch(role ->
                                 role.includes(ControlCalls.applyStack().rule().role()));
         if (!allowed) {
-            throw new ControlFailure(
-                    RpcCode.PERMISSION_DENIED,
+            throw ControlFailure.denied(
                     stack.getOwner() + " has set this up, and may no longer deploy: its certificate was revoked or"
                             + " has expired. Run `muster stack follow` again");
         }

@@ -32,7 +32,6 @@ import dev.muster.manager.control.stack.KeptStack;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.Responses;
-import dev.muster.rpc.RpcCode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -262,7 +261,7 @@ public record Calls(Control control, HttpCaller caller) {
 
     private void check(Call<?, ?> call) {
         Gate.refusal(Route.of(call), caller).ifPresent(reason -> {
-            throw new ControlFailure(RpcCode.PERMISSION_DENIED, reason);
+            throw ControlFailure.denied(reason);
         });
     }
 }

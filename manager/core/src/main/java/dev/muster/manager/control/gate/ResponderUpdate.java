@@ -8,9 +8,9 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.control.stack.StackImages;
 import dev.muster.manager.text.difference.Differences;
-import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.UserRole;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,10 +37,7 @@ final class ResponderUpdate {
                 .get(GetServiceRequest.newBuilder().setId(request.getId()).build())
                 .getService();
         // A later version would let what is checked here overwrite a change that is being made now.
-        if (request.getVersion() > service.getMeta().getVersion()
-                || request.getVersion() <= service.getSpecChangedAfter()) {
-            throw ControlFailure.outOfSequence();
-        }
+        VersionCheck.require(request.getVersion(), service.getMeta(), service.getSpecChangedAfter());
         String name = service.getSpec().getAnnotations().getName();
         if (request.getRollback()) {
             refuseIfReaching(control.services().reaching().byRollback(request), "this rollback of " + name, caller);
@@ -61,18 +58,15 @@ final class ResponderUpdate {
         }
         if (!others.isEmpty()) {
             var least = others.equals(List.of("image")) ? UserRole.DEPLOYER : UserRole.OPERATOR;
-            throw new ControlFailure(
-                    RpcCode.PERMISSION_DENIED, Gate.needs("changing " + String.join(", ", others), least, caller));
+            throw ControlFailure.denied(Gate.needs("changing " + String.join(", ", others), least, caller));
         }
         return update.setSpec(deploys ? labelled(allowed) : allowed).build();
     }
 
     private static void refuseIfReaching(Optional<String> reach, String what, HttpCaller caller) {
         if (reach.isPresent()) {
-            throw new ControlFailure(
-                    RpcCode.PERMISSION_DENIED,
-                    what + " needs the role operator, because the service " + reach.get() + ": " + caller.name()
-                            + " is " + caller.role().word() + ", and may not access a host");
+            throw ControlFailure.denied(what + " needs the role operator, because the service " + reach.get() + ": "
+                    + caller.name() + " is " + caller.role().word() + ", and may not access a host");
         }
     }
 

@@ -266,10 +266,8 @@ public final class ImageShares {
                 case DAMAGED -> ControlFailure.invalid(ImageStore.reason(e));
                 case BUSY -> ControlFailure.unavailable(manager + " is busy: " + e.getMessage() + ". Try again later");
                 case NO_SPACE ->
-                    new ControlFailure(
-                            RpcCode.RESOURCE_EXHAUSTED,
-                            manager + " has " + e.getMessage()
-                                    + ". `muster image prune --shared` removes unused images");
+                    ControlFailure.exhausted(manager + " has " + e.getMessage()
+                            + ". `muster image prune --shared` removes unused images");
             };
         } catch (IOException | UncheckedIOException e) {
             throw new ControlFailure(

@@ -11,7 +11,6 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.rpc.Responses;
 import java.io.IOException;
-import java.util.function.Consumer;
 
 /** Logs of services and tasks, from all nodes. */
 public final class Logs {
@@ -34,15 +33,12 @@ public final class Logs {
             throw ControlFailure.invalid("specify the service, task or node whose logs you want to read");
         }
         var resolved = LogSelector.newBuilder();
-        each(
-                selector.getServiceIdsList(),
-                id -> resolved.addServiceIds(Lookup.service(state, id).getId()));
-        each(
-                selector.getTaskIdsList(),
-                id -> resolved.addTaskIds(Lookup.task(state, id).getId()));
-        each(
-                selector.getNodeIdsList(),
-                id -> resolved.addNodeIds(Lookup.node(state, id).getId()));
+        selector.getServiceIdsList()
+                .forEach(id -> resolved.addServiceIds(Lookup.service(state, id).getId()));
+        selector.getTaskIdsList()
+                .forEach(id -> resolved.addTaskIds(Lookup.task(state, id).getId()));
+        selector.getNodeIdsList()
+                .forEach(id -> resolved.addNodeIds(Lookup.node(state, id).getId()));
         boolean isNew = LogOrder.isNew(request.getOptions()) || LogOrder.isNarrowed(selector);
         source.read(resolved.build(), request.getOptions(), isNew ? new SearchedLines(sink) : sink);
     }
@@ -58,9 +54,5 @@ public final class Logs {
         if (options.getFollow() && (options.hasUntil() || options.hasBefore())) {
             throw ControlFailure.invalid("follow and until cannot be used together: choose one");
         }
-    }
-
-    private static void each(Iterable<String> references, Consumer<String> resolve) {
-        references.forEach(resolve);
     }
 }

@@ -11,16 +11,18 @@ import dev.muster.api.Ipam;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.ListNetworksResponse;
+import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.NodeState;
+import dev.muster.api.PortAddresses;
 import dev.muster.api.PredefinedNetwork;
-import dev.muster.api.PublishMode;
 import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.api.RemoveNetworkResponse;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.Subnet;
 import dev.muster.api.check.NetworkSpecCheck;
 import dev.muster.api.label.LabelPlace;
@@ -35,7 +37,6 @@ import dev.muster.manager.service.placement.Ipv6Subnets;
 import dev.muster.manager.state.AttachedContainers;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
-import dev.muster.rpc.RpcCode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,7 @@ public final class Networks {
             throw ControlFailure.exists("network with name " + name + " already exists");
         }
         if (spec.getIngress()) {
-            ingress(state).ifPresent(present -> {
+            state.selections().ingress().ifPresent(present -> {
                 throw ControlFailure.exists("ingress network (" + present.getId() + ") is already present");
             });
         }
@@ -117,10 +118,6 @@ public final class Networks {
         }
     }
 
-    public static Optional<Network> ingress(ClusterState state) {
-        return state.selections().ingress();
-    }
-
     /** Warnings about behaviour that the user may not expect. */
     public static List<String> warnings(ClusterState state, NetworkSpec spec) {
         return Stream.concat(
@@ -147,9 +144,8 @@ public final class Networks {
                 overlap(network.getIpam(), wanted.get())
                         .or(() -> overlap(network.getSpec().getIpam(), wanted.get()))
                         .ifPresent(taken -> {
-                            throw ControlFailure.precondition(
-                                    "subnet " + wanted.get() + " overlaps with " + taken + " of network "
-                                            + network.getSpec().getAnnotations().getName());
+                            throw ControlFailure.precondition("subnet " + wanted.get() + " overlaps with " + taken
+                                    + " of network " + Names.of(network));
                         });
             }
         }
@@ -215,18 +211,18 @@ public final class Networks {
                 && state.tasksByNetwork(network.getId()).isEmpty()
                 && AttachedContainers.anyIn(state, network.getId()).isEmpty()
                 && !(network.getSpec().getIngress()
-                        && state.services().values().stream().anyMatch(Networks::publishes));
+                        && state.services().values().stream().anyMatch(service -> needsIngress(service.getSpec())));
     }
 
     public static String notRemovable(Network predefined) {
-        return predefined.getSpec().getAnnotations().getName() + " is a pre-defined network and cannot be removed";
+        return Names.of(predefined) + " is a pre-defined network and cannot be removed";
     }
 
     public RemoveNetworkResponse remove(RemoveNetworkRequest request) {
         transactions.commit("RemoveNetwork", (state, changes) -> {
             var network = Lookup.network(state, request.getId());
             if (PredefinedNetwork.is(network)) {
-                throw new ControlFailure(RpcCode.PERMISSION_DENIED, notRemovable(network));
+                throw ControlFailure.denied(notRemovable(network));
             }
             requireUnused(state, network, Set.of());
             changes.update(network.toBuilder().setPendingDelete(true).build());
@@ -243,45 +239,39 @@ public final class Networks {
      */
     public static void requireUnused(ClusterState state, Network network, Set<String> leaving) {
         AttachedContainers.anyIn(state, network.getId()).ifPresent(container -> {
-            throw ControlFailure.precondition(
-                    "network " + network.getSpec().getAnnotations().getName() + " is in use by " + container);
+            throw ControlFailure.precondition("network " + Names.of(network) + " is in use by " + container);
         });
         var users = new TreeSet<String>();
         if (network.getSpec().getIngress()) {
             state.services().values().stream()
-                    .filter(service -> stays(service, leaving) && publishes(service))
-                    .forEach(service -> users.add(name(service)));
+                    .filter(service -> stays(service, leaving) && needsIngress(service.getSpec()))
+                    .forEach(service -> users.add(Names.of(service)));
         }
         state.servicesUsing(ObjectKey.network(network.getId())).values().stream()
                 .filter(service -> stays(service, leaving))
-                .forEach(service -> users.add(name(service)));
+                .forEach(service -> users.add(Names.of(service)));
         // A service that has left the network still has tasks in it until its update is complete.
         if (!network.getSpec().getIngress()) {
             state.tasksByNetwork(network.getId()).values().stream()
                     .flatMap(task -> state.service(task.getServiceId()).stream())
                     .filter(service -> stays(service, leaving))
-                    .forEach(service -> users.add(name(service)));
+                    .forEach(service -> users.add(Names.of(service)));
         }
         if (!users.isEmpty()) {
             var named = (users.size() == 1 ? "service " : "services ") + String.join(", ", users);
             throw ControlFailure.precondition(
                     network.getSpec().getIngress()
                             ? "ingress network cannot be removed because " + named + " depends on it"
-                            : "network " + network.getSpec().getAnnotations().getName() + " is in use by " + named);
+                            : "network " + Names.of(network) + " is in use by " + named);
         }
-    }
-
-    private static String name(Service service) {
-        return service.getSpec().getAnnotations().getName();
     }
 
     private static boolean stays(Service service, Set<String> leaving) {
         return !service.getPendingDelete() && !leaving.contains(service.getId());
     }
 
-    private static boolean publishes(Service service) {
-        return !RouteLabels.ports(service.getSpec()).isEmpty()
-                || service.getSpec().getEndpoint().getPortsList().stream()
-                        .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS);
+    public static boolean needsIngress(ServiceSpec spec) {
+        return !RouteLabels.ports(spec).isEmpty()
+                || spec.getEndpoint().getPortsList().stream().anyMatch(PortAddresses::isIngress);
     }
 }

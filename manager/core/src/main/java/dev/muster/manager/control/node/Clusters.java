@@ -173,7 +173,7 @@ public final class Clusters {
         SlackWebhook.problem(secret).ifPresent(problem -> {
             throw ControlFailure.invalid("--notify: " + problem);
         });
-        return secret.getSpec().getAnnotations().getName();
+        return Names.of(secret);
     }
 
     /** The cluster with its new spec and the resulting root. */

@@ -77,7 +77,7 @@ public final class Nodes {
                     && filters.labels("label", node.getDescription().getEngineLabelsMap())
                     && filters.labels(
                             "node.label", node.getSpec().getAnnotations().getLabelsMap())
-                    && filters.word("role", word(node.getRole()), ROLES)
+                    && filters.word("role", LetterCase.word(node.getRole(), "ROLE_"), ROLES)
                     && filters.word("membership", "accepted", MEMBERSHIPS)) {
                 response.addNodes(node);
             }
@@ -116,9 +116,7 @@ public final class Nodes {
                 throw ControlFailure.invalid("a node label needs a name");
             }
         }
-        LabelPlace.NODE.problem(spec.getAnnotations().getLabelsMap()).ifPresent(problem -> {
-            throw ControlFailure.invalid(problem);
-        });
+        ControlFailure.check(LabelPlace.NODE.problem(spec.getAnnotations().getLabelsMap()));
         switch (spec.getAvailability()) {
             case AVAILABILITY_ACTIVE, AVAILABILITY_PAUSE, AVAILABILITY_DRAIN -> {}
             case UNRECOGNIZED -> throw ControlFailure.invalid("invalid Availability");
@@ -195,9 +193,5 @@ public final class Nodes {
                                 Timestamps.instant(entry.getExpiresAt()).isAfter(now))
                         .toList())
                 .build();
-    }
-
-    static String word(NodeRole role) {
-        return LetterCase.lower(role.name().substring("ROLE_".length()));
     }
 }

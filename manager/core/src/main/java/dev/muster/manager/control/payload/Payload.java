@@ -20,8 +20,8 @@ public record Payload(Message object) {
         }
     }
 
-    /** @param spec of a secret or of a config */
-    static Payload of(String id, Message spec) {
+    /** From the spec of a secret or of a config. */
+    public static Payload of(String id, Message spec) {
         return new Payload(
                 spec instanceof SecretSpec secret
                         ? Secret.newBuilder().setId(id).setSpec(secret).build()

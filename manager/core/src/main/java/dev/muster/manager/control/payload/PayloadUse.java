@@ -4,7 +4,6 @@ import dev.muster.api.Canaries;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.PayloadUsers;
-import dev.muster.api.Service;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.route.RouteSecrets;
 import dev.muster.manager.state.ClusterState;
@@ -40,7 +39,7 @@ public final class PayloadUse {
             state.service(revision.getServiceId())
                     .filter(service ->
                             !service.getPendingDelete() && service.getPreviousRevision() == revision.getRevision())
-                    .map(PayloadUse::name)
+                    .map(Names::of)
                     .filter(name -> !now.contains(name))
                     .ifPresent(former::add);
         }
@@ -52,13 +51,10 @@ public final class PayloadUse {
 
     /** Empty if the key is itself that of an earlier version. */
     private static List<Payload> earlierVersions(ClusterState state, ObjectKey key) {
-        var name = new Payload(state.object(key).orElseThrow()).annotations().getName();
-        return Names.isEarlierVersion(name)
+        var payload = new Payload(state.object(key).orElseThrow());
+        return Names.isEarlierVersion(payload.annotations().getName())
                 ? List.of()
-                : state.earlierVersions(key.kind(), name).stream()
-                        .map(id -> new Payload(
-                                state.object(new ObjectKey(key.kind(), id)).orElseThrow()))
-                        .toList();
+                : PayloadVersions.earlier(state, payload);
     }
 
     /**
@@ -109,7 +105,7 @@ public final class PayloadUse {
                         .stream());
         Stream.concat(state.servicesUsing(key).values().stream(), onTrial)
                 .filter(service -> !service.getPendingDelete() && !leaving.contains(service.getId()))
-                .map(PayloadUse::name)
+                .map(Names::of)
                 .forEach(users::add);
         if (key.kind() == Kind.KIND_SECRET) {
             for (var stack : FollowedStacks.all(state)) {
@@ -120,9 +116,5 @@ public final class PayloadUse {
             }
             state.secret(key.id()).ifPresent(secret -> users.addAll(RouteSecrets.userNames(state, secret, leaving)));
         }
-    }
-
-    private static String name(Service service) {
-        return service.getSpec().getAnnotations().getName();
     }
 }

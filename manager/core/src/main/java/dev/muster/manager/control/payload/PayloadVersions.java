@@ -6,7 +6,6 @@ import dev.muster.api.Names;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.service.References;
@@ -134,7 +133,7 @@ public final class PayloadVersions {
         }
     }
 
-    private static List<Payload> earlier(ClusterState state, Payload payload) {
+    static List<Payload> earlier(ClusterState state, Payload payload) {
         var kind = payload.key().kind();
         return state.earlierVersions(kind, payload.annotations().getName()).stream()
                 .map(id -> new Payload(state.object(new ObjectKey(kind, id)).orElseThrow()))
@@ -181,9 +180,9 @@ public final class PayloadVersions {
                 state,
                 state.services().values(),
                 references,
-                Networks.ingress(state).isPresent());
+                state.selections().ingress().isPresent());
         for (var spec : followers()) {
-            var name = spec.getAnnotations().getName();
+            var name = Names.of(spec);
             StackCheck.within("service " + name, () -> {
                 var service = state.serviceNamed(name).orElseThrow();
                 var resolved = references.resolve(spec);

@@ -15,7 +15,6 @@ import dev.muster.manager.image.registry.Credentials;
 import dev.muster.manager.image.registry.LoginCheck;
 import dev.muster.manager.image.registry.LoginUsers;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.UserRole;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -41,8 +40,7 @@ public final class RegistryLogins {
     /** Adds or replaces a login. One that fails its check changes nothing. */
     public SetRegistryLoginResponse set(SetRegistryLoginRequest request, UserRole role) {
         if (!request.getHelper().isEmpty() && role != UserRole.ADMIN) {
-            throw new ControlFailure(
-                    RpcCode.PERMISSION_DENIED,
+            throw ControlFailure.denied(
                     "a credential helper is a program that runs on the managers: specifying one needs the role admin");
         }
         var given = given(request);

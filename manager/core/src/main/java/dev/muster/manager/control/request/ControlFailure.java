@@ -5,6 +5,7 @@ import dev.muster.api.check.SpecFailure;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
+import java.util.Optional;
 
 /** A request that is refused or cannot be served now: nothing changed. The message is for the user, in swarm's words. */
 public final class ControlFailure extends RpcFailure {
@@ -26,6 +27,13 @@ public final class ControlFailure extends RpcFailure {
         }
     }
 
+    /** Refuses the request as invalid if there is a problem. */
+    public static void check(Optional<String> problem) {
+        if (problem.isPresent()) {
+            throw invalid(problem.get());
+        }
+    }
+
     /** Refuses the request if the cluster's feature level is lower than the one that the feature requires. */
     public static void requireLevel(ClusterState state, int level, String feature) {
         if (state.featureLevel() < level) {
@@ -43,6 +51,14 @@ public final class ControlFailure extends RpcFailure {
 
     public static ControlFailure exists(String message) {
         return new ControlFailure(RpcCode.ALREADY_EXISTS, message);
+    }
+
+    public static ControlFailure denied(String message) {
+        return new ControlFailure(RpcCode.PERMISSION_DENIED, message);
+    }
+
+    public static ControlFailure exhausted(String message) {
+        return new ControlFailure(RpcCode.RESOURCE_EXHAUSTED, message);
     }
 
     public static ControlFailure unimplemented(String message) {

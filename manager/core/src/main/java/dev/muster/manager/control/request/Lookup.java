@@ -117,8 +117,7 @@ public final class Lookup {
     }
 
     private static String shown(Node node) {
-        return node.getId() + " ("
-                + LetterCase.lower(node.getStatus().getState().name().substring("NODE_".length())) + ")";
+        return node.getId() + " (" + LetterCase.word(node.getStatus().getState(), "NODE_") + ")";
     }
 
     /** The ids of objects that a filter value names; more than one node may have a host name. */

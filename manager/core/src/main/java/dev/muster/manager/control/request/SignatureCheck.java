@@ -3,6 +3,7 @@ package dev.muster.manager.control.request;
 import dev.muster.api.Canaries;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ImageReference;
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TrustRule;
@@ -122,7 +123,6 @@ final class SignatureCheck {
     }
 
     private static ControlFailure refusal(ServiceSpec spec, String image, TrustRule rule, String reason) {
-        return ControlFailure.invalid(
-                "service " + spec.getAnnotations().getName() + ": " + TrustRules.refusal(rule, image, reason));
+        return ControlFailure.invalid("service " + Names.of(spec) + ": " + TrustRules.refusal(rule, image, reason));
     }
 }

@@ -2,6 +2,7 @@ package dev.muster.manager.control.request;
 
 import dev.muster.api.Annotations;
 import dev.muster.api.Hooks;
+import dev.muster.api.Names;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -43,8 +44,7 @@ public final class UndoneChanges {
     private static Optional<String> ofSpec(ClusterState state, ServiceSpec before, ServiceSpec after) {
         var stack = stack(after.getAnnotations());
         return FollowedStacks.named(state, stack)
-                .map(followed -> followed.getDeployed()
-                        .getSpecHashesOrDefault(after.getAnnotations().getName(), ""))
+                .map(followed -> followed.getDeployed().getSpecHashesOrDefault(Names.of(after), ""))
                 .filter(deployed -> !deployed.isEmpty() && !SpecHashes.matches(state, stack, after, deployed))
                 .filter(_ -> !SpecHashes.of(state, stack, after).equals(SpecHashes.of(state, stack, before)))
                 .flatMap(_ -> ofStack(state, stack));
@@ -62,7 +62,7 @@ public final class UndoneChanges {
                 && Replicas.of(spec) != Replicas.of(before.getSpec())
                 && Replicas.of(spec) != restored;
         return undone
-                ? Optional.of("service " + spec.getAnnotations().getName()
+                ? Optional.of("service " + Names.of(spec)
                         + " waits for pre_start: if that fails, the rollback also sets the number of replicas back to "
                         + restored)
                 : Optional.empty();
@@ -70,7 +70,7 @@ public final class UndoneChanges {
 
     /** For a request that gives a service which follows a tag another digest. */
     public static Optional<String> ofImage(ClusterState state, ServiceSpec requested) {
-        var name = requested.getAnnotations().getName();
+        var name = Names.of(requested);
         var digest = FollowSpec.digest(requested);
         return state.serviceNamed(name)
                 .filter(stored -> digest.isPresent() && !digest.equals(FollowSpec.digest(stored.getSpec())))

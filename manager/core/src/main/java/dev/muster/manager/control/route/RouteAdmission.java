@@ -52,14 +52,12 @@ public final class RouteAdmission {
         this.state = state;
         this.now = now;
         this.replaced = new HashSet<>(removed);
-        secrets.forEach(secret ->
-                newSecrets.put(Names.key(secret.getSpec().getAnnotations().getName()), secret));
+        secrets.forEach(secret -> newSecrets.put(Names.key(Names.of(secret)), secret));
     }
 
     /** Throws {@link ControlFailure}. */
     public void require(Collection<ServiceSpec> written) {
-        written.forEach(spec -> state.serviceNamed(spec.getAnnotations().getName())
-                .ifPresent(service -> replaced.add(service.getId())));
+        written.forEach(spec -> state.serviceNamed(Names.of(spec)).ifPresent(service -> replaced.add(service.getId())));
         written.forEach(this::add);
         newSecrets.keySet().stream()
                 .flatMap(name -> RouteSecrets.using(state, name).stream())
@@ -69,7 +67,7 @@ public final class RouteAdmission {
     }
 
     private void add(ServiceSpec spec) {
-        var name = spec.getAnnotations().getName();
+        var name = Names.of(spec);
         var labels = RouteLabels.of(spec.getAnnotations().getLabelsMap());
         var before = RouteLabels.of(stored(spec).getAnnotations().getLabelsMap());
         labels.problems().forEach((key, problem) -> {
@@ -150,7 +148,7 @@ public final class RouteAdmission {
     }
 
     private ServiceSpec stored(ServiceSpec spec) {
-        return state.serviceNamed(spec.getAnnotations().getName())
+        return state.serviceNamed(Names.of(spec))
                 .orElse(Service.getDefaultInstance())
                 .getSpec();
     }

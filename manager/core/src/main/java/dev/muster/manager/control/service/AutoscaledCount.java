@@ -2,6 +2,7 @@ package dev.muster.manager.control.service;
 
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Hooks;
+import dev.muster.api.Names;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -29,12 +30,11 @@ public final class AutoscaledCount {
                 || (asked == 1 && stored(state, requested).isEmpty())) {
             return Optional.empty();
         }
-        return Optional.of(
-                "service " + requested.getAnnotations().getName() + " is autoscaled, so its number of replicas is "
-                        + kept + ", not " + asked + ": "
-                        + (asked == 0
-                                ? "'muster service stop' stops it"
-                                : "set min and max in the label " + AutoscaleSpec.LABEL.key()));
+        return Optional.of("service " + Names.of(requested) + " is autoscaled, so its number of replicas is "
+                + kept + ", not " + asked + ": "
+                + (asked == 0
+                        ? "'muster service stop' stops it"
+                        : "set min and max in the label " + AutoscaleSpec.LABEL.key()));
     }
 
     /** A warning if no task can exceed the aim, which is then probably meant as percent. A larger node may still join. */
@@ -50,7 +50,7 @@ public final class AutoscaledCount {
                             .orElse(0);
                     return largest > 0 && cores * 1e9 >= largest;
                 })
-                .map(_ -> "service " + spec.getAnnotations().getName()
+                .map(_ -> "service " + Names.of(spec)
                         + " cannot scale up by CPU usage: cpu in the label " + AutoscaleSpec.LABEL.key()
                         + " counts cores, and no node has more. For 70% of a core, write cpu=0.7");
     }
@@ -64,6 +64,6 @@ public final class AutoscaledCount {
     }
 
     private static Optional<ServiceSpec> stored(ClusterState state, ServiceSpec requested) {
-        return state.serviceNamed(requested.getAnnotations().getName()).map(Service::getSpec);
+        return state.serviceNamed(Names.of(requested)).map(Service::getSpec);
     }
 }

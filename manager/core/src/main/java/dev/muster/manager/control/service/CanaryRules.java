@@ -1,6 +1,7 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Canaries;
+import dev.muster.api.Names;
 import dev.muster.api.PromoteServiceRequest;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -53,7 +54,6 @@ final class CanaryRules {
     }
 
     private static ControlFailure refusal(Service service, String problem) {
-        return ControlFailure.precondition(
-                "service " + service.getSpec().getAnnotations().getName() + " " + problem);
+        return ControlFailure.precondition("service " + Names.of(service) + " " + problem);
     }
 }

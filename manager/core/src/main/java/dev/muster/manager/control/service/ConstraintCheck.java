@@ -1,6 +1,7 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Placement;
+import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.check.ConstraintSyntax;
 import dev.muster.manager.service.placement.Constraints;
@@ -46,7 +47,7 @@ public final class ConstraintCheck {
 
     /** For a service of a stack. The tasks of a replicated one say it themselves, but a global one has none. */
     public static List<String> unmetGlobal(ClusterState state, ServiceSpec spec) {
-        return spec.hasGlobal() || spec.hasGlobalJob()
+        return Replicas.isGlobal(spec)
                 ? unmet(state, spec.getTask().getPlacement()).stream()
                         .map(warning -> "service " + spec.getAnnotations().getName() + ": " + warning)
                         .toList()
@@ -70,7 +71,7 @@ public final class ConstraintCheck {
         var image = ": its image is for " + String.join(", ", Platforms.names(placement.getPlatformsList()));
         var others = String.join(", ", Platforms.namesOf(unfit.stream()));
         if (unfit.size() < nodes.size()) {
-            return spec.hasGlobal() || spec.hasGlobalJob()
+            return Replicas.isGlobal(spec)
                     ? List.of(name + " does not run on the nodes that are " + others + image)
                     : List.of();
         }

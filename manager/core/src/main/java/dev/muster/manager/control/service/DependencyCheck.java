@@ -31,7 +31,7 @@ public record DependencyCheck(Function<String, Optional<ServiceSpec>> services) 
         Map<String, ServiceSpec> byName = new HashMap<>();
         for (var service : services) {
             if (!service.getPendingDelete()) {
-                byName.put(Names.key(service.getSpec().getAnnotations().getName()), service.getSpec());
+                byName.put(Names.key(Names.of(service)), service.getSpec());
             }
         }
         return new DependencyCheck(name -> Optional.ofNullable(byName.get(Names.key(name))));
@@ -43,7 +43,7 @@ public record DependencyCheck(Function<String, Optional<ServiceSpec>> services) 
         if (spec.getDependenciesList().equals(before)) {
             return;
         }
-        var own = Names.key(spec.getAnnotations().getName());
+        var own = Names.key(Names.of(spec));
         Function<String, Optional<ServiceSpec>> all =
                 name -> Names.key(name).equals(own) ? Optional.of(spec) : services.apply(name);
         for (var dependency : spec.getDependenciesList()) {

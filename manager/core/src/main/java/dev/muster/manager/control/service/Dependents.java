@@ -45,7 +45,7 @@ public final class Dependents {
     /** Takes note of a service that changes. */
     public void updated(ServiceSpec before, ServiceSpec after) {
         if (Dirtiness.replacesAll(before, after)) {
-            renewed.add(Names.key(after.getAnnotations().getName()));
+            renewed.add(Names.key(Names.of(after)));
         }
     }
 

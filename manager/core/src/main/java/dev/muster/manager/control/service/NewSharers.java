@@ -4,6 +4,7 @@ import dev.muster.api.ConfigReference;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
 import dev.muster.api.Mount;
+import dev.muster.api.Names;
 import dev.muster.api.NestedMounts;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
@@ -40,13 +41,13 @@ public final class NewSharers {
 
         /** The advice says how to remove the other service. */
         public ControlFailure refusal(String advice) {
-            return ControlFailure.precondition("service " + name(spec) + " looks like " + name(other)
+            return ControlFailure.precondition("service " + Names.of(spec) + " looks like " + Names.of(other)
                     + " under a new name: both would write to volume " + own.getSource() + " at " + own.getTarget()
                     + ", which destroys a database. " + advice);
         }
 
         public String warning() {
-            return "service " + name(spec) + " now shares volume " + own.getSource() + " with " + name(other)
+            return "service " + Names.of(spec) + " now shares volume " + own.getSource() + " with " + Names.of(other)
                     + (own.getReadOnly() || theirs.getReadOnly()
                             ? ""
                             : ", and both write to it at the same time: this corrupts a database");
@@ -56,7 +57,7 @@ public final class NewSharers {
     /** {@code after} gives the spec of an existing service after the change; empty if it is removed. */
     public static List<Sharer> of(
             ClusterState state, ServiceSpec spec, Function<Service, Optional<ServiceSpec>> after) {
-        var had = state.serviceNamed(name(spec)).map(Service::getSpec).orElse(ServiceSpec.getDefaultInstance());
+        var had = state.serviceNamed(Names.of(spec)).map(Service::getSpec).orElse(ServiceSpec.getDefaultInstance());
         var sharers = new ArrayList<Sharer>();
         for (var own : spec.getTask().getContainer().getMountsList()) {
             if (own.getType() != Mount.Type.VOLUME
@@ -66,7 +67,7 @@ public final class NewSharers {
             }
             state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, own.getSource())).values().stream()
                     .filter(service -> !service.getPendingDelete()
-                            && !name(service.getSpec()).equalsIgnoreCase(name(spec)))
+                            && !Names.of(service.getSpec()).equalsIgnoreCase(Names.of(spec)))
                     .flatMap(service -> after.apply(service).stream())
                     .filter(other ->
                             volume(spec, own).isPresent() && volume(spec, own).equals(volume(other, own)))
@@ -101,21 +102,21 @@ public final class NewSharers {
             if (sharer.isTwin()
                     && HomeVolumes.hasOneTaskOnNode(spec)
                     && work(spec).equals(work(sharer.other()))) {
-                throw sharer.refusal("Deploy with --prune, or remove " + name(sharer.other()) + " first");
+                throw sharer.refusal("Deploy with --prune, or remove " + Names.of(sharer.other()) + " first");
             }
         }
     }
 
     /** The old and the new task of a service that begins to start first are sharers too. */
     public static Optional<String> startFirst(ClusterState state, ServiceSpec spec) {
-        var before = state.serviceNamed(name(spec))
+        var before = state.serviceNamed(Names.of(spec))
                 .map(service -> overlapping(service.getSpec()))
                 .orElse(List.of());
         return overlapping(spec).stream()
                 .filter(volume -> !before.contains(volume))
                 .findFirst()
-                .map(volume -> "with the order start-first, two tasks of service " + name(spec) + " write to volume "
-                        + volume + " during each update: a database needs stop-first");
+                .map(volume -> "with the order start-first, two tasks of service " + Names.of(spec)
+                        + " write to volume " + volume + " during each update: a database needs stop-first");
     }
 
     private static List<String> overlapping(ServiceSpec spec) {
@@ -152,15 +153,11 @@ public final class NewSharers {
 
     private static ServiceRevision revision(ServiceSpec spec) {
         return SpecChange.revision(
-                Service.newBuilder().setId(name(spec)).setSpec(spec).build());
+                Service.newBuilder().setId(Names.of(spec)).setSpec(spec).build());
     }
 
     private static String imageName(ServiceSpec spec) {
         var image = spec.getTask().getContainer().getImage();
         return ImageReference.find(image).map(ImageReference::name).orElse(image);
-    }
-
-    private static String name(ServiceSpec spec) {
-        return spec.getAnnotations().getName();
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.manager.control.service;
 import dev.muster.api.ConfigReference;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.LogSettings;
+import dev.muster.api.Names;
 import dev.muster.api.SecretReference;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.container.ContainerRules;
@@ -29,8 +30,7 @@ final class NodeRules {
      */
     static void check(ServiceSpec spec, References references) {
         var task = spec.getTask();
-        var values = Placeholders.example(
-                spec.getAnnotations().getName(), spec.getAnnotations().getLabelsMap());
+        var values = Placeholders.example(Names.of(spec), spec.getAnnotations().getLabelsMap());
         ContainerSpec expanded;
         try {
             expanded = SpecTemplates.expand(task.getContainer(), values);

@@ -3,6 +3,7 @@ package dev.muster.manager.control.service;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
+import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
@@ -60,8 +61,9 @@ final class PublishedPorts {
         for (var port : wanted.getPortsList()) {
             var use = own.use(port.getProtocol(), port.getPublishedPort());
             if (use.isPresent() && !had.contains(Port.of(port))) {
-                throw ControlFailure.invalid("port " + port.getPublishedPort() + "/" + word(port.getProtocol())
-                        + " cannot be published: " + use.get() + "; choose another published port");
+                throw ControlFailure.invalid(
+                        "port " + port.getPublishedPort() + "/" + LetterCase.word(port.getProtocol(), "PROTOCOL_")
+                                + " cannot be published: " + use.get() + "; choose another published port");
             }
         }
     }
@@ -70,12 +72,13 @@ final class PublishedPorts {
     static void requireNoListener(ClusterState state, EndpointSpec wanted, EndpointSpec before) {
         var had = before.getPortsList().stream().map(Port::of).collect(Collectors.toSet());
         for (var port : wanted.getPortsList()) {
-            if (port.getPublishMode() != PublishMode.PUBLISH_INGRESS || had.contains(Port.of(port))) {
+            if (!PortAddresses.isIngress(port) || had.contains(Port.of(port))) {
                 continue;
             }
             var hosts = HostListeners.at(withoutProxyAt(state, port), port.getProtocol(), port.getPublishedPort());
             if (!hosts.isEmpty()) {
-                throw ControlFailure.invalid("port " + port.getPublishedPort() + "/" + word(port.getProtocol())
+                throw ControlFailure.invalid("port " + port.getPublishedPort() + "/"
+                        + LetterCase.word(port.getProtocol(), "PROTOCOL_")
                         + " cannot be published: a process of "
                         + String.join(", ", hosts.subList(0, Math.min(MAX_NAMED, hosts.size())))
                         + (hosts.size() > MAX_NAMED ? " and " + (hosts.size() - MAX_NAMED) + " other hosts" : "")
@@ -95,10 +98,6 @@ final class PublishedPorts {
                 .toList();
     }
 
-    private static String word(PortProtocol protocol) {
-        return LetterCase.lower(protocol.name().substring("PROTOCOL_".length()));
-    }
-
     private static void requireFree(Set<Port> ingress, Set<Port> host, Service service) {
         Stream.concat(
                         service.getSpec().getEndpoint().getPortsList().stream(),
@@ -106,7 +105,7 @@ final class PublishedPorts {
                 .filter(port -> port.getPublishedPort() != 0)
                 .forEach(port -> {
                     var taken = Port.of(port);
-                    var inMesh = port.getPublishMode() == PublishMode.PUBLISH_INGRESS;
+                    var inMesh = PortAddresses.isIngress(port);
                     if (ingress.contains(taken) || (inMesh && host.contains(taken))) {
                         throw ControlFailure.invalid("port '" + taken.number() + "' is already in use by service '"
                                 + service.getSpec().getAnnotations().getName() + "' (" + service.getId() + ") as "

@@ -55,12 +55,11 @@ public final class References {
     public References before(List<Network> newNetworks, List<Secret> newSecrets, List<Config> newConfigs) {
         return new References(
                 reference -> newNetworks.stream()
-                        .filter(n -> n.getSpec().getAnnotations().getName().equalsIgnoreCase(reference))
+                        .filter(n -> Names.of(n).equalsIgnoreCase(reference))
                         .findFirst()
                         .or(() -> networks.apply(reference)),
                 reference -> newSecrets.stream()
-                        .filter(s -> s.getId().equals(reference)
-                                || s.getSpec().getAnnotations().getName().equalsIgnoreCase(reference))
+                        .filter(s -> s.getId().equals(reference) || Names.of(s).equalsIgnoreCase(reference))
                         .findFirst()
                         .or(() -> secrets.apply(reference)),
                 reference -> newConfigs.stream()
@@ -94,12 +93,11 @@ public final class References {
                     .or(() -> PredefinedNetwork.of(reference).map(PredefinedNetwork::network))
                     .orElseThrow(() -> ControlFailure.notFound("network", reference));
             if (network.getSpec().getIngress()) {
-                throw ControlFailure.invalid("Service cannot be explicitly attached to the ingress network \""
-                        + network.getSpec().getAnnotations().getName() + "\"");
+                throw ControlFailure.invalid(
+                        "Service cannot be explicitly attached to the ingress network \"" + Names.of(network) + "\"");
             }
             if (!seen.add(network.getId())) {
-                throw ControlFailure.invalid(
-                        "network " + network.getSpec().getAnnotations().getName() + " is attached twice");
+                throw ControlFailure.invalid("network " + Names.of(network) + " is attached twice");
             }
             resolved.add(attachment.toBuilder().setTarget(network.getId()).build());
         }

@@ -2,7 +2,6 @@ package dev.muster.manager.control.service;
 
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.PredefinedNetwork;
-import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.check.ServiceSpecCheck;
@@ -49,7 +48,7 @@ public record ServiceAdmission(
                 state,
                 state.services().values(),
                 References.to(state),
-                Networks.ingress(state).isPresent(),
+                state.selections().ingress().isPresent(),
                 state.selections().slots());
     }
 
@@ -86,7 +85,7 @@ public record ServiceAdmission(
                 spec.getEndpoint(), stored.map(Service::getId).orElse(""), services);
         PublishedPorts.requireNotOwn(state, spec.getEndpoint(), before.getEndpoint());
         PublishedPorts.requireNoListener(state, spec.getEndpoint(), before.getEndpoint());
-        if (!ingress && needsIngress(spec) && !needsIngress(before)) {
+        if (!ingress && Networks.needsIngress(spec) && !Networks.needsIngress(before)) {
             throw ControlFailure.precondition("service needs ingress network, but no ingress network is present:"
                     + " create one with 'network create --driver overlay --ingress NAME', or publish in host mode");
         }
@@ -121,11 +120,5 @@ public record ServiceAdmission(
                         .equals(ServiceSpecCheck.withoutCredentials(
                                 before.getTask().getContainer()))
                 && spec.getTask().getLogDriver().equals(before.getTask().getLogDriver());
-    }
-
-    private static boolean needsIngress(ServiceSpec spec) {
-        return !RouteLabels.ports(spec).isEmpty()
-                || spec.getEndpoint().getPortsList().stream()
-                        .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS);
     }
 }

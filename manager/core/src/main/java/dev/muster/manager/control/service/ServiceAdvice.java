@@ -1,5 +1,6 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.Names;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -45,7 +46,7 @@ public final class ServiceAdvice {
                     + " network. For such storage, set network_mode: host, or use --network host");
         }
         return advice.stream()
-                .map(text -> ShownText.line("service " + spec.getAnnotations().getName() + ": " + text))
+                .map(text -> ShownText.line("service " + Names.of(spec) + ": " + text))
                 .toList();
     }
 
@@ -53,8 +54,7 @@ public final class ServiceAdvice {
     private static boolean runs(String words, ClusterState state, List<ServiceSpec> beside) {
         var named = Pattern.compile(words).asPredicate();
         return Stream.concat(beside.stream(), state.services().values().stream().map(Service::getSpec))
-                .anyMatch(spec -> named.test(spec.getTask().getContainer().getImage())
-                        || named.test(spec.getAnnotations().getName()));
+                .anyMatch(spec -> named.test(spec.getTask().getContainer().getImage()) || named.test(Names.of(spec)));
     }
 
     private static Optional<String> traefik(Map<String, String> labels) {

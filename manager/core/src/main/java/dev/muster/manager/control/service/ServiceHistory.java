@@ -1,6 +1,7 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Annotations;
+import dev.muster.api.Names;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
@@ -54,11 +55,7 @@ public final class ServiceHistory {
 
     /** Newest first, each with its differences from the one that it replaced. */
     public static List<ServiceVersion> of(ClusterState state, Service service, boolean showsValues) {
-        var differences = new Differences(
-                id -> state.network(id)
-                        .map(network -> network.getSpec().getAnnotations().getName())
-                        .orElse(id),
-                showsValues);
+        var differences = new Differences(id -> state.network(id).map(Names::of).orElse(id), showsValues);
         var revisions = state.revisions(service.getId()).values().stream()
                 .sorted(Comparator.comparingLong(ServiceRevision::getRevision))
                 .toList();
@@ -116,13 +113,10 @@ public final class ServiceHistory {
     static ServiceSpec specAt(ClusterState state, Service service, long number) {
         var revision = state.revision(service.getId(), number)
                 .orElseThrow(() -> ControlFailure.notFound(
-                        "revision",
-                        Long.toUnsignedString(number) + " of service "
-                                + service.getSpec().getAnnotations().getName()));
+                        "revision", Long.toUnsignedString(number) + " of service " + Names.of(service)));
         if (number == service.getRevision()) {
-            throw ControlFailure.precondition("service "
-                    + service.getSpec().getAnnotations().getName() + " is at revision "
-                    + Long.toUnsignedString(number) + " already");
+            throw ControlFailure.precondition(
+                    "service " + Names.of(service) + " is at revision " + Long.toUnsignedString(number) + " already");
         }
         var now = service.getSpec();
         var spec = now.toBuilder().setTask(revision.getTask()).setEndpoint(revision.getEndpoint());

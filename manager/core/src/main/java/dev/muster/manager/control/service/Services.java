@@ -8,6 +8,7 @@ import dev.muster.api.GetServiceResponse;
 import dev.muster.api.Ids;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListServicesResponse;
+import dev.muster.api.Names;
 import dev.muster.api.PauseUpdateRequest;
 import dev.muster.api.PromoteServiceRequest;
 import dev.muster.api.PullOptions;
@@ -39,6 +40,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
 import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.StackDeploys;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -99,7 +101,7 @@ public final class Services {
 
     /** The spec with a name that is free, if it came without one. */
     private ServiceSpec named(ClusterState state, ServiceSpec spec) {
-        if (!spec.getAnnotations().getName().isEmpty()) {
+        if (!Names.of(spec).isEmpty()) {
             return spec;
         }
         var named = spec.toBuilder();
@@ -113,7 +115,7 @@ public final class Services {
      * exists.
      */
     private ServiceSpec check(ClusterState state, ServiceSpec spec, String id) {
-        var name = spec.getAnnotations().getName();
+        var name = Names.of(spec);
         if (state.serviceNamed(name).filter(taken -> !taken.getId().equals(id)).isPresent()) {
             throw ControlFailure.exists("name conflicts with an existing object: service " + name + " already exists");
         }
@@ -144,11 +146,7 @@ public final class Services {
                 state, service.getSpec(), state.service(service.getId()).map(Service::getSpec), changes);
         PredefinedUse.store(state, changes, service.getSpec());
         recorded.revision().ifPresent(changes::create);
-        if (service.getMeta().getVersion() == 0) {
-            changes.create(service);
-        } else {
-            changes.update(service);
-        }
+        changes.createOrUpdate(service);
         return service;
     }
 
@@ -319,9 +317,7 @@ public final class Services {
     private static void checkUpdate(Service service, UpdateServiceRequest request) {
         VersionCheck.require(request.getVersion(), service.getMeta(), service.getSpecChangedAfter());
         var spec = request.getSpec();
-        if (!spec.getAnnotations()
-                .getName()
-                .equals(service.getSpec().getAnnotations().getName())) {
+        if (!Names.of(spec).equals(Names.of(service))) {
             throw ControlFailure.unimplemented("renaming services is not supported");
         }
         if (!Replicas.mode(spec).equals(Replicas.mode(service.getSpec()))) {
@@ -341,7 +337,7 @@ public final class Services {
 
     /** Docker's client removes a stack service by service, and no commit may bring it back. */
     private static void unfollowIfLast(ClusterState state, ChangeSetBuilder changes, Service removed) {
-        var stack = removed.getSpec().getAnnotations().getLabelsOrDefault(StackCheck.NAMESPACE_LABEL, "");
+        var stack = StackDeploys.stackOf(removed);
         if (stack.isEmpty()) {
             return;
         }

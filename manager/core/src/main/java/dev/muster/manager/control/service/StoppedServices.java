@@ -3,6 +3,7 @@ package dev.muster.manager.control.service;
 import dev.muster.api.Canaries;
 import dev.muster.api.JobRun;
 import dev.muster.api.JobRuns;
+import dev.muster.api.Names;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Stopped;
@@ -54,11 +55,12 @@ public final class StoppedServices {
     }
 
     private static void requireStoppable(Service service) {
-        boolean job = service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob();
+        boolean job = Replicas.isJob(service.getSpec());
         if (job && !JobRuns.isScheduled(service) && !service.hasStopped()) {
-            throw ControlFailure.precondition("service " + name(service) + " is a " + Replicas.mode(service.getSpec())
-                    + ", and jobs are not stopped or started unless they have a schedule: `muster service rm` ends one,"
-                    + " and `muster service run` runs it again");
+            throw ControlFailure.precondition(
+                    "service " + Names.of(service) + " is a " + Replicas.mode(service.getSpec())
+                            + ", and jobs are not stopped or started unless they have a schedule: `muster service rm` ends one,"
+                            + " and `muster service run` runs it again");
         }
     }
 
@@ -90,15 +92,11 @@ public final class StoppedServices {
             return Optional.empty();
         }
         var stop = service.getStopped();
-        return Optional.of("service " + name(service) + " was stopped by " + stop.getBy() + " at "
+        return Optional.of("service " + Names.of(service) + " was stopped by " + stop.getBy() + " at "
                 + Timestamps.instant(stop.getAt()).truncatedTo(ChronoUnit.SECONDS)
-                + ". Changes are stored, but no task runs until `muster service start " + name(service) + "`"
+                + ". Changes are stored, but no task runs until `muster service start " + Names.of(service) + "`"
                 + (Canaries.isOpen(service)
                         ? ". It then runs its previous version, and the new one as canaries, unless you promote them first"
                         : ""));
-    }
-
-    private static String name(Service service) {
-        return service.getSpec().getAnnotations().getName();
     }
 }

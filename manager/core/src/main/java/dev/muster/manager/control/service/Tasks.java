@@ -5,6 +5,7 @@ import dev.muster.api.GetTaskResponse;
 import dev.muster.api.Ids;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.ListTasksResponse;
+import dev.muster.api.Names;
 import dev.muster.api.NodeProblems;
 import dev.muster.api.RebalanceServiceRequest;
 import dev.muster.api.ReplaceTaskRequest;
@@ -111,8 +112,7 @@ public final class Tasks {
             var service = Lookup.service(state, request.getId());
             boolean open = RebalanceRule.isOpen(service);
             RebalanceRule.refusal(state, service).filter(_ -> !open).ifPresent(reason -> {
-                throw ControlFailure.precondition(
-                        "service " + service.getSpec().getAnnotations().getName() + " cannot be rebalanced: " + reason);
+                throw ControlFailure.precondition("service " + Names.of(service) + " cannot be rebalanced: " + reason);
             });
             var status = open ? service.getRebalance().toBuilder() : RebalanceRule.begin(changes.at());
             var next =

@@ -17,7 +17,7 @@ final class DependencyOrder {
 
     static List<ServiceSpec> of(Collection<ServiceSpec> services) {
         var order = new DependencyOrder();
-        services.forEach(spec -> order.left.put(Names.key(spec.getAnnotations().getName()), spec));
+        services.forEach(spec -> order.left.put(Names.key(Names.of(spec)), spec));
         for (var name : List.copyOf(order.left.keySet())) {
             order.visit(name);
         }

@@ -91,13 +91,7 @@ record DeployHistory(ClusterState state, ChangeSetBuilder changes, String stack)
                 .skip(kept)
                 .filter(one -> !success.equals(Optional.of(one)))
                 .forEach(changes::delete);
-        earlier.stream().findFirst().ifPresent(last -> {
-            if (last.getMeta().getVersion() == 0) {
-                changes.create(last);
-            } else {
-                changes.update(last);
-            }
-        });
+        earlier.stream().findFirst().ifPresent(changes::createOrUpdate);
     }
 
     /** What an earlier version or Docker's client has deployed, so that the first recorded deploy can be undone too. */
@@ -142,7 +136,7 @@ record DeployHistory(ClusterState state, ChangeSetBuilder changes, String stack)
                                 && part.getResult() == Result.SUCCEEDED);
         return DeployedService.newBuilder()
                 .setId(service.getId())
-                .setName(service.getSpec().getAnnotations().getName())
+                .setName(Names.of(service))
                 .setRevision(service.getRevision())
                 .setImage(StackDeploys.image(service.getSpec()))
                 .setSharedImage(

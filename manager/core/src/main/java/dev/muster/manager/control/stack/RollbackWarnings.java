@@ -5,6 +5,7 @@ import dev.muster.api.Hooks;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.Mount;
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
@@ -23,7 +24,7 @@ record RollbackWarnings(StackRollback rollback) {
     List<String> of(List<StackAction> actions) {
         var warnings = new ArrayList<>(otherData());
         migrations().ifPresent(warnings::add);
-        specs().flatMap(spec -> job(name(spec)).stream()).forEach(warnings::add);
+        specs().flatMap(spec -> job(Names.of(spec)).stream()).forEach(warnings::add);
         actions.stream()
                 .filter(action ->
                         action.getKind() == Kind.KIND_SECRET && action.getAction() == StackAction.Action.UPDATE)
@@ -47,8 +48,8 @@ record RollbackWarnings(StackRollback rollback) {
 
     /** The services that would find other data in a directory to which they write. */
     List<String> otherData() {
-        return specs().filter(spec -> !rollback.leaves(name(spec)))
-                .flatMap(spec -> service(name(spec)).stream()
+        return specs().filter(spec -> !rollback.leaves(Names.of(spec)))
+                .flatMap(spec -> service(Names.of(spec)).stream()
                         .flatMap(service -> written(service.getSpec()))
                         .flatMap(now -> otherData(spec, now).stream()))
                 .toList();
@@ -62,14 +63,10 @@ record RollbackWarnings(StackRollback rollback) {
                 .findFirst();
         boolean differs =
                 then.map(source -> !source.equals(now.getSource())).orElse(now.getType() == Mount.Type.VOLUME);
-        return Optional.of(name(earlier) + " goes back to " + then.orElse("no volume") + " at " + now.getTarget()
+        return Optional.of(Names.of(earlier) + " goes back to " + then.orElse("no volume") + " at " + now.getTarget()
                         + ", and no longer sees the data in " + now.getSource()
                         + then.flatMap(this::lostHome).orElse(""))
                 .filter(_ -> differs);
-    }
-
-    private static String name(ServiceSpec spec) {
-        return spec.getAnnotations().getName();
     }
 
     private Optional<String> lostHome(String name) {
@@ -96,7 +93,7 @@ record RollbackWarnings(StackRollback rollback) {
                                 .flatMap(deploy -> deploy.getServicesList().stream())
                                 .filter(DeployedService::getMigrates)
                                 .map(DeployedService::getName),
-                        specs().map(RollbackWarnings::name).filter(this::hasMigratedByHand))
+                        specs().map(Names::of).filter(this::hasMigratedByHand))
                 .distinct()
                 .toList();
         return Optional.of("a migration may have changed data since deploy "

@@ -2,8 +2,6 @@ package dev.muster.manager.control.stack;
 
 import com.google.protobuf.Message;
 import dev.muster.api.ClusterVolumeSpec;
-import dev.muster.api.Config;
-import dev.muster.api.ConfigSpec;
 import dev.muster.api.FieldChange;
 import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
@@ -12,8 +10,6 @@ import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.Replicas;
-import dev.muster.api.Secret;
-import dev.muster.api.SecretSpec;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
@@ -108,7 +104,7 @@ final class StackPlan {
     private String networkName(String id) {
         return Stream.concat(newNetworks.stream(), state.network(id).stream())
                 .filter(network -> network.getId().equals(id))
-                .map(network -> network.getSpec().getAnnotations().getName())
+                .map(Names::of)
                 .findFirst()
                 .orElse(id);
     }
@@ -128,8 +124,8 @@ final class StackPlan {
             pruneServices();
         }
         stack.getNetworksList().forEach(this::network);
-        stack.getSecretsList().forEach(secret -> payload(wanted(secret)));
-        stack.getConfigsList().forEach(config -> payload(wanted(config)));
+        stack.getSecretsList().forEach(secret -> payload(Payload.of(Ids.create(random), secret)));
+        stack.getConfigsList().forEach(config -> payload(Payload.of(Ids.create(random), config)));
         stack.getClusterVolumesList().forEach(this::clusterVolume);
         // A service of the stack holds no port until it is processed, so that two services can swap their ports.
         for (var spec : services) {
@@ -170,7 +166,7 @@ final class StackPlan {
 
     private void pruneServices() {
         for (var service : state.services().values()) {
-            var name = service.getSpec().getAnnotations().getName();
+            var name = Names.of(service);
             if (!service.getPendingDelete()
                     && mayRemove(name)
                     && StackCheck.in(stack.getNamespace(), service.getSpec().getAnnotations())
@@ -246,16 +242,6 @@ final class StackPlan {
                         actions.removeLast().toBuilder().addAllChanges(changed).build()));
     }
 
-    private Payload wanted(SecretSpec spec) {
-        return new Payload(
-                Secret.newBuilder().setId(Ids.create(random)).setSpec(spec).build());
-    }
-
-    private Payload wanted(ConfigSpec spec) {
-        return new Payload(
-                Config.newBuilder().setId(Ids.create(random)).setSpec(spec).build());
-    }
-
     /**
      * Updates services outside the file (of other stacks, or dropped from this one): they get the new secrets and
      * configs too, or restart with their dependencies in the stack.
@@ -315,7 +301,7 @@ final class StackPlan {
     }
 
     private boolean hasIngress() {
-        return Networks.ingress(state).isPresent()
+        return state.selections().ingress().isPresent()
                 || newNetworks.stream().anyMatch(network -> network.getSpec().getIngress());
     }
 

@@ -64,7 +64,8 @@ final class StackPrune {
                     && isLeftOver(payload.key(), payload.annotations())) {
                 // Treated like a replaced version: it is deleted when no task and no rollback needs it.
                 changes.update(payload.retired().object());
-                removed(payload.key(), payload.annotations());
+                var key = payload.key();
+                actions.add(Stacks.removed(key.kind(), payload.annotations().getName(), key.id()));
             }
         }
         for (var network : state.networks().values()) {
@@ -72,7 +73,7 @@ final class StackPrune {
             var key = ObjectKey.network(network.getId());
             if (!network.getPendingDelete() && !network.getRetired() && isLeftOver(key, annotations)) {
                 changes.update(network.toBuilder().setRetired(true).build());
-                removed(key, annotations);
+                actions.add(Stacks.removed(key.kind(), annotations.getName(), key.id()));
             }
         }
         return actions;
@@ -94,7 +95,7 @@ final class StackPrune {
                         && (uses(service.getSpec().getTask(), key.id())
                                 || (key.kind() == Kind.KIND_SECRET
                                         && routesUse(service.getSpec(), annotations.getName()))))
-                .map(service -> service.getSpec().getAnnotations().getName());
+                .map(Names::of);
         var settings = state.secret(key.id()).stream()
                 .flatMap(secret ->
                         RouteSecrets.userNames(state, secret, state.services().keySet()).stream());
@@ -138,14 +139,5 @@ final class StackPrune {
 
     private static Stream<String> names(Stream<Annotations> own, Collection<String> external) {
         return Stream.concat(own.map(Annotations::getName), external.stream());
-    }
-
-    private void removed(ObjectKey key, Annotations annotations) {
-        actions.add(StackAction.newBuilder()
-                .setAction(StackAction.Action.REMOVE)
-                .setKind(key.kind())
-                .setName(annotations.getName())
-                .setId(key.id())
-                .build());
     }
 }

@@ -8,6 +8,7 @@ import dev.muster.api.DeployRecord.Result;
 import dev.muster.api.DeployedPayload;
 import dev.muster.api.DeployedService;
 import dev.muster.api.JobRuns;
+import dev.muster.api.Replicas;
 import dev.muster.api.RollBackStackResponse;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
@@ -87,8 +88,7 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
     /** Whether every change runs it again, as it does a job that migrates a database. */
     static boolean runsOnce(ClusterState state, Service service) {
         var spec = service.getSpec();
-        return (spec.hasReplicatedJob() || spec.hasGlobalJob() || Dependencies.isToComplete(state, service))
-                && !JobRuns.isScheduled(service);
+        return (Replicas.isJob(spec) || Dependencies.isToComplete(state, service)) && !JobRuns.isScheduled(service);
     }
 
     /** Puts the rollback into the change set. Refuses it if a plan is named, and it would now do something else. */
@@ -198,7 +198,7 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
                 .flatMap(other -> other.getDependenciesList().stream())
                 .anyMatch(dependency -> dependency.getCondition() == Dependency.Condition.COMPLETED
                         && dependency.getService().equals(spec.getAnnotations().getName()));
-        return (spec.hasReplicatedJob() || spec.hasGlobalJob() || awaited) && !ScheduleOptions.TIMES.isIn(spec);
+        return (Replicas.isJob(spec) || awaited) && !ScheduleOptions.TIMES.isIn(spec);
     }
 
     /** Whether an object that the target lacks was added by a later deploy, and not by other means. */

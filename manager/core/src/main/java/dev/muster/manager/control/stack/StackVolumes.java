@@ -81,7 +81,7 @@ final class StackVolumes {
     }
 
     private static String key(ServiceSpec spec) {
-        return Names.key(spec.getAnnotations().getName());
+        return Names.key(Names.of(spec));
     }
 
     /** The same for a cluster volume, which also has settings that cannot change. */

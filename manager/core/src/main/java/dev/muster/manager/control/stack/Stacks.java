@@ -116,7 +116,7 @@ public final class Stacks {
                 .distinct()
                 .forEach(response::addWarnings);
         decided.services()
-                .forEach(spec -> before.serviceNamed(spec.getAnnotations().getName())
+                .forEach(spec -> before.serviceNamed(Names.of(spec))
                         .flatMap(StoppedServices::note)
                         .ifPresent(response::addWarnings));
         if (request.getDryRun()) {
@@ -224,7 +224,7 @@ public final class Stacks {
         return actions;
     }
 
-    private static StackAction removed(Kind kind, String name, String id) {
+    static StackAction removed(Kind kind, String name, String id) {
         return StackAction.newBuilder()
                 .setAction(StackAction.Action.REMOVE)
                 .setKind(kind)

@@ -11,6 +11,7 @@ import dev.muster.api.DetachClusterVolumeRequest;
 import dev.muster.api.Kind;
 import dev.muster.api.ListClusterVolumesRequest;
 import dev.muster.api.ListClusterVolumesResponse;
+import dev.muster.api.Names;
 import dev.muster.api.RemoveClusterVolumeRequest;
 import dev.muster.api.UpdateClusterVolumeRequest;
 import dev.muster.manager.control.request.ControlFailure;
@@ -63,9 +64,7 @@ public final class ClusterVolumeRequests {
 
     /** The volume of the spec's name, which is created if it is missing. */
     public static ClusterVolume ensure(ClusterState state, ChangeSetBuilder changes, ClusterVolumeSpec spec) {
-        ClusterVolumes.problem(spec).ifPresent(problem -> {
-            throw ControlFailure.invalid(problem);
-        });
+        ControlFailure.check(ClusterVolumes.problem(spec));
         var name = spec.getAnnotations().getName();
         var stored = state.clusterVolumes().get(name);
         if (stored == null) {
@@ -102,8 +101,7 @@ public final class ClusterVolumeRequests {
                                     .values()
                                     .stream()
                                     .filter(service -> !service.getPendingDelete())
-                                    .map(service -> "service "
-                                            + service.getSpec().getAnnotations().getName()))
+                                    .map(service -> "service " + Names.of(service)))
                     .findFirst()
                     .ifPresent(user -> {
                         throw ControlFailure.precondition("remove " + volume.getId() + ": volume is in use by " + user);

@@ -9,6 +9,7 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.Destinations;
 import dev.muster.manager.storage.Operations;
@@ -74,7 +75,7 @@ final class NewOperations {
         volumes.forEach(this::store);
         Stream.of(operation.getFrom(), operation.getTo())
                 .filter(id -> state.node(id).isPresent())
-                .forEach(id -> operation.putHostnames(id, Operations.hostname(state, id)));
+                .forEach(id -> operation.putHostnames(id, NodeName.of(state, id)));
         changes.create(operation.setRequested(true).build());
         response.addOperations(operation);
     }

@@ -14,6 +14,7 @@ import dev.muster.manager.service.placement.NewestCopy;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
@@ -150,7 +151,7 @@ record RecoveryRequests(NewOperations begun) {
             if (!nodeId.isEmpty() && !nodeId.equals(newest.standbyNode())) {
                 throw refusal(
                         one,
-                        "would be restored on " + Operations.hostname(begun.state, nodeId) + ", but its newest copy is "
+                        "would be restored on " + NodeName.of(begun.state, nodeId) + ", but its newest copy is "
                                 + newest.standbyText()
                                 + ": promote it and move it afterwards, or choose a backup with --at");
             }
@@ -250,7 +251,7 @@ record RecoveryRequests(NewOperations begun) {
                         volume,
                         "is used together with other volumes on " + volume.getHomeName()
                                 + ". First move them all to the node of its old copy: muster volume move "
-                                + volume.getName() + " " + Operations.hostname(begun.state, to));
+                                + volume.getName() + " " + NodeName.of(begun.state, to));
             }
             begun.destination(volume, group, volumes, to);
         }

@@ -15,6 +15,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.service.placement.NewestCopy;
 import dev.muster.manager.service.placement.VolumeRecords;
+import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.OperationStep;
 import dev.muster.manager.storage.Operations;
@@ -73,7 +74,7 @@ record StorageRequests(NewOperations begun) {
                     volume,
                     "cannot be moved completely: " + String.join("; ", gaps)
                             + ". To leave that behind: muster volume move --force " + volume.getName()
-                            + (nodeId.isEmpty() ? "" : " " + Operations.hostname(begun.state, nodeId)));
+                            + (nodeId.isEmpty() ? "" : " " + NodeName.of(begun.state, nodeId)));
         }
         begun.begin(
                 begun.of(StorageOperation.Type.MOVE, volumes, begun.destination(volume, group, volumes, nodeId)),
@@ -95,8 +96,7 @@ record StorageRequests(NewOperations begun) {
             throw refusal(
                     volume,
                     "has a standby copy on "
-                            + Operations.hostname(
-                                    begun.state, volume.getStandby().getNodeId())
+                            + NodeName.of(begun.state, volume.getStandby().getNodeId())
                             + (begun.isLost(volume)
                                     ? ": muster volume promote " + volume.getName()
                                             + ". If that node is lost too, remove it first"

@@ -7,6 +7,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.placement.NewestCopy;
 import dev.muster.manager.service.placement.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.rpc.RpcCode;
@@ -55,7 +56,7 @@ final class VolumeFinder {
         return find(name, nodeId)
                 .orElseThrow(() -> new ControlFailure(
                         RpcCode.NOT_FOUND,
-                        (nodeId.isEmpty() ? "no node has" : Operations.hostname(state, nodeId) + " has no")
+                        (nodeId.isEmpty() ? "no node has" : NodeName.of(state, nodeId) + " has no")
                                 + " data in a local volume " + name));
     }
 
@@ -78,7 +79,7 @@ final class VolumeFinder {
         if (nodes.size() > 1) {
             throw ControlFailure.precondition("several nodes have their own volume " + name + " ("
                     + nodes.stream()
-                            .map(id -> Operations.hostname(state, id))
+                            .map(id -> NodeName.of(state, id))
                             .sorted()
                             .limit(5)
                             .collect(Collectors.joining(", "))
@@ -147,9 +148,7 @@ final class VolumeFinder {
     }
 
     private static Volume valid(String name) {
-        MountRules.problemOfVolume(name, "", Map.of()).ifPresent(problem -> {
-            throw ControlFailure.invalid(problem);
-        });
+        ControlFailure.check(MountRules.problemOfVolume(name, "", Map.of()));
         return blank(name, name);
     }
 

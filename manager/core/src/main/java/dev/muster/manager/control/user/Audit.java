@@ -6,6 +6,7 @@ import dev.muster.api.AuditText;
 import dev.muster.api.Hooks;
 import dev.muster.api.ListAuditRequest;
 import dev.muster.api.ListAuditResponse;
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Timestamps;
@@ -55,7 +56,7 @@ public final class Audit {
         try {
             return Optional.of(Lookup.service(transactions.afterwards(), reference))
                     .filter(Audit::hasValues)
-                    .map(service -> service.getSpec().getAnnotations().getName());
+                    .map(Names::of);
         } catch (ControlFailure _) {
             return Optional.empty();
         }
@@ -65,14 +66,10 @@ public final class Audit {
     public Optional<String> nameOf(String type, String id) {
         var state = transactions.afterwards();
         return switch (type) {
-            case "service" ->
-                state.service(id).map(one -> one.getSpec().getAnnotations().getName());
-            case "network" ->
-                state.network(id).map(one -> one.getSpec().getAnnotations().getName());
-            case "secret" ->
-                state.secret(id).map(one -> one.getSpec().getAnnotations().getName());
-            case "config" ->
-                state.config(id).map(one -> one.getSpec().getAnnotations().getName());
+            case "service" -> state.service(id).map(Names::of);
+            case "network" -> state.network(id).map(Names::of);
+            case "secret" -> state.secret(id).map(Names::of);
+            case "config" -> state.config(id).map(Names::of);
             case "node" -> state.node(id).map(one -> one.getDescription().getHostname());
             default -> Optional.empty();
         };

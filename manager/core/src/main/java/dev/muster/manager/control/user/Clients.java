@@ -19,7 +19,6 @@ import dev.muster.manager.security.trust.TrustFailure;
 import dev.muster.pki.ApiCertificates;
 import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;
-import dev.muster.rpc.UserRole;
 import java.security.PublicKey;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -55,9 +54,7 @@ public final class Clients {
             throw ControlFailure.invalid("invalid client name '" + name
                     + "': use 1 to 64 letters, digits and ._@-, starting with a letter or digit");
         }
-        var role = UserRole.of(request.getRole())
-                .orElseThrow(() -> ControlFailure.invalid("invalid role '" + request.getRole()
-                        + "': valid roles are viewer, responder, deployer, operator and admin"));
+        var role = Users.role(request.getRole());
         var lifetime = Durations.duration(request.hasLifetime(), request.getLifetime(), LIFETIME);
         if (lifetime.compareTo(MIN_LIFETIME) < 0 || lifetime.compareTo(MAX_LIFETIME) > 0) {
             throw ControlFailure.invalid(

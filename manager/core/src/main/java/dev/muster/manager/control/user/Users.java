@@ -31,7 +31,6 @@ import dev.muster.manager.security.login.SignIn;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.write.CurrentActor;
-import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.UserRole;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -119,7 +118,7 @@ public final class Users {
         }
     }
 
-    private static UserRole role(String word) {
+    static UserRole role(String word) {
         return UserRole.of(word)
                 .orElseThrow(() -> ControlFailure.invalid("invalid role '" + word
                         + "': valid roles are viewer, responder, deployer, operator and" + " admin"));
@@ -187,10 +186,8 @@ public final class Users {
             case SignIn.Known known -> known.user();
             case SignIn.Unknown _ -> throw ControlFailure.invalid("The current password is wrong.");
             case SignIn.Later later ->
-                throw new ControlFailure(
-                        RpcCode.RESOURCE_EXHAUSTED,
-                        "Too many attempts have failed: try again in "
-                                + Math.max(1, later.in().toSeconds()) + " s.");
+                throw ControlFailure.exhausted("Too many attempts have failed: try again in "
+                        + Math.max(1, later.in().toSeconds()) + " s.");
         };
         var hash = kept(password);
         transactions.commit("ChangePassword", (state, changes) -> {

@@ -15,6 +15,7 @@ import dev.muster.api.UpdateMessages;
 import dev.muster.api.label.FollowSpec;
 import dev.muster.manager.monitoring.health.SlotHealth.Kind;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.text.Words;
@@ -139,7 +140,7 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
     /** A task of an earlier revision runs on because those that are to replace it fail, which the update allows. */
     private static Optional<ServiceTrouble> outdated(ClusterState state, Service service, List<SlotHealth> slots) {
         return SlotHealth.of(slots, Kind.RUNNING)
-                .filter(slot -> SlotTasks.isDirty(state, service, slot.task()))
+                .filter(slot -> Dirtiness.dirty(state, service, slot.task()))
                 .flatMap(slot -> SlotTasks.around(state, service, slot.task()).tasks().stream())
                 .filter(next -> next.getRevision() == service.getRevision() && ExitTexts.isFailure(state, next))
                 .findFirst()

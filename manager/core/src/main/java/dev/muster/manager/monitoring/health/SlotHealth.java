@@ -5,6 +5,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
 import dev.muster.host.DurationText;
 import dev.muster.manager.orchestrator.slot.Mode;
@@ -41,7 +42,7 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
     /** A first start may have to pull a large image, and wait for other services. */
     private static final Duration STARTED_WITHIN = Duration.ofMinutes(10);
 
-    private static final Comparator<Task> BY_AGE = Comparator.comparing(SlotHealth::created);
+    private static final Comparator<Task> BY_AGE = Comparator.comparing(TaskTimes::created);
 
     public enum Kind {
         RUNNING,
@@ -68,8 +69,7 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
             if (!TaskStates.active(task)) {
                 last = last == null || BY_AGE.compare(task, last) > 0 ? task : last;
             } else if (current == null
-                    || TaskStates.before(
-                            current.getStatus().getState(), task.getStatus().getState())) {
+                    || !TaskStates.reached(current, task.getStatus().getState())) {
                 current = task;
             }
         }
@@ -143,20 +143,16 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
     /** When a running task has outlasted those that ended before it. */
     public static Instant healthyAt(Task task) {
         var restarts = task.getRestarts();
-        Duration usual = Duration.between(Timestamps.instant(restarts.getSince()), created(task))
+        Duration usual = Duration.between(Timestamps.instant(restarts.getSince()), TaskTimes.created(task))
                 .dividedBy(restarts.getInARow() - 1);
         Duration needed = usual.compareTo(RestartRule.STABLE_AFTER) < 0 ? usual : RestartRule.STABLE_AFTER;
         return RestartRule.ended(task).plus(needed).plus(MARGIN);
     }
 
-    private static Instant created(Task task) {
-        return Timestamps.instant(task.getMeta().getCreatedAt());
-    }
-
     /** When the trouble of a waiting, failing or restarting slot began. */
     public Instant since() {
         if (kind == Kind.WAITING) {
-            return task.getAwaitsNode() ? Timestamps.instant(task.getMeta().getUpdatedAt()) : created(task);
+            return task.getAwaitsNode() ? Timestamps.instant(task.getMeta().getUpdatedAt()) : TaskTimes.created(task);
         }
         return isInARow() ? Timestamps.instant(task.getRestarts().getSince()) : RestartRule.ended(last.orElse(task));
     }
@@ -164,7 +160,7 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
     /** Since when a starting slot has had no running task. */
     Instant emptySince() {
         return Collections.max(
-                List.of(created(task), last.map(RestartRule::ended).orElse(Instant.MIN)));
+                List.of(TaskTimes.created(task), last.map(RestartRule::ended).orElse(Instant.MIN)));
     }
 
     /** When a starting slot takes too long. Users are waiting if it has served before. */

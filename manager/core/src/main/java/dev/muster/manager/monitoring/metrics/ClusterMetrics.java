@@ -68,19 +68,15 @@ public final class ClusterMetrics {
     }
 
     private static String role(Node node) {
-        return lower(node.getRole().name(), "ROLE_");
+        return LetterCase.word(node.getRole(), "ROLE_");
     }
 
     private static String availability(Node node) {
-        return lower(node.getSpec().getAvailability().name(), "AVAILABILITY_");
+        return LetterCase.word(node.getSpec().getAvailability(), "AVAILABILITY_");
     }
 
     static String state(Node node) {
-        return lower(node.getStatus().getState().name(), "NODE_");
-    }
-
-    private static String lower(String name, String prefix) {
-        return LetterCase.lower(name.substring(prefix.length()));
+        return LetterCase.word(node.getStatus().getState(), "NODE_");
     }
 
     private static void addTasks(ClusterState state, Families to) {

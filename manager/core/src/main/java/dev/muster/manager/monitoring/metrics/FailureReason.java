@@ -3,7 +3,6 @@ package dev.muster.manager.monitoring.metrics;
 import dev.muster.api.Explained;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Task;
-import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.manager.service.placement.NodeEligibility;
@@ -36,8 +35,7 @@ enum FailureReason {
         if (TaskStates.ended(before) || TaskStates.stopRequested(before)) {
             return Optional.empty();
         }
-        var now = after.getStatus().getState();
-        if (now == TaskState.TASK_FAILED || now == TaskState.TASK_REJECTED) {
+        if (TaskStates.failed(after)) {
             return Optional.of(of(after.getStatus()));
         }
         boolean givenUp = !TaskStates.ended(after) && TaskStates.stopRequested(after);

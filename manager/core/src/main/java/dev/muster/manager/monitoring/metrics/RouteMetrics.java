@@ -8,6 +8,7 @@ import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.route.RouteStatuses;
 import dev.muster.manager.route.VirtualHosts;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.StackDeploys;
 import dev.muster.metrics.Families;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +38,7 @@ public final class RouteMetrics {
             var address = route.getHost() + route.getPath();
             if (!isStopped(status) && routes.add(List.of(address, route.getServiceName()))) {
                 var stack = state.service(route.getServiceId())
-                        .map(ServiceLabels::stackOf)
+                        .map(StackDeploys::stackOf)
                         .orElse("");
                 works.add(status.getWorks() ? 1 : 0, address, stack, route.getServiceName());
             }

@@ -3,6 +3,7 @@ package dev.muster.manager.monitoring.metrics;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.muster.api.Hooks;
 import dev.muster.api.LetterCase;
+import dev.muster.api.Names;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
@@ -11,6 +12,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NetworkUse;
+import dev.muster.manager.state.StackDeploys;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -81,11 +83,9 @@ public final class ScrapeTargets {
         var node = state.node(task.getNodeId()).orElse(Node.getDefaultInstance());
         var labels = labels(node);
         var annotations = service.getSpec().getAnnotations();
-        labels.put(META + "stack", ServiceLabels.stackOf(service));
+        labels.put(META + "stack", StackDeploys.stackOf(service));
         labels.put(META + "service", annotations.getName());
-        labels.put(
-                META + "network",
-                network.orElseThrow().getSpec().getAnnotations().getName());
+        labels.put(META + "network", Names.of(network.orElseThrow()));
         var path = annotations.getLabelsOrDefault(PATH, "");
         if (!path.isEmpty()) {
             labels.put("__metrics_path__", path);
@@ -111,7 +111,7 @@ public final class ScrapeTargets {
         var labels = new LinkedHashMap<String, String>();
         labels.put(META + "node_id", node.getId());
         labels.put(META + "node_name", node.getDescription().getHostname());
-        labels.put(META + "node_role", LetterCase.lower(node.getRole().name().substring("ROLE_".length())));
+        labels.put(META + "node_role", LetterCase.word(node.getRole(), "ROLE_"));
         for (Map.Entry<String, String> label :
                 node.getSpec().getAnnotations().getLabelsMap().entrySet()) {
             labels.put(

@@ -28,7 +28,7 @@ public final class SwarmMetrics {
         var nodes = to.gauge("swarm_manager_nodes", "The number of nodes", "state");
         Arrays.stream(NodeState.values())
                 .filter(value -> value != NodeState.UNRECOGNIZED)
-                .forEach(value -> nodes.add(0, LetterCase.lower(value.name().substring("NODE_".length()))));
+                .forEach(value -> nodes.add(0, LetterCase.word(value, "NODE_")));
         state.nodes().values().forEach(node -> nodes.add(1, ClusterMetrics.state(node)));
         var tasks = to.gauge("swarm_manager_tasks_total", "The number of tasks in the cluster object store", "state");
         Arrays.stream(TaskState.values())

@@ -73,7 +73,7 @@ public final class TaskWatch {
     }
 
     private void see(Optional<Task> before, Task after, ClusterState state) {
-        boolean ran = before.filter(task -> !TaskStates.before(task.getStatus().getState(), TaskState.TASK_RUNNING))
+        boolean ran = before.filter(task -> TaskStates.reached(task, TaskState.TASK_RUNNING))
                 .isPresent();
         if (!ran && after.getStatus().getState() == TaskState.TASK_RUNNING) {
             var took = Duration.between(

@@ -10,7 +10,7 @@ import dev.muster.api.NetworkPeer;
 import dev.muster.api.NetworkService;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
-import dev.muster.api.PublishMode;
+import dev.muster.api.PortAddresses;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
@@ -174,7 +174,7 @@ final class NetworkItems {
         }
         if (isIngress(state, networkId)) {
             for (var port : service.get().getEndpoint().getPortsList()) {
-                if (port.getPublishMode() == PublishMode.PUBLISH_INGRESS) {
+                if (PortAddresses.isIngress(port)) {
                     var _ = port.getHostIp().isEmpty() ? item.addPorts(port) : item.addAddressedPorts(port);
                 }
             }
@@ -282,7 +282,7 @@ final class NetworkItems {
             return written;
         }
         var reported = task.getStatus().getContainer().getHostname();
-        return TaskStates.before(task.getStatus().getState(), TaskState.TASK_STARTING)
+        return !TaskStates.reached(task, TaskState.TASK_STARTING)
                         || !NodeClaims.isContainersName(state, reported, !written.isEmpty())
                 ? ""
                 : reported;

@@ -5,6 +5,7 @@ import dev.muster.api.AssignmentChange;
 import dev.muster.api.Availability;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
+import dev.muster.api.Names;
 import dev.muster.api.ProxySettings;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.route.RouteNodes;
@@ -58,9 +59,7 @@ final class RouteTable {
             services.forEach(id -> state.routes().ofService(id).forEach(route -> hosts.add(route.getHost())));
             touched.ids(Kind.KIND_SECRET).stream()
                     .flatMap(id -> state.secret(id).stream())
-                    .flatMap(secret -> RouteSecrets.using(
-                            state, secret.getSpec().getAnnotations().getName())
-                            .stream())
+                    .flatMap(secret -> RouteSecrets.using(state, Names.of(secret)).stream())
                     .forEach(route -> hosts.add(route.getHost()));
         }
         touched.ids(Kind.KIND_CERTIFICATE).forEach(id -> hosts.add(HostCertificates.host(id)));

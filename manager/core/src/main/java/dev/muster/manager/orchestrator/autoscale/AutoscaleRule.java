@@ -6,6 +6,7 @@ import dev.muster.api.Service;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateMessages;
 import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.manager.node.usage.ServiceLoad;
 import dev.muster.manager.state.ClusterState;
@@ -139,15 +140,12 @@ record AutoscaleRule(ClusterState state, Service service, AutoscaleSpec spec, Li
         return slots.size() < replicas()
                 || slots.values().stream()
                         .flatMap(slot -> slot.values().stream())
-                        .anyMatch(task -> !TaskStates.stopRequested(task)
-                                && TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED));
+                        .anyMatch(task ->
+                                !TaskStates.stopRequested(task) && !TaskStates.reached(task, TaskState.TASK_ASSIGNED));
     }
 
     private boolean isUpdating() {
-        return switch (service.getUpdateStatus().getState()) {
-            case UPDATING, PAUSED, ROLLBACK_STARTED, ROLLBACK_PAUSED -> true;
-            case UNKNOWN, COMPLETED, ROLLBACK_COMPLETED, UNRECOGNIZED -> Canaries.isOpen(service);
-        };
+        return UpdateMessages.isOpen(service.getUpdateStatus()) || Canaries.isOpen(service);
     }
 
     private String each(Demand demand, String period) {

@@ -9,6 +9,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.manager.loop.Decision;
@@ -20,6 +21,7 @@ import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.slot.StopFirst;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.VolumeRecords;
+import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
@@ -104,7 +106,7 @@ final class MovePass {
             }
             if (leaving.containsKey(task.getId())) {
                 move(service.get(), task, leaving.get(task.getId()));
-            } else if (!task.getSuccessor().isEmpty() && !SlotTasks.isDirty(state, service.get(), task)) {
+            } else if (!task.getSuccessor().isEmpty() && !Dirtiness.dirty(state, service.get(), task)) {
                 stay(service.get(), task);
             }
         }
@@ -119,7 +121,7 @@ final class MovePass {
     }
 
     private void move(Service service, Task task, Explained reason) {
-        var earliest = Timestamps.instant(task.getMeta().getCreatedAt()).plus(MIN_STAY);
+        var earliest = TaskTimes.created(task).plus(MIN_STAY);
         if (!reason.is(Code.NONE) && earliest.isAfter(now)) {
             wakeAt(earliest);
             return;
@@ -203,8 +205,8 @@ final class MovePass {
 
     /** Tasks of the service that are about to leave their node and have a successor already. */
     private int underWay(Service service) {
-        return (int) state.slots(service.getId()).values().stream()
-                .flatMap(slot -> slot.values().stream())
+        return (int) state.taskQueries()
+                .inSlots(service.getId())
                 .filter(task -> !task.getSuccessor().isEmpty() && SlotTasks.alive(task) && misplaced.include(task))
                 .count();
     }
@@ -215,20 +217,19 @@ final class MovePass {
     private boolean findsNoNode(Service service) {
         return findsNoNode.computeIfAbsent(
                 service.getId(),
-                _ -> state.slots(service.getId()).values().stream()
-                        .flatMap(slot -> slot.values().stream())
+                _ -> state.taskQueries()
+                        .inSlots(service.getId())
                         .anyMatch(task -> SlotTasks.alive(task)
                                 && task.getRevision() == service.getRevision()
-                                && TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED)
-                                && !Timestamps.instant(task.getMeta().getCreatedAt())
+                                && !TaskStates.reached(task, TaskState.TASK_ASSIGNED)
+                                && !TaskTimes.created(task)
                                         .plus(TIMEOUT_FOR_SCHEDULER)
                                         .isAfter(now)));
     }
 
     private void awaitSuccessor(Service service, Task task, Task successor, Explained reason) {
-        boolean placed = !TaskStates.before(successor.getStatus().getState(), TaskState.TASK_ASSIGNED);
-        var until = Timestamps.instant(successor.getMeta().getCreatedAt())
-                .plus(placed ? TIMEOUT_FOR_NODE : TIMEOUT_FOR_SCHEDULER);
+        boolean placed = TaskStates.reached(successor, TaskState.TASK_ASSIGNED);
+        var until = TaskTimes.created(successor).plus(placed ? TIMEOUT_FOR_NODE : TIMEOUT_FOR_SCHEDULER);
         long failures = successor.getRestarts().getTotal() - task.getRestarts().getTotal();
         if (!until.isAfter(now) || failures >= MAX_FAILURES) {
             stopFirst(service, task, List.of(successor), reason);

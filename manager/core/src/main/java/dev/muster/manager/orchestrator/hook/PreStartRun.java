@@ -9,6 +9,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
@@ -95,7 +96,7 @@ final class PreStartRun {
     }
 
     private void watch(Task task) {
-        boolean started = !TaskStates.before(task.getStatus().getState(), TaskState.TASK_STARTING);
+        boolean started = TaskStates.reached(task, TaskState.TASK_STARTING);
         if (!started && !isCurrent(task)) {
             changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE));
         } else if (!TaskStates.holds(task) && (service.hasStopped() || task.getRevision() != service.getRevision())) {
@@ -208,9 +209,7 @@ final class PreStartRun {
     private void removeOld(List<Task> tasks) {
         tasks.stream()
                 .filter(task -> !TaskStates.active(task) && task.getDesiredState() != TaskState.TASK_REMOVE)
-                .sorted(Comparator.comparing(
-                                (Task task) -> Timestamps.instant(task.getMeta().getCreatedAt()))
-                        .reversed())
+                .sorted(Comparator.comparing(TaskTimes::created).reversed())
                 .skip(Hooks.of(service.getSpec()).getPreStartCount())
                 .filter(task -> !isCurrent(task))
                 .forEach(task -> changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE)));

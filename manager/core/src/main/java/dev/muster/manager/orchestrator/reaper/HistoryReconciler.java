@@ -6,6 +6,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.UpdateMessages;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;
@@ -109,11 +110,8 @@ public final class HistoryReconciler implements ControlLoop {
      * in the slot.
      */
     private static boolean isWatched(Service service, SlotTasks slot, Task task) {
-        boolean open = switch (service.getUpdateStatus().getState()) {
-            case UPDATING, PAUSED, ROLLBACK_STARTED, ROLLBACK_PAUSED -> true;
-            case UNKNOWN, COMPLETED, ROLLBACK_COMPLETED, UNRECOGNIZED ->
-                slot.living().stream().anyMatch(living -> living.getRevision() != service.getRevision());
-        };
+        boolean open = UpdateMessages.isOpen(service.getUpdateStatus())
+                || slot.living().stream().anyMatch(living -> living.getRevision() != service.getRevision());
         return open
                 && task.hasUpdate()
                 && task.getUpdate().getRun() == service.getUpdateProgress().getRun();
@@ -133,7 +131,6 @@ public final class HistoryReconciler implements ControlLoop {
 
     private static boolean isOver(Task task) {
         boolean wanted = TaskStates.order(task.getDesiredState()) <= TaskStates.order(TaskState.TASK_COMPLETE);
-        return !wanted
-                && (TaskStates.ended(task) || TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED));
+        return !wanted && (TaskStates.ended(task) || !TaskStates.reached(task, TaskState.TASK_ASSIGNED));
     }
 }

@@ -88,7 +88,7 @@ public final class RemovalReconciler implements ControlLoop {
 
     private static boolean isStopped(ClusterState state, Task task) {
         return TaskStates.ended(task)
-                || TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED)
+                || !TaskStates.reached(task, TaskState.TASK_ASSIGNED)
                 || state.node(task.getNodeId()).isEmpty();
     }
 

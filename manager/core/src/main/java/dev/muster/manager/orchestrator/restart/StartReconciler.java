@@ -17,6 +17,7 @@ import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.VolumeHolder;
+import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
@@ -111,7 +112,7 @@ public final class StartReconciler implements ControlLoop {
     private static boolean mayTakeOver(ClusterState state, Service service, Task task, Task old) {
         return task.getStatus().getState() == TaskState.TASK_READY
                 && !NodeEligibility.evicts(state.node(task.getNodeId()))
-                && (task.getRevision() == old.getRevision() || !SlotTasks.isDirty(state, service, task));
+                && (task.getRevision() == old.getRevision() || !Dirtiness.dirty(state, service, task));
     }
 
     /**
@@ -170,7 +171,7 @@ public final class StartReconciler implements ControlLoop {
 
     private static boolean hasStopped(ClusterState state, Task replaced) {
         return TaskStates.ended(replaced)
-                || TaskStates.before(replaced.getStatus().getState(), TaskState.TASK_ASSIGNED)
+                || !TaskStates.reached(replaced, TaskState.TASK_ASSIGNED)
                 || NodeEligibility.unreachable(state.node(replaced.getNodeId()));
     }
 }

@@ -10,6 +10,7 @@ import dev.muster.api.UpdateStatus;
 import dev.muster.manager.service.dependency.Dependencies;
 import dev.muster.manager.service.placement.FailureHistory;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.HashMap;
@@ -76,7 +77,7 @@ public final class Replacements {
         if (keepsRevision(service, earlier)) {
             return task.setRevision(earlier.getRevision()).setResumes(true);
         }
-        return task.setResumes(!SlotTasks.isDirty(state, service, earlier) || !isUnproven(service));
+        return task.setResumes(!Dirtiness.dirty(state, service, earlier) || !isUnproven(service));
     }
 
     /** The successors of this task that do not run. If the task is replaced otherwise, they have to stop. */
@@ -122,7 +123,7 @@ public final class Replacements {
 
     private boolean keepsRevision(Service service, Task task) {
         return SlotTasks.hasStarted(task)
-                && SlotTasks.isDirty(state, service, task)
+                && Dirtiness.dirty(state, service, task)
                 && isUnproven(service)
                 && canBeCreated(state.revision(task).getTask());
     }
@@ -134,8 +135,8 @@ public final class Replacements {
                     || update == UpdateStatus.State.PAUSED
                     || Dependencies.obstacle(state, service).isPresent();
             return open
-                    && state.slots(service.getId()).values().stream()
-                            .flatMap(slot -> slot.values().stream())
+                    && state.taskQueries()
+                            .inSlots(service.getId())
                             .noneMatch(task -> task.getRevision() == service.getRevision() && TaskStates.up(task));
         });
     }

@@ -4,7 +4,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
-import dev.muster.api.Timestamps;
+import dev.muster.api.TaskTimes;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
@@ -23,9 +23,8 @@ import java.util.TreeMap;
  * filling it. Pure.
  */
 public record SlotTasks(Slot slot, List<Task> tasks) {
-    private static final Comparator<Task> BY_AGE = Comparator.<Task, Instant>comparing(
-                    task -> Timestamps.instant(task.getMeta().getCreatedAt()))
-            .thenComparing(Task::getId);
+    private static final Comparator<Task> BY_AGE =
+            Comparator.<Task, Instant>comparing(TaskTimes::created).thenComparing(Task::getId);
 
     public SlotTasks {
         tasks = List.copyOf(tasks);
@@ -115,7 +114,8 @@ public record SlotTasks(Slot slot, List<Task> tasks) {
     public boolean isDirty(ClusterState state, Service service) {
         var living = living();
         var relevant = living.isEmpty() ? newest().stream().toList() : living;
-        return (living.size() > 1 && !isMoving()) || relevant.stream().anyMatch(task -> isDirty(state, service, task));
+        return (living.size() > 1 && !isMoving())
+                || relevant.stream().anyMatch(task -> Dirtiness.dirty(state, service, task));
     }
 
     /** Whether a task stays until another one of the slot runs. */
@@ -164,22 +164,18 @@ public record SlotTasks(Slot slot, List<Task> tasks) {
 
     /** Whether the task was considered, and got no node or no address. */
     public static boolean isPlaceless(Task task) {
-        return TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED)
+        return !TaskStates.reached(task, TaskState.TASK_ASSIGNED)
                 && !task.getStatus().getErr().isEmpty();
     }
 
     /** The living task that is not outdated; of several, the one in the most advanced state, then the newest. */
     public Optional<Task> upToDate(ClusterState state, Service service) {
         return living().stream()
-                .filter(task -> !TaskStates.ended(task) && !isDirty(state, service, task))
+                .filter(task -> !TaskStates.ended(task) && !Dirtiness.dirty(state, service, task))
                 .max(Comparator.comparingInt((Task task) -> TaskStates.order(task.getDesiredState()))
                         .thenComparingInt(
                                 task -> TaskStates.order(task.getStatus().getState()))
                         .thenComparing(BY_AGE));
-    }
-
-    public static boolean isDirty(ClusterState state, Service service, Task task) {
-        return Dirtiness.dirty(state, service, task);
     }
 
     /**
@@ -189,7 +185,7 @@ public record SlotTasks(Slot slot, List<Task> tasks) {
     public Optional<Task> furthest() {
         return tasks.stream()
                 .filter(task -> !TaskStates.ended(task))
-                .filter(task -> !TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED))
+                .filter(task -> TaskStates.reached(task, TaskState.TASK_ASSIGNED))
                 .max(Comparator.comparingInt(
                         task -> TaskStates.order(task.getStatus().getState())));
     }
@@ -200,27 +196,11 @@ public record SlotTasks(Slot slot, List<Task> tasks) {
 
     /** Whether the task completed, failed or was rejected, rather than being stopped or lost with its node. */
     public static boolean endedByItself(Task task) {
-        return switch (task.getStatus().getState()) {
-            case TASK_COMPLETE, TASK_FAILED, TASK_REJECTED -> true;
-            case TASK_NEW,
-                    TASK_PENDING,
-                    TASK_ASSIGNED,
-                    TASK_ACCEPTED,
-                    TASK_PREPARING,
-                    TASK_READY,
-                    TASK_STARTING,
-                    TASK_RUNNING,
-                    TASK_SHUTDOWN,
-                    TASK_REMOVE,
-                    TASK_ORPHANED,
-                    UNRECOGNIZED -> false;
-        };
+        return task.getStatus().getState() == TaskState.TASK_COMPLETE || TaskStates.failed(task);
     }
 
     /** Whether the task was admitted to a node, and is meant to stay there. */
     public static boolean isPlaced(Task task) {
-        return alive(task)
-                && !TaskStates.ended(task)
-                && !TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED);
+        return alive(task) && !TaskStates.ended(task) && TaskStates.reached(task, TaskState.TASK_ASSIGNED);
     }
 }

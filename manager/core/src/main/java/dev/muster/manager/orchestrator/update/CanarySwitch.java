@@ -4,6 +4,7 @@ import dev.muster.api.Canaries;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
@@ -66,10 +67,6 @@ final class CanarySwitch {
         return keeps ? Decision.propose(changes).orWakeAt(until) : Decision.propose(changes);
     }
 
-    private static Instant created(Task task) {
-        return Timestamps.instant(task.getMeta().getCreatedAt());
-    }
-
     private void takeOver(Task task, boolean keeps) {
         var replaced = SlotTasks.around(state, service, task).living();
         var kept = replaced.stream()
@@ -88,7 +85,8 @@ final class CanarySwitch {
         // A slot's newest task counts as its current one, so newer ones leave the slot.
         var purpose = task.getPurpose() == Task.Purpose.CANARY ? Task.Purpose.STANDBY : Task.Purpose.CANARY;
         SlotTasks.around(state, service, task).tasks().stream()
-                .filter(old -> created(old).isAfter(created(task)) && !kept.equals(Optional.of(old)))
+                .filter(old ->
+                        TaskTimes.created(old).isAfter(TaskTimes.created(task)) && !kept.equals(Optional.of(old)))
                 .forEach(old -> changes.update(
                         CanaryTasks.stopped(old).toBuilder().setPurpose(purpose).build()));
         changes.update(task.toBuilder().clearPurpose().build());

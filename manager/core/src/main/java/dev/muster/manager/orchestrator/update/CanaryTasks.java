@@ -8,6 +8,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
@@ -27,7 +28,7 @@ record CanaryTasks(ClusterState state, Service service) {
     }
 
     boolean isUpToDate(Task task) {
-        return !SlotTasks.isDirty(state, service, task);
+        return !Dirtiness.dirty(state, service, task);
     }
 
     /** Whether the task can go on running where it is, beside a replica. */

@@ -2,8 +2,8 @@ package dev.muster.manager.orchestrator.update;
 
 import dev.muster.api.Hooks;
 import dev.muster.api.Node;
+import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
-import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.manager.orchestrator.slot.Mode;
@@ -43,7 +43,9 @@ final class Capacity {
         this.service = service;
         this.constraints =
                 Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
-        this.hostPorts = hostPorts(service.getSpec().getEndpoint().getPortsList());
+        this.hostPorts = service.getSpec().getEndpoint().getPortsList().stream()
+                .filter(PortAddresses::isOnHost)
+                .toList();
         this.unchecked = state.nodes().values().iterator();
     }
 
@@ -114,7 +116,9 @@ final class Capacity {
                 var reserved = revision.getTask().getResources().getReservations();
                 free.take(reserved.getNanoCpus(), reserved.getMemoryBytes());
                 free.takeGeneric(task.getAssignedResourcesList());
-                hostPorts(revision.getEndpoint().getPortsList()).forEach(port -> taken.add(PortKey.of(port)));
+                revision.getEndpoint().getPortsList().stream()
+                        .filter(PortAddresses::isOnHost)
+                        .forEach(port -> taken.add(PortKey.of(port)));
                 ofService += task.getServiceId().equals(service.getId()) ? 1 : 0;
             }
         }
@@ -131,12 +135,6 @@ final class Capacity {
             found++;
         }
         return found;
-    }
-
-    private static List<PortConfig> hostPorts(List<PortConfig> ports) {
-        return ports.stream()
-                .filter(port -> port.getPublishMode() == PublishMode.PUBLISH_HOST && port.getPublishedPort() != 0)
-                .toList();
     }
 
     private record PortKey(int protocol, int number) {

@@ -13,6 +13,7 @@ import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.slot.StopFirst;
 import dev.muster.manager.service.dependency.Dependencies;
+import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Slot;
@@ -203,7 +204,7 @@ final class SlotChanges {
         slot.living().stream()
                 .filter(task -> !task.getId().equals(kept.getId()))
                 // Two up-to-date tasks: one is leaving its node, and stays until the other runs.
-                .filter(task -> SlotTasks.isDirty(state, service, task) || !slot.isMoving())
+                .filter(task -> Dirtiness.dirty(state, service, task) || !slot.isMoving())
                 .forEach(old -> stop(slot, old));
     }
 

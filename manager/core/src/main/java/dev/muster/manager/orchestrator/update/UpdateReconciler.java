@@ -4,6 +4,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.UpdateMessages;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;
@@ -93,13 +94,9 @@ public final class UpdateReconciler implements ControlLoop {
 
     /** A cheap check that rules out most services, most of the time. */
     private static boolean mayHaveWork(ClusterState state, Service service, Touched touched, Set<String> outdated) {
-        return switch (service.getUpdateStatus().getState()) {
-            case UPDATING, ROLLBACK_STARTED, PAUSED, ROLLBACK_PAUSED -> true;
-            case UNKNOWN, COMPLETED, ROLLBACK_COMPLETED, UNRECOGNIZED ->
-                outdated.contains(service.getId())
-                        || ((touched.everything()
-                                        || touched.ids(Kind.KIND_SERVICE).contains(service.getId()))
-                                && !UpdatableSlots.allOfPresentRevision(state, service));
-        };
+        return UpdateMessages.isOpen(service.getUpdateStatus())
+                || outdated.contains(service.getId())
+                || ((touched.everything() || touched.ids(Kind.KIND_SERVICE).contains(service.getId()))
+                        && !UpdatableSlots.allOfPresentRevision(state, service));
     }
 }

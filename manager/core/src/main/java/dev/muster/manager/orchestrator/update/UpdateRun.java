@@ -167,9 +167,7 @@ final class UpdateRun {
             case FAILED -> true;
             case RAN, LEFT ->
                 !slot.isDirty(state, service)
-                        && slot.living().stream()
-                                .noneMatch(task ->
-                                        TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED));
+                        && slot.living().stream().noneMatch(task -> !TaskStates.reached(task, TaskState.TASK_ASSIGNED));
         };
     }
 

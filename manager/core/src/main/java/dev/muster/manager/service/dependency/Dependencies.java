@@ -95,12 +95,12 @@ public final class Dependencies {
         var found = new TreeSet<String>();
         for (var id : touched.services()) {
             state.service(id)
-                    .map(service -> service.getSpec().getAnnotations().getName())
+                    .map(Names::of)
                     .ifPresent(name -> found.addAll(state.dependents(name).keySet()));
         }
         if (!touched.ids(Kind.KIND_NODE).isEmpty()) {
             for (var global : state.selections().globalServices().values()) {
-                var waiting = state.dependents(global.getSpec().getAnnotations().getName());
+                var waiting = state.dependents(Names.of(global));
                 if (!waiting.isEmpty() && matchesNoNode(state, global)) {
                     found.addAll(waiting.keySet());
                 }
@@ -112,7 +112,7 @@ public final class Dependencies {
     /** Whether a global service is meant for no node. One whose nodes are only down or drained is still waited for. */
     public static boolean matchesNoNode(ClusterState state, Service service) {
         var spec = service.getSpec();
-        if (!spec.hasGlobal() && !spec.hasGlobalJob()) {
+        if (!Replicas.isGlobal(spec)) {
             return false;
         }
         var constraints = Constraints.of(spec.getTask().getPlacement().getConstraintsList());
@@ -121,7 +121,7 @@ public final class Dependencies {
 
     /** Whether another service waits for the tasks of this one to complete. */
     public static boolean isToComplete(ClusterState state, Service service) {
-        var name = service.getSpec().getAnnotations().getName();
+        var name = Names.of(service);
         return state.dependents(name).values().stream()
                 .flatMap(dependent -> dependent.getSpec().getDependenciesList().stream())
                 .anyMatch(dependency -> dependency.getCondition() == Dependency.Condition.COMPLETED
@@ -203,7 +203,7 @@ public final class Dependencies {
     }
 
     private static Optional<Explained> missing(Dependency.Condition condition, Service other, Stream<Task> tasks) {
-        var name = other.getSpec().getAnnotations().getName();
+        var name = Names.of(other);
         return switch (condition) {
             case STARTED ->
                 tasks.anyMatch(Dependencies::hasStarted) ? Optional.empty() : awaited(name, " to start", false);
@@ -217,8 +217,8 @@ public final class Dependencies {
 
     /** A job starts again with each update: only its current run counts. */
     private static Stream<Task> tasks(ClusterState state, Service service) {
-        return state.slots(service.getId()).values().stream()
-                .flatMap(slot -> slot.values().stream())
+        return state.taskQueries()
+                .inSlots(service.getId())
                 .filter(task -> task.getDesiredState() != TaskState.TASK_REMOVE
                         && task.getJobIteration() == service.getJobStatus().getIteration());
     }
@@ -239,13 +239,13 @@ public final class Dependencies {
                         .filter(task -> !Dirtiness.dirty(state, service, task))
                         .anyMatch(task -> TaskStates.active(task)
                                 ? task.getRestarts().getTotal() > 0 || hasNoPlace(task)
-                                : hasFailed(task));
+                                : TaskStates.failed(task));
     }
 
     /** A task that waits for a service which is on its way is not in trouble. */
     private static boolean hasNoPlace(Task task) {
 
-        return TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED)
+        return !TaskStates.reached(task, TaskState.TASK_ASSIGNED)
                 && !Explained.of(task)
                         .is(Code.NONE, Code.WAITS_FOR_SERVICE, Code.SERVICE_UNAVAILABLE, Code.WAITS_FOR_PRE_START);
     }
@@ -261,31 +261,27 @@ public final class Dependencies {
 
     /** Every slot, or every node that has a task, needs a task that has completed successfully. */
     private static Optional<Explained> incomplete(Service other, List<Task> tasks) {
-        boolean perNode = other.getSpec().hasGlobal() || other.getSpec().hasGlobalJob();
+        boolean perNode = Replicas.isGlobal(other.getSpec());
         var completed = tasks.stream()
                 .filter(task -> isIn(task, TaskState.TASK_COMPLETE))
                 .map(task -> place(task, perNode))
                 .collect(Collectors.toSet());
         var open = tasks.stream()
-                .filter(task -> TaskStates.active(task) || hasFailed(task))
+                .filter(task -> TaskStates.active(task) || TaskStates.failed(task))
                 .map(task -> place(task, perNode))
                 .collect(Collectors.toCollection(HashSet::new));
         open.removeAll(completed);
         if (completed.size() >= Replicas.slots(other.getSpec()) && open.isEmpty()) {
             return Optional.empty();
         }
-        var name = other.getSpec().getAnnotations().getName();
+        var name = Names.of(other);
         boolean over =
-                tasks.stream().noneMatch(TaskStates::active) && tasks.stream().anyMatch(Dependencies::hasFailed);
+                tasks.stream().noneMatch(TaskStates::active) && tasks.stream().anyMatch(TaskStates::failed);
         return awaited(name, " to complete", over);
     }
 
     private static String place(Task task, boolean perNode) {
         return perNode ? task.getNodeId() : Long.toUnsignedString(task.getSlot());
-    }
-
-    private static boolean hasFailed(Task task) {
-        return isIn(task, TaskState.TASK_FAILED) || isIn(task, TaskState.TASK_REJECTED);
     }
 
     private static boolean isIn(Task task, TaskState state) {

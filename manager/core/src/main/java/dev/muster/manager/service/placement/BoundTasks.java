@@ -80,7 +80,7 @@ public final class BoundTasks {
         return TaskStates.active(task)
                 && !TaskStates.extra(task)
                 && !task.getReplaceRequested()
-                && !TaskStates.before(task.getStatus().getState(), TaskState.TASK_STARTING);
+                && TaskStates.reached(task, TaskState.TASK_STARTING);
     }
 
     /** Those on its node for which a replacement would wait. */

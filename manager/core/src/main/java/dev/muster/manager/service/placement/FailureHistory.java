@@ -3,7 +3,7 @@ package dev.muster.manager.service.placement;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.NodeFailures;
 import dev.muster.api.Task;
-import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +47,7 @@ public final class FailureHistory {
                         .build());
             }
         }
-        if (failed(replaced)) {
+        if (!replaced.getNodeId().isEmpty() && TaskStates.failed(replaced)) {
             last.addAt(Timestamps.of(now));
         }
         if (last.getAtCount() > 0) {
@@ -83,10 +83,5 @@ public final class FailureHistory {
         return failures.getAtList().stream()
                 .filter(at -> Timestamps.instant(at).isAfter(since))
                 .toList();
-    }
-
-    private static boolean failed(Task task) {
-        var state = task.getStatus().getState();
-        return !task.getNodeId().isEmpty() && (state == TaskState.TASK_FAILED || state == TaskState.TASK_REJECTED);
     }
 }

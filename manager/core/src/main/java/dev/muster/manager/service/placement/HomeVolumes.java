@@ -48,7 +48,7 @@ public final class HomeVolumes {
      * the slot. The task waits for their node rather than begin with empty ones.
      */
     public static List<String> exclusive(ServiceSpec spec, ServiceRevision revision, long slot) {
-        if (spec.hasGlobal() || spec.hasGlobalJob()) {
+        if (Replicas.isGlobal(spec)) {
             return List.of();
         }
         var volumes = of(revision, slot);
@@ -61,8 +61,7 @@ public final class HomeVolumes {
 
     /** Whether the service has one task at a time, or one on each node. */
     public static boolean hasOneTaskOnNode(ServiceSpec spec) {
-        return spec.hasGlobal()
-                || spec.hasGlobalJob()
+        return Replicas.isGlobal(spec)
                 || (spec.hasReplicatedJob() ? Replicas.maxConcurrent(spec.getReplicatedJob()) : Replicas.of(spec)) <= 1;
     }
 

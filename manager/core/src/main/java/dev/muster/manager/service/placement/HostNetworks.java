@@ -1,8 +1,8 @@
 package dev.muster.manager.service.placement;
 
-import dev.muster.api.Node;
 import dev.muster.api.Subnet;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
 import java.util.Optional;
 
 /**
@@ -36,11 +36,7 @@ public final class HostNetworks {
         return Subnet.parse(subnet)
                 .flatMap(chosen -> state.firstNodeIn(chosen)
                         .map(node -> "subnet " + chosen + " contains "
-                                + node.getStatus().getAddress() + ", the address of node " + name(node)));
-    }
-
-    private static String name(Node node) {
-        var hostname = node.getDescription().getHostname();
-        return hostname.isEmpty() ? node.getId() : hostname;
+                                + node.getStatus().getAddress() + ", the address of node "
+                                + NodeName.of(state, node.getId())));
     }
 }

@@ -6,6 +6,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateMessages;
 import dev.muster.api.label.PlacementLabels;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
@@ -35,11 +36,9 @@ public final class RebalanceRule {
         if (service.hasStopped()) {
             return Optional.of("it is stopped");
         }
-        return switch (service.getUpdateStatus().getState()) {
-            case UPDATING, PAUSED, ROLLBACK_STARTED, ROLLBACK_PAUSED -> Optional.of("its update has not ended");
-            case UNKNOWN, COMPLETED, ROLLBACK_COMPLETED, UNRECOGNIZED ->
-                PlacementLabels.whyTasksStay(service.getSpec());
-        };
+        return UpdateMessages.isOpen(service.getUpdateStatus())
+                ? Optional.of("its update has not ended")
+                : PlacementLabels.whyTasksStay(service.getSpec());
     }
 
     /** Whether each replica has one task, which runs and is not about to be replaced. */
@@ -52,8 +51,6 @@ public final class RebalanceRule {
 
     /** The replicas that were not told to stop. */
     public static Stream<Task> wanted(ClusterState state, Service service) {
-        return state.slots(service.getId()).values().stream()
-                .flatMap(slot -> slot.values().stream())
-                .filter(task -> !TaskStates.stopRequested(task));
+        return state.taskQueries().inSlots(service.getId()).filter(task -> !TaskStates.stopRequested(task));
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.manager.service.placement;
 
+import dev.muster.api.Replicas;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
@@ -16,8 +17,7 @@ public final class ReplaceRule {
         if (service.isEmpty()) {
             return Optional.of("belongs to a service that is removed");
         }
-        if (service.get().getSpec().hasReplicatedJob()
-                || service.get().getSpec().hasGlobalJob()) {
+        if (Replicas.isJob(service.get().getSpec())) {
             return Optional.of("belongs to a job: run the job again with muster service run " + task.getServiceName());
         }
         if (TaskStates.ended(task)) {

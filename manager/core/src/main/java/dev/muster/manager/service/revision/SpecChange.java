@@ -187,7 +187,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
         if (unproven && Canaries.isOpen(trial)) {
             return new SpecChange(trial, copy);
         }
-        return isJob(spec)
+        return Replicas.isJob(spec)
                 ? new SpecChange(change.service(), copy)
                 : new SpecChange(
                         change.service().toBuilder()
@@ -268,15 +268,11 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
     private static void runAgain(Service.Builder service, ServiceSpec spec, Instant now) {
         if (ScheduledJobs.follow(service, service.getPreviousSpec(), now)) {
             service.clearUpdateStatus();
-        } else if (isJob(spec)) {
+        } else if (Replicas.isJob(spec)) {
             service.setJobStatus(JobStatus.newBuilder()
                     .setIteration(service.getJobStatus().getIteration() + 1)
                     .setLastExecution(Timestamps.of(now)));
             service.clearUpdateStatus();
         }
-    }
-
-    private static boolean isJob(ServiceSpec spec) {
-        return spec.hasReplicatedJob() || spec.hasGlobalJob();
     }
 }

@@ -8,6 +8,7 @@ import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
 import dev.muster.api.FieldChange;
 import dev.muster.api.FollowedStack;
+import dev.muster.api.Names;
 import dev.muster.api.Node;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
@@ -55,11 +56,7 @@ final class ChangeDetail {
                 default -> List.of();
             };
         }
-        var differences = new Differences(
-                id -> state.network(id)
-                        .map(one -> one.getSpec().getAnnotations().getName())
-                        .orElse(id),
-                false);
+        var differences = new Differences(id -> state.network(id).map(Names::of).orElse(id), false);
         return switch (after) {
             case User user -> user((User) before.get(), user);
             case Cluster cluster -> cluster((Cluster) before.get(), cluster, differences);

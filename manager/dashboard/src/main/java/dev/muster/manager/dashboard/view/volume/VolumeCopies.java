@@ -12,6 +12,7 @@ import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.service.placement.NewestCopy;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.OperationStep;
 import dev.muster.manager.storage.Operations;
@@ -60,7 +61,7 @@ public record VolumeCopies(
             return (NodeEligibility.unreachable(state.node(volume.getHome()))
                             ? NewestCopy.of(state, volume).standby()
                             : Optional.of(volume.getStandby()).filter(_ -> volume.hasStandby()))
-                    .map(copy -> new Standby(model.age(copy.getAt()), Operations.hostname(state, copy.getNodeId())));
+                    .map(copy -> new Standby(model.age(copy.getAt()), NodeName.of(state, copy.getNodeId())));
         }
     }
 
