@@ -24,7 +24,7 @@ final class BuildSteps {
                 problems.add(size.at(), "build.shm_size: " + failure.getMessage());
             }
         });
-        Value.Mapping limits = build.mapping("ulimits").orElse(Value.Mapping.empty(build.at()));
+        Value.Mapping limits = build.part("ulimits");
         if (build.find("ulimits").isPresent() && build.mapping("ulimits").isEmpty()) {
             problems.add(build.keyAt("ulimits"), "build.ulimits must be a mapping");
         }

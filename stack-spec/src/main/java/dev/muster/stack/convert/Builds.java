@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -88,13 +89,12 @@ public final class Builds {
     /** The services that have a build, by their names in the files. */
     private Map<String, Value.Mapping> built() {
         Map<String, Value.Mapping> built = new LinkedHashMap<>();
-        stack.mapping("services")
-                .ifPresent(all -> all.fields().forEach((name, field) -> {
-                    if (field.value() instanceof Value.Mapping service
-                            && service.mapping("build").isPresent()) {
-                        built.put(name, service);
-                    }
-                }));
+        stack.part("services").fields().forEach((name, field) -> {
+            if (field.value() instanceof Value.Mapping service
+                    && service.mapping("build").isPresent()) {
+                built.put(name, service);
+            }
+        });
         return built;
     }
 
@@ -175,8 +175,7 @@ public final class Builds {
             var use = (Value.Mapping) item;
             String source = use.text("source");
             String id = use.text("target").isEmpty() ? source : use.text("target");
-            Value.Mapping secret =
-                    stack.mapping("secrets").flatMap(all -> all.mapping(source)).orElse(Value.Mapping.empty(use.at()));
+            Value.Mapping secret = stack.part("secrets").mapping(source).orElse(Value.Mapping.empty(use.at()));
             String variable = secret.text("environment");
             if (secret.find("content").isPresent()) {
                 secrets.put(id, secret.text("content"));
@@ -207,9 +206,8 @@ public final class Builds {
                                 .map(Value.Scalar::text)
                                 .or(() -> context.variables().named(name))
                                 .ifPresent(value -> options.add(new Option("build-arg", name + "=" + value)))));
-        build.mapping("labels")
-                .ifPresent(labels -> new TreeSet<>(labels.fields().keySet())
-                        .forEach(name -> options.add(new Option("label", name + "=" + labels.text(name)))));
+        new TreeMap<>(build.part("labels").texts())
+                .forEach((name, text) -> options.add(new Option("label", name + "=" + text)));
         for (String key : List.of("target", "network")) {
             if (!build.text(key).isEmpty()) {
                 options.add(new Option(key, build.text(key)));

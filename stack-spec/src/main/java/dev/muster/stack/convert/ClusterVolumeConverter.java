@@ -21,7 +21,7 @@ record ClusterVolumeConverter(Namespace namespace, Value.Mapping stack, Problems
         Namespace.driver(entry, "driver", "driver_opts").ifPresent(spec::setDriver);
         Optional<String> problem;
         try {
-            fill(spec, part(entry, KEY));
+            fill(spec, entry.part(KEY));
             problem = ClusterVolumes.problem(spec.build());
         } catch (RpcFailure | SyntaxFailure e) {
             problem = Optional.of(
@@ -32,13 +32,13 @@ record ClusterVolumeConverter(Namespace namespace, Value.Mapping stack, Problems
     }
 
     private void fill(ClusterVolumeSpec.Builder spec, Value.Mapping written) {
-        var mode = part(written, "access_mode");
+        var mode = written.part("access_mode");
         if (mode.find("block_volume").isPresent()) {
             throw new SyntaxFailure("block volumes are not supported: use mount_volume");
         }
-        var files = part(mode, "mount_volume");
-        var range = part(written, "capacity_range");
-        var places = part(written, "accessibility_requirements");
+        var files = mode.part("mount_volume");
+        var range = written.part("capacity_range");
+        var places = written.part("accessibility_requirements");
         spec.setGroup(written.text("group"))
                 .setScope(ClusterVolumes.parse("scope", mode.text("scope"), ClusterVolumeSpec.Scope.values()))
                 .setSharing(ClusterVolumes.parse("sharing", mode.text("sharing"), ClusterVolumeSpec.Sharing.values()))
@@ -52,7 +52,7 @@ record ClusterVolumeConverter(Namespace namespace, Value.Mapping stack, Problems
         files.items("mount_flags").forEach(flag -> spec.addMountFlags(((Value.Scalar) flag).text()));
         for (var item : written.items("secrets")) {
             var secret = ((Value.Mapping) item).text("secret");
-            var declared = part(stack, "secrets").mapping(secret);
+            var declared = stack.part("secrets").mapping(secret);
             if (declared.filter(own -> !own.flag("external")).isPresent()) {
                 throw new SyntaxFailure(
                         "secret " + secret + " must be external, because the volume outlives the stack");
@@ -63,10 +63,6 @@ record ClusterVolumeConverter(Namespace namespace, Value.Mapping stack, Problems
         }
     }
 
-    private static Value.Mapping part(Value.Mapping whole, String key) {
-        return whole.mapping(key).orElseGet(() -> Value.Mapping.empty(whole.at()));
-    }
-
     private static long bytes(String text) {
         return text.isEmpty() ? 0 : ByteSize.parse(text);
     }
@@ -74,7 +70,7 @@ record ClusterVolumeConverter(Namespace namespace, Value.Mapping stack, Problems
     private static List<CsiTopology> topologies(Value.Mapping places, String key) {
         return places.items(key).stream()
                 .map(item -> CsiTopology.newBuilder()
-                        .putAllSegments(Namespace.texts(((Value.Mapping) item).mapping("segments")))
+                        .putAllSegments(((Value.Mapping) item).part("segments").texts())
                         .build())
                 .toList();
     }

@@ -37,7 +37,7 @@ record CredentialSpecs(Namespace namespace, Value.Mapping stack, Problems proble
                 CredentialSpec.newBuilder().setFile(spec.text("file")).setRegistry(spec.text("registry"));
         String config = spec.text("config");
         if (!config.isEmpty()) {
-            Optional<Value.Mapping> entry = stack.mapping("configs").flatMap(configs -> configs.mapping(config));
+            Optional<Value.Mapping> entry = stack.part("configs").mapping(config);
             if (entry.isEmpty()) {
                 problems.add(spec.keyAt("config"), "service " + service + ": undefined config \"" + config + "\"");
                 return Optional.empty();

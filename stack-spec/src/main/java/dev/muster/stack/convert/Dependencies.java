@@ -35,14 +35,14 @@ final class Dependencies {
     Dependencies(Namespace namespace, Value.Mapping stack, List<String> warnings) {
         this.namespace = namespace;
         this.warnings = warnings;
-        Value.Mapping services = stack.mapping("services").orElse(Value.Mapping.empty(stack.at()));
+        Value.Mapping services = stack.part("services");
         services.fields().forEach((name, field) -> {
             Map<String, Dependency> found = new TreeMap<>();
             Value.Mapping service = (Value.Mapping) field.value();
             service.items("depends_on").forEach(item -> add(name, ((Value.Scalar) item).text(), item, services, found));
-            service.mapping("depends_on")
-                    .ifPresent(entries -> entries.fields()
-                            .forEach((other, entry) -> add(name, other, entry.value(), services, found)));
+            service.part("depends_on")
+                    .fields()
+                    .forEach((other, entry) -> add(name, other, entry.value(), services, found));
             all.put(name, found);
         });
         breakCycles();

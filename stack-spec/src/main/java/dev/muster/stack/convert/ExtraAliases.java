@@ -28,7 +28,7 @@ final class ExtraAliases {
     private final Map<String, List<Alias>> byService = new HashMap<>();
 
     ExtraAliases(Value.Mapping stack, List<String> warnings) {
-        this.services = stack.mapping("services").orElse(Value.Mapping.empty(stack.at()));
+        this.services = stack.part("services");
         this.warnings = warnings;
         List<Alias> wanted = new ArrayList<>();
         services.fields().forEach((name, field) -> collect(name, (Value.Mapping) field.value(), wanted));

@@ -109,16 +109,13 @@ final class Ignored {
     }
 
     private static Stream<Value.Mapping> services(Value.Mapping stack) {
-        return stack.mapping("services").stream()
-                .flatMap(services -> services.fields().values().stream())
-                .map(field -> (Value.Mapping) field.value());
+        return stack.part("services").fields().values().stream().map(field -> (Value.Mapping) field.value());
     }
 
     /** The keys that the services use in their network attachments. */
     private static Stream<String> attachmentKeys(Value.Mapping stack) {
         return services(stack)
-                .flatMap(service -> service.mapping("networks").stream())
-                .flatMap(networks -> networks.fields().values().stream())
+                .flatMap(service -> service.part("networks").fields().values().stream())
                 .filter(field -> field.value() instanceof Value.Mapping)
                 .flatMap(field -> ((Value.Mapping) field.value()).fields().keySet().stream());
     }
@@ -168,9 +165,7 @@ final class Ignored {
     /** Preferences work for the values of labels only. Without a preference, tasks are spread over the nodes. */
     private static List<String> preferences(Value.Mapping stack) {
         return services(stack)
-                .flatMap(service -> service.mapping("deploy").stream())
-                .flatMap(deploy -> deploy.mapping("placement").stream())
-                .flatMap(placement -> placement.items("preferences").stream())
+                .flatMap(service -> service.part("deploy").part("placement").items("preferences").stream())
                 .flatMap(preference -> ((Value.Mapping) preference).scalar("spread").stream())
                 .filter(spread -> !LABEL.matcher(spread.text()).matches())
                 .map(spread -> spread.at() + ": spread: " + spread.text()
@@ -192,8 +187,7 @@ final class Ignored {
     /** Warns about health checks that do nothing, because their list does not say how to run the command. */
     private static List<String> tests(Value.Mapping stack) {
         return services(stack)
-                .flatMap(service -> service.mapping("healthcheck").stream())
-                .map(health -> health.items("test"))
+                .map(service -> service.part("healthcheck").items("test"))
                 .filter(test -> !test.isEmpty() && test.getFirst() instanceof Value.Scalar)
                 .map(test -> (Value.Scalar) test.getFirst())
                 .filter(first -> !HealthTests.hasForm(List.of(first.text())))

@@ -35,20 +35,14 @@ public record Namespace(String name) {
 
     /** The entry's labels and the stack's. */
     Map<String, String> labels(Value.Mapping entry) {
-        Map<String, String> labels = new LinkedHashMap<>(texts(entry.mapping("labels")));
+        Map<String, String> labels = new LinkedHashMap<>(entry.part("labels").texts());
         labels.put(LABEL, name);
         return labels;
     }
 
-    static Map<String, String> texts(Optional<Value.Mapping> mapping) {
-        Map<String, String> texts = new LinkedHashMap<>();
-        mapping.ifPresent(some -> some.fields().keySet().forEach(key -> texts.put(key, some.text(key))));
-        return texts;
-    }
-
     /** The entry's driver; empty if the entry names neither a driver nor options. */
     static Optional<Driver> driver(Value.Mapping entry, String name, String options) {
-        Map<String, String> chosen = texts(entry.mapping(options));
+        Map<String, String> chosen = entry.part(options).texts();
         if (entry.text(name).isEmpty() && chosen.isEmpty()) {
             return Optional.empty();
         }

@@ -28,9 +28,7 @@ record NetworkModes(LoadContext context) {
                         : "expected host or none; join other networks with networks:";
                 context.problems().add(at, what + " is not supported", hint);
             }
-        } else if (service.mapping("networks")
-                .filter(some -> !some.fields().isEmpty())
-                .isPresent()) {
+        } else if (!service.part("networks").fields().isEmpty()) {
             context.problems().add(at, what + " cannot be combined with networks", "remove one of them");
         } else {
             spec.getTaskBuilder().clearNetworks().addNetworksBuilder().setTarget(mode);

@@ -58,7 +58,7 @@ final class ObjectConverter {
                                 : "they need an overlay network: remove the driver line");
             }
         });
-        network.setDriver(driver.putAllOptions(Namespace.texts(entry.mapping("driver_opts"))));
+        network.setDriver(driver.putAllOptions(entry.part("driver_opts").texts()));
         entry.mapping("ipam").ifPresent(ipam -> network.setIpam(ipam(ipam)));
         if (entry.scalar("enable_ipv4").isPresent() && !entry.flag("enable_ipv4")) {
             warnings.add(entry.keyAt("enable_ipv4") + ": network " + name
@@ -86,7 +86,7 @@ final class ObjectConverter {
                     .setSubnet(config.text("subnet"))
                     .setRange(config.text("ip_range"))
                     .setGateway(config.text("gateway"))
-                    .putAllAuxiliary(Namespace.texts(config.mapping("aux_addresses"))));
+                    .putAllAuxiliary(config.part("aux_addresses").texts()));
         }
         return result.build();
     }

@@ -38,8 +38,7 @@ public record Places(Namespace namespace, Value.Mapping stack) {
     }
 
     private Stream<Named> named(String kind, String section, String message) {
-        return stack.mapping(section).stream()
-                .flatMap(entries -> entries.fields().entrySet().stream())
+        return stack.part(section).fields().entrySet().stream()
                 .map(entry -> new Named(kind + " " + name(kind, entry.getKey(), entry.getValue()), entry.getValue()))
                 .filter(named -> contains(message, named.name()));
     }

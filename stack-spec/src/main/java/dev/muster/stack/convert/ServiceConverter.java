@@ -67,12 +67,11 @@ final class ServiceConverter {
                 : Optional.empty();
         this.names = dependencies.map(_ -> new ExtraAliases(stack, context.warnings()));
         this.deploys = new DeployConverter(problems);
-        this.volumes = new VolumeConverter(
-                namespace, stack.mapping("volumes").orElse(Value.Mapping.empty(stack.at())), problems);
+        this.volumes = new VolumeConverter(namespace, stack.part("volumes"), problems);
     }
 
     ServiceSpec convert(String name, Value.Mapping service) {
-        Value.Mapping deploy = service.mapping("deploy").orElse(Value.Mapping.empty(service.at()));
+        Value.Mapping deploy = service.part("deploy");
         String image = context.dialect() == Dialect.COMPOSE
                 ? Builds.image(namespace.scope(name), service)
                 : service.text("image");
@@ -110,7 +109,7 @@ final class ServiceConverter {
         service.mapping("logging")
                 .ifPresent(logging -> task.setLogDriver(Driver.newBuilder()
                         .setName(logging.text("driver"))
-                        .putAllOptions(Namespace.texts(logging.mapping("options")))));
+                        .putAllOptions(logging.part("options").texts())));
         spec.setTask(task);
         if (context.dialect() == Dialect.COMPOSE) {
             new NetworkModes(context).put(name, service, spec);
@@ -153,7 +152,7 @@ final class ServiceConverter {
                 .setOpenStdin(service.flag("stdin_open"))
                 .setReadOnly(service.flag("read_only"))
                 .setIsolation(LetterCase.lower(service.text("isolation")))
-                .putAllSysctls(Namespace.texts(service.mapping("sysctls")))
+                .putAllSysctls(service.part("sysctls").texts())
                 .addAllHosts(hosts(service))
                 .addAllUlimits(ulimits(service));
         Capabilities.of(texts(service, "cap_add"), texts(service, "cap_drop")).put(container);
@@ -196,14 +195,13 @@ final class ServiceConverter {
     }
 
     static List<String> environment(Value.Mapping service) {
-        return service.mapping("environment")
-                .map(variables -> variables.fields().entrySet().stream()
-                        .map(entry -> entry.getValue().value().isNull()
-                                ? entry.getKey()
-                                : entry.getKey() + "=" + variables.text(entry.getKey()))
-                        .sorted()
-                        .toList())
-                .orElse(List.of());
+        Value.Mapping variables = service.part("environment");
+        return variables.fields().entrySet().stream()
+                .map(entry -> entry.getValue().value().isNull()
+                        ? entry.getKey()
+                        : entry.getKey() + "=" + variables.text(entry.getKey()))
+                .sorted()
+                .toList();
     }
 
     private static List<String> hosts(Value.Mapping service) {
@@ -214,12 +212,11 @@ final class ServiceConverter {
     }
 
     private static List<Ulimit> ulimits(Value.Mapping service) {
-        return service.mapping("ulimits")
-                .map(limits -> limits.fields().keySet().stream()
-                        .sorted()
-                        .map(name -> ulimit(name, limits))
-                        .toList())
-                .orElse(List.of());
+        Value.Mapping limits = service.part("ulimits");
+        return limits.fields().keySet().stream()
+                .sorted()
+                .map(name -> ulimit(name, limits))
+                .toList();
     }
 
     private static Ulimit ulimit(String name, Value.Mapping limits) {
@@ -291,7 +288,7 @@ final class ServiceConverter {
             NetworkAttachmentConfig.Builder config = NetworkAttachmentConfig.newBuilder()
                     .setTarget(target)
                     .addAllAliases(texts(attachment, "aliases"))
-                    .putAllDriverOpts(Namespace.texts(attachment.mapping("driver_opts")));
+                    .putAllDriverOpts(attachment.part("driver_opts").texts());
             if (!OF_HOST.contains(target)) {
                 config.addAliases(name);
                 for (String further : names.map(all -> all.of(name, network)).orElse(List.of())) {
@@ -312,7 +309,7 @@ final class ServiceConverter {
     }
 
     private Optional<Value.Mapping> entry(String section, String name) {
-        return stack.mapping(section).flatMap(entries -> entries.mapping(name));
+        return stack.part(section).mapping(name);
     }
 
     private List<SecretReference> secrets(String service, Value.Mapping definition) {

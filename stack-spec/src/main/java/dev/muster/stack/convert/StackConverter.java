@@ -81,7 +81,7 @@ public final class StackConverter {
     }
 
     private static Map<String, Value.Field> entries(Value.Mapping stack, String section) {
-        return stack.mapping(section).map(some -> new TreeMap<>(some.fields())).orElseGet(TreeMap::new);
+        return new TreeMap<>(stack.part(section).fields());
     }
 
     private void networks(Value.Mapping stack, StackSpec.Builder result) {

@@ -51,6 +51,11 @@ public sealed interface Value {
             return find(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
         }
 
+        /** The mapping under the key; an empty one if there is none. */
+        public Mapping part(String key) {
+            return mapping(key).orElseGet(() -> empty(at));
+        }
+
         /** The items of a sequence under the key; empty if there is none. */
         public List<Value> items(String key) {
             return find(key)
@@ -66,6 +71,13 @@ public sealed interface Value {
         /** A scalar's text; empty string if it is absent. */
         public String text(String key) {
             return scalar(key).map(Scalar::text).orElse("");
+        }
+
+        /** The text under each key, in the order of the document. */
+        public Map<String, String> texts() {
+            Map<String, String> texts = new LinkedHashMap<>();
+            fields.keySet().forEach(key -> texts.put(key, text(key)));
+            return texts;
         }
 
         public boolean flag(String key) {

@@ -54,8 +54,7 @@ record EnvironmentLoader(LoadContext context) {
         Value.Mapping result = names.isEmpty()
                 ? service.without("env_file")
                 : service.change("env_file", files -> new Value.Sequence(files.at(), names));
-        service.mapping("environment")
-                .ifPresent(own -> own.fields().forEach((name, field) -> put(variables, name, field)));
+        service.part("environment").fields().forEach((name, field) -> put(variables, name, field));
         if (variables.isEmpty()) {
             return result.without("environment");
         }
@@ -75,9 +74,7 @@ record EnvironmentLoader(LoadContext context) {
     /** What a value in an env file may use: the stack's variables first, then the service's, then earlier files'. */
     private Map<String, String> known(Value.Mapping service, Map<String, Value.Field> earlier) {
         Map<String, String> known = new HashMap<>();
-        for (var fields : List.of(
-                earlier,
-                service.mapping("environment").map(Value.Mapping::fields).orElse(Map.of()))) {
+        for (var fields : List.of(earlier, service.part("environment").fields())) {
             fields.forEach((name, field) -> {
                 if (field.value() instanceof Value.Scalar value && !value.isNull()) {
                     known.put(name, value.text());

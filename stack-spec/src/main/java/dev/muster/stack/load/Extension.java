@@ -78,9 +78,7 @@ final class Extension {
     }
 
     private static Value.Mapping services(Loaded file) {
-        return file.document()
-                .mapping("services")
-                .orElse(Value.Mapping.empty(file.document().at()));
+        return file.document().part("services");
     }
 
     private Optional<Loaded> load(LoadContext from, String path, Position at) {
@@ -101,8 +99,8 @@ final class Extension {
         Value.Mapping services = Value.Mapping.empty(base.at()).with(name, base);
         return file.replacements()
                 .clear(Value.Mapping.empty(base.at()).with("services", services))
-                .mapping("services")
-                .flatMap(all -> all.mapping(name))
+                .part("services")
+                .mapping(name)
                 .orElse(Value.Mapping.empty(base.at()));
     }
 

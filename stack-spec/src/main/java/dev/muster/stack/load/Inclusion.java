@@ -100,24 +100,23 @@ final class Inclusion {
     private static Value.Mapping add(Value.Mapping included, Value.Mapping document, Position at, LoadContext context) {
         Value.Mapping result = document;
         for (String section : SECTIONS) {
-            Map<String, Value.Field> entries = new LinkedHashMap<>(
-                    result.mapping(section).map(Value.Mapping::fields).orElse(Map.of()));
-            included.mapping(section)
-                    .ifPresent(others -> others.fields().forEach((name, other) -> {
-                        Value.Field own = entries.putIfAbsent(name, withoutEnvFiles(other));
-                        if (own != null
-                                && !(own.value() instanceof Value.Mapping entry
-                                                ? BuildContexts.anchored(entry, context)
-                                                : own.value())
-                                        .bare()
-                                        .equals(other.value().bare())) {
-                            context.problems()
-                                    .add(
-                                            own.key(),
-                                            section + "." + name + " is also in an included file: " + other.key(),
-                                            "to change what is included, use an additional file with -c");
-                        }
-                    }));
+            Map<String, Value.Field> entries =
+                    new LinkedHashMap<>(result.part(section).fields());
+            included.part(section).fields().forEach((name, other) -> {
+                Value.Field own = entries.putIfAbsent(name, withoutEnvFiles(other));
+                if (own != null
+                        && !(own.value() instanceof Value.Mapping entry
+                                        ? BuildContexts.anchored(entry, context)
+                                        : own.value())
+                                .bare()
+                                .equals(other.value().bare())) {
+                    context.problems()
+                            .add(
+                                    own.key(),
+                                    section + "." + name + " is also in an included file: " + other.key(),
+                                    "to change what is included, use an additional file with -c");
+                }
+            });
             if (!entries.isEmpty()) {
                 result = result.with(section, new Value.Mapping(at, entries));
             }

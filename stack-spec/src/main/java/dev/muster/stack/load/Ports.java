@@ -18,7 +18,7 @@ final class Ports {
 
     /** Adds a problem and returns false if the services have too many ports, in either form. Expands no range. */
     static boolean checkCount(Value.Mapping document, Problems problems) {
-        Value.Mapping services = document.mapping("services").orElse(Value.Mapping.empty(document.at()));
+        Value.Mapping services = document.part("services");
         int total = 0;
         for (var service : services.fields().entrySet()) {
             if (service.getKey().startsWith("x-") || !(service.getValue().value() instanceof Value.Mapping keys)) {
