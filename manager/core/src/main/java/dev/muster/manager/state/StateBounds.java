@@ -114,8 +114,7 @@ public final class StateBounds {
             return Optional.empty();
         }
         return smallest(state).flatMap(manager -> {
-            long capacity =
-                    Math.max(ALWAYS_BYTES, capacity(manager.getDescription().getHeapBytes()));
+            long capacity = limitOf(manager);
             long room = changeSet.getChangesList().stream().anyMatch(StateBounds::isUsers)
                     ? capacity - capacity / OWN_SHARE
                     : capacity;
@@ -127,10 +126,7 @@ public final class StateBounds {
 
     /** How large the state may become; empty if no manager says what memory it has. */
     public static OptionalLong limit(ClusterState state) {
-        return smallest(state).stream()
-                .mapToLong(manager ->
-                        Math.max(ALWAYS_BYTES, capacity(manager.getDescription().getHeapBytes())))
-                .findFirst();
+        return smallest(state).stream().mapToLong(StateBounds::limitOf).findFirst();
     }
 
     /** Whether as much room is left as the state takes. The state may then keep optional data. */
@@ -141,10 +137,13 @@ public final class StateBounds {
     /** How much users may still add, in bytes of memory; the largest number if no manager says what it has. */
     public static long room(ClusterState state) {
         return smallest(state)
-                .map(manager ->
-                        Math.max(ALWAYS_BYTES, capacity(manager.getDescription().getHeapBytes())))
+                .map(StateBounds::limitOf)
                 .map(capacity -> Math.max(0, capacity - capacity / OWN_SHARE - state.heapBytes()))
                 .orElse(Long.MAX_VALUE);
+    }
+
+    private static long limitOf(Node manager) {
+        return Math.max(ALWAYS_BYTES, capacity(manager.getDescription().getHeapBytes()));
     }
 
     private static String full(ClusterState state, Node manager, long capacity) {
@@ -162,10 +161,7 @@ public final class StateBounds {
     }
 
     private static long growth(ClusterState state, Change change) {
-        var key = change.getAction() == Change.Action.DELETE
-                ? new ObjectKey(change.getKind(), change.getId())
-                : StoredObjects.key(StoredObjects.unwrap(change.getObject()));
-        long before = heapBytes(state.object(key).orElse(null));
+        long before = heapBytes(state.object(StoredObjects.changed(change)).orElse(null));
         return change.getAction() == Change.Action.DELETE
                 ? -before
                 : heapBytes(StoredObjects.unwrap(change.getObject())) - before;
@@ -202,7 +198,6 @@ public final class StateBounds {
     /** Whether it adds something that only users add. */
     private static boolean isUsers(Change change) {
         return change.getAction() == Change.Action.CREATE
-                && USERS.contains(StoredObjects.key(StoredObjects.unwrap(change.getObject()))
-                        .kind());
+                && USERS.contains(StoredObjects.changed(change).kind());
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.manager.state;
 import com.google.protobuf.Message;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.CertificateIssuer;
+import dev.muster.api.Change;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
@@ -116,6 +117,11 @@ public final class StoredObjects {
             case SharedName name -> new ObjectKey(Kind.KIND_SHARED_NAME, name.getId());
             default -> throw notStored(object);
         };
+    }
+
+    /** The key of the object that the change writes or deletes. */
+    public static ObjectKey changed(Change change) {
+        return change.hasObject() ? key(unwrap(change.getObject())) : new ObjectKey(change.getKind(), change.getId());
     }
 
     public static Meta meta(Message object) {

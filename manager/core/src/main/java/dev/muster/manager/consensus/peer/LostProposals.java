@@ -4,7 +4,6 @@ import dev.muster.api.Change;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Meta;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.StoredObjects;
 import java.util.EnumSet;
@@ -52,7 +51,7 @@ final class LostProposals {
     }
 
     private static Trace trace(ClusterState state, Change change) {
-        var stored = state.object(key(change));
+        var stored = state.object(StoredObjects.changed(change));
         return switch (change.getAction()) {
             case CREATE -> stored.isPresent() ? Trace.DONE : Trace.OPEN;
             case DELETE -> {
@@ -82,14 +81,8 @@ final class LostProposals {
     }
 
     private static long version(ClusterState state, Change change) {
-        return state.object(key(change))
+        return state.object(StoredObjects.changed(change))
                 .map(object -> StoredObjects.meta(object).getVersion())
                 .orElse(state.version());
-    }
-
-    private static ObjectKey key(Change change) {
-        return change.getAction() == Change.Action.DELETE
-                ? new ObjectKey(change.getKind(), change.getId())
-                : StoredObjects.key(StoredObjects.unwrap(change.getObject()));
     }
 }

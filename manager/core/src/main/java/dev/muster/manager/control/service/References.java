@@ -63,8 +63,7 @@ public final class References {
                         .findFirst()
                         .or(() -> secrets.apply(reference)),
                 reference -> newConfigs.stream()
-                        .filter(c -> c.getId().equals(reference)
-                                || c.getSpec().getAnnotations().getName().equalsIgnoreCase(reference))
+                        .filter(c -> c.getId().equals(reference) || Names.of(c).equalsIgnoreCase(reference))
                         .findFirst()
                         .or(() -> configs.apply(reference)));
     }

@@ -13,6 +13,7 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
+import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
@@ -24,7 +25,6 @@ import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.Volume;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.SlotNames;
 import dev.muster.manager.state.StoredObjects;
 import java.util.ArrayList;
@@ -47,20 +47,24 @@ final class AuditEntries {
     static AuditEntry of(Actor actor, ChangeSet changeSet, ClusterState state) {
         var entry = AuditEntry.newBuilder().setActor(actor).setAction(changeSet.getOrigin());
         var changes = changeSet.getChangesList().stream()
-                .filter(change -> !CONSEQUENCES.contains(key(change).kind())
-                        || Set.of("ReplaceTask", "DismissProblem").contains(changeSet.getOrigin()))
+                .filter(change ->
+                        !CONSEQUENCES.contains(StoredObjects.changed(change).kind())
+                                || Set.of("ReplaceTask", "DismissProblem").contains(changeSet.getOrigin()))
                 .filter(change -> !change.getObject().hasSharedImage())
                 .limit(MAX_SUBJECTS)
                 .toList();
         var details = new ArrayList<String>();
         long operations = changes.stream()
-                .filter(change -> key(change).kind() == Kind.KIND_OPERATION)
+                .filter(change -> StoredObjects.changed(change).kind() == Kind.KIND_OPERATION)
                 .count();
         for (var change : changes) {
             var subject = subject(change, state);
             entry.addSubjects(subject);
             var detail = change.hasObject()
-                    ? ChangeDetail.of(state, state.object(key(change)), StoredObjects.unwrap(change.getObject()))
+                    ? ChangeDetail.of(
+                            state,
+                            state.object(StoredObjects.changed(change)),
+                            StoredObjects.unwrap(change.getObject()))
                     : List.<String>of();
             if (!detail.isEmpty()) {
                 // The title of an operation already names its volumes.
@@ -79,14 +83,8 @@ final class AuditEntries {
                 : entry;
     }
 
-    private static ObjectKey key(Change change) {
-        return change.hasObject()
-                ? StoredObjects.key(StoredObjects.unwrap(change.getObject()))
-                : new ObjectKey(change.getKind(), change.getId());
-    }
-
     private static AuditSubject subject(Change change, ClusterState state) {
-        var key = key(change);
+        var key = StoredObjects.changed(change);
         if (change.getObject().hasCluster() && state.cluster().isPresent()) {
             var clients = ChangeDetail.clients(
                     state.cluster().get(), change.getObject().getCluster());
@@ -109,8 +107,8 @@ final class AuditEntries {
                 : state.object(key).orElse(AuditSubject.getDefaultInstance());
         var name = switch (object) {
             // These have given up their unique names when they are to be removed.
-            case Service service -> service.getSpec().getAnnotations().getName();
-            case Network network -> network.getSpec().getAnnotations().getName();
+            case Service service -> Names.of(service);
+            case Network network -> Names.of(network);
             case Node node -> node.getDescription().getHostname();
             case Task task -> SlotNames.of(state, task);
             case Stack stack -> stack.getId();

@@ -83,9 +83,8 @@ public final class Writer {
         var object = committed.value();
         var key = StoredObjects.key(object);
         boolean written = committed.changes().getChangesList().stream()
-                .anyMatch(change -> change.hasObject()
-                        && StoredObjects.key(StoredObjects.unwrap(change.getObject()))
-                                .equals(key));
+                .anyMatch(change ->
+                        change.hasObject() && StoredObjects.changed(change).equals(key));
         if (!written) {
             return object;
         }
