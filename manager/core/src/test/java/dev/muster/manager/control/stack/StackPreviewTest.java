@@ -311,7 +311,7 @@ class StackPreviewTest {
         var service = fixture.state().serviceNamed("s_web").orElseThrow().toBuilder();
         service.getUpdateStatusBuilder().setState(UpdateStatus.State.PAUSED);
         fixture.change(changes -> changes.update(service.build()));
-        assertThat(preview(stack())).isEqualTo("UPDATE s_web\n  update: 'paused' -> 'goes on'\n");
+        assertThat(preview(stack())).isEqualTo("UPDATE s_web\n  update: 'paused' -> 'continues'\n");
     }
 
     @Test
