@@ -182,7 +182,9 @@ class TlsTest {
                 "--tlscacert",
                 FILES.resolve("ca.pem").toString());
         assertThat(run.status()).isEqualTo(1);
-        assertThat(run.err()).contains("it rejects clients without a certificate: specify yours with --tlscert");
+        // The reset of the connection can overtake the server's alert.
+        assertThat(run.err())
+                .containsPattern("(it rejects|may be rejecting) clients without a certificate: specify yours");
     }
 
     @Test
