@@ -160,8 +160,13 @@ class SwarmTest(unittest.TestCase):
 
         service.remove()
 
-        events = self.client.events(since=since, until=int(time.time()) + 1, filters={"service": "py-web"}, decode=True)
-        self.assertEqual({event["Action"] for event in events}, {"create", "update", "remove"})
+        def actions() -> set[str]:
+            until = int(time.time()) + 1
+            events = self.client.events(since=since, until=until, filters={"service": "py-web"}, decode=True)
+            return {event["Action"] for event in events}
+
+        eventually(lambda: "remove" in actions(), "the service is removed")
+        self.assertEqual(actions(), {"create", "update", "remove"})
 
     def test_build_and_commit(self) -> None:
         built, _ = self.client.images.build(fileobj=io.BytesIO(b"FROM busybox\nENV A=1 B=1"), tag="py-built")
