@@ -172,6 +172,13 @@ class TidyTest {
         assertThat(names).doesNotHaveDuplicates();
     }
 
+    /** In a format with arguments, the logger drops a single apostrophe, and fills in no argument after it. */
+    @Test
+    void logFormatsDoubleTheirApostrophes() {
+        var format = Pattern.compile("(?m)\"[^\"\\n]*\\w'\\w[^\"\\n]*(?:\"\\s*\\+\\s*\"[^\"\\n]*)? \\{0}");
+        assertThat(offences(format, file -> !isTest(file))).isEmpty();
+    }
+
     @Test
     void namesUseTheUsualWords() {
         assertThat(offences(BANNED_WORD, f -> !f.endsWith("TidyTest.java")))

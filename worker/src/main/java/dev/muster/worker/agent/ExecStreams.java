@@ -128,7 +128,7 @@ final class ExecStreams {
         try {
             stream.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "a command's stream has ended: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "a command''s stream has ended: {0}", e.getMessage());
         }
     }
 
@@ -165,7 +165,7 @@ final class ExecStreams {
     }
 
     private void noteDisconnect(IOException why) {
-        LOG.log(Level.DEBUG, "a command's client has disconnected: {0}", why.getMessage());
+        LOG.log(Level.DEBUG, "a command''s client has disconnected: {0}", why.getMessage());
         gone = true;
     }
 }

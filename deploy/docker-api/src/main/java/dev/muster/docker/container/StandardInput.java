@@ -63,7 +63,7 @@ final class StandardInput implements AutoCloseable {
             pipe.close();
         } catch (IOException e) {
             System.getLogger(StandardInput.class.getName())
-                    .log(System.Logger.Level.DEBUG, "a container's standard input: {0}", e.getMessage());
+                    .log(System.Logger.Level.DEBUG, "a container''s standard input: {0}", e.getMessage());
         }
     }
 }

@@ -201,7 +201,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
             if (!resumed.awaitCluster(timeout)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "this manager has not loaded the cluster's state yet, retrying: {0}",
+                        "this manager has not loaded the cluster''s state yet, retrying: {0}",
                         resumed.outage().isEmpty()
                                 ? "there has been no leader for " + DurationText.exact(timeout)
                                 : resumed.outage());

@@ -88,7 +88,7 @@ final class CommandPipes implements AutoCloseable {
         try {
             step.close();
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "a command's pipe: {0}", e.getMessage());
+            LOG.log(System.Logger.Level.DEBUG, "a command''s pipe: {0}", e.getMessage());
         }
     }
 

@@ -43,7 +43,7 @@ public final class UsageCopier implements AutoCloseable {
         try {
             copy();
         } catch (RuntimeException e) {
-            LOG.log(WARNING, "the leader's history of usage was not copied: {0}", e.toString());
+            LOG.log(WARNING, "the leader''s history of usage was not copied: {0}", e.toString());
         }
     }
 
