@@ -68,7 +68,7 @@ class ReferencePagesTest {
             var byObject = new TreeMap<String, List<String>>();
             DeclaredRoutes.ofApi().stream()
                     .filter(route -> route.rule().role() == role)
-                    .forEach(route -> byObject.computeIfAbsent(route.name().split("/")[1], _ -> new ArrayList<>())
+                    .forEach(route -> byObject.computeIfAbsent(route.name().split("/", -1)[1], _ -> new ArrayList<>())
                             .add(code(route.name())));
             page.append("\n### Minimum role: " + role.word() + "\n\n");
             byObject.values().forEach(routes -> page.append("- " + String.join(", ", routes) + "\n"));
@@ -105,7 +105,7 @@ class ReferencePagesTest {
     }
 
     private static String values(ValueType<?> type) {
-        return type.expected().replaceFirst("^a (number|duration) from ", "");
+        return type.expected().replaceFirst("^a (whole number|duration) from ", "");
     }
 
     private static String code(String text) {

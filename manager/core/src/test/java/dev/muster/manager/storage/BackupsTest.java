@@ -232,7 +232,7 @@ class BackupsTest {
     @CsvSource(delimiter = '|', textBlock = """
         1 | muster.backup      | hourly     | write minute, hour, day, month and weekday
         1 | muster.backup      | 0 0 30 2 * | this date never occurs
-        1 | muster.backup.keep | daily=0    | invalid daily "0": use a number from 1
+        1 | muster.backup.keep | daily=0    | invalid daily "0": use a whole number from 1
         1 | muster.backup.mode | frozen     | use clone or live
         1 | muster.standby     | 1s         | from 10s to 720h
         2 | muster.standby     | 1m         | needs a volume that exists on one node only

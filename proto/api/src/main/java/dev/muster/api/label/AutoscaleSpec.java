@@ -24,9 +24,10 @@ public record AutoscaleSpec(int min, int max, Optional<Double> cpu, Optional<Dou
 
     private static final Option<Integer> MIN = new Option<>("min", COUNT, "1", "The minimum number of replicas");
     private static final Option<Integer> MAX = new Option<>("max", COUNT, "", "The maximum (required)");
-    private static final Option<Double> CPU = new Option<>("cpu", TARGET, "", "The target in CPU cores per task");
+    private static final Option<Double> CPU =
+            new Option<>("cpu", TARGET, "", "The target in CPU cores per task (or use requests)");
     private static final Option<Double> REQUESTS =
-            new Option<>("requests", TARGET, "", "The target in requests per second per task");
+            new Option<>("requests", TARGET, "", "The target in requests per second per task, on routes");
 
     public static final Label<AutoscaleSpec> LABEL = new Label<>(
                     "muster.autoscale",

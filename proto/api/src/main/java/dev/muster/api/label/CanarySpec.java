@@ -36,7 +36,7 @@ public record CanarySpec(
 
     private static final Option<OptionalInt> TASKS = new Option<>(
             "tasks",
-            ValueType.of("a number from 1 to " + MAX_TASKS + ", or all", CanarySpec::count),
+            ValueType.of("a whole number from 1 to " + MAX_TASKS + ", or all", CanarySpec::count),
             "1",
             "The number of canaries, at most one per replica");
     private static final Option<Double> TRAFFIC = new Option<>(
@@ -58,7 +58,7 @@ public record CanarySpec(
             ValueType.text("a host name, without scheme or path", "[^*/]+")
                     .map(name -> RouteSpec.parse(name).getHost()),
             "",
-            "Reaches only the canaries");
+            "Reaches only the canaries (requires a route)");
 
     public static final Label<CanarySpec> LABEL = new Label<>(
                     "muster.canary",

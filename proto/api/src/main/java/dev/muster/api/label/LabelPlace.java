@@ -95,7 +95,19 @@ public enum LabelPlace {
     }
 
     public List<String> warnings(Mount mount) {
-        return warnings(name(mount), mount.getVolume().getLabelsMap().keySet());
+        var warnings = new ArrayList<>(
+                warnings(name(mount), mount.getVolume().getLabelsMap().keySet()));
+        var key = VolumeLabels.MAY_START_EMPTY.key();
+        if (this == MOUNT
+                && ValueType.BOOLEAN
+                        .reader()
+                        .apply(mount.getVolume()
+                                .getLabelsOrDefault(key, "false")
+                                .strip())
+                        .isEmpty()) {
+            warnings.add(ShownText.line(name(mount) + ": the label " + key + " counts as false: use true or false"));
+        }
+        return warnings;
     }
 
     /** As in "volume data". */

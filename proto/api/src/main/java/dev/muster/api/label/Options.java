@@ -23,7 +23,14 @@ public final class Options {
             var pair = part.split("=", 2);
             var name = LetterCase.lower(pair[0].strip());
             if (pair.length < 2 || !names.contains(name)) {
-                var near = pair.length < 2 ? "" : Spelling.near(name, names);
+                var near = pair.length < 2
+                        ? ""
+                        : Spelling.near(
+                                names.stream()
+                                        .filter(name::endsWith)
+                                        .findFirst()
+                                        .orElse(name),
+                                names);
                 throw ValueType.invalid(
                         "option",
                         pair[0].strip(),
@@ -61,6 +68,6 @@ public final class Options {
     public <T> T get(Option<T> option) {
         return find(option)
                 .orElseThrow(() -> new SyntaxFailure(
-                        option.name() + " is missing: use  " + option.type().expected()));
+                        option.name() + " is missing: use " + option.type().expected()));
     }
 }

@@ -40,7 +40,7 @@ public record RouteLabels(List<Route> routes, SortedMap<String, String> problems
             try {
                 routes.add(RouteSpec.parse(labels.getOrDefault(key, "")));
             } catch (SyntaxFailure e) {
-                problems.put(key, "label " + ShownText.line(key) + ": " + e.getMessage());
+                problems.put(key, "label " + ShownText.line(key) + ": " + e.getMessage() + hint(key));
             }
         }
         var canary = CanarySpec.LABEL.key();
@@ -52,6 +52,16 @@ public record RouteLabels(List<Route> routes, SortedMap<String, String> problems
             }
         }
         return new RouteLabels(List.copyOf(routes), problems);
+    }
+
+    /** Other proxies have a label for each option. */
+    private static String hint(String key) {
+        return LABEL.type().options().stream()
+                .map(Option::name)
+                .filter(name -> key.endsWith("." + name))
+                .findFirst()
+                .map(name -> ". Options belong in the route's value: HOST," + name + "=VALUE")
+                .orElse("");
     }
 
     /** Copies the routes of the first host that leads to tasks. A mix of several hosts could open a guarded path. */

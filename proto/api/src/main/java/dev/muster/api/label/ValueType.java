@@ -45,7 +45,7 @@ public record ValueType<T>(String expected, List<Option<?>> options, Function<St
     }
 
     public static ValueType<Integer> number(int min, int max) {
-        return text("a number from " + min + " to " + max, "-?[0-9]{1,10}")
+        return text("a whole number from " + min + " to " + max, "-?[0-9]{1,10}")
                 .map(Long::valueOf)
                 .where(number -> number >= min && number <= max)
                 .map(Math::toIntExact);

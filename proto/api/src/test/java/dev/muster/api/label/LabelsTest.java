@@ -3,6 +3,7 @@ package dev.muster.api.label;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.FeatureLevel;
+import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
@@ -75,18 +76,36 @@ class LabelsTest {
    muster.csi              | name=a,sokcet=/a | invalid option "sokcet": did you mean "socket"?
    muster.backup.keep      | dayly=7          | invalid option "dayly": did you mean "daily"?
    muster.backup.keep      | daily=1,daily=2  | the option daily is given twice
-   muster.csi              | controller=true  | name is missing: use  up to 63 letters, digits and _ . -
+   muster.csi              | controller=true  | name is missing: use up to 63 letters, digits and _ . -
    muster.autoscale        | max              | invalid option "max": use NAME=VALUE with one of min, max, cpu, requests
-   muster.autoscale        | min=,max=3       | invalid min "": use a number from 1 to 100000
+   muster.autoscale        | min=,max=3       | invalid min "": use a whole number from 1 to 100000
    muster.schedule.options | overlap=queue    | invalid overlap "queue": use skip or replace
    muster.standby          | 2d               | invalid value "2d": use a duration from 10s to 720h (a day is 24h)
-   muster.ingress          | no               | invalid value "no": use true or false
+            muster.schedule.options | timezone=UTC     | invalid option "timezone": did you mean "zone"?
+            muster.ingress          | no               | invalid value "no": use true or false
    """)
     void saysWhatIsWrongWithAValue(String key, String value, String problem) {
         var labels = Map.of(key, value);
 
         assertThat(Labels.ALL.stream().flatMap(label -> label.problem(labels).stream()))
                 .containsExactly("label " + key + ": " + problem);
+    }
+
+    @Test
+    void warnsOfAValueThatCountsAsFalse() {
+        var mount = Mount.newBuilder().setSource("cache");
+        mount.getVolumeBuilder().putLabels("muster.start-empty", "yes");
+
+        assertThat(LabelPlace.MOUNT.warnings(mount.build()))
+                .containsExactly("volume cache: the label muster.start-empty counts as false: use true or false");
+    }
+
+    @Test
+    void explainsThatAnOptionOfARouteIsNotALabel() {
+        assertThat(RouteLabels.of(Map.of("muster.route.port", "8080"))
+                        .problems()
+                        .get("muster.route.port"))
+                .endsWith("Options belong in the route's value: HOST,port=VALUE");
     }
 
     @Test

@@ -57,7 +57,7 @@ public final class StorageHealth {
                     .build());
         }
         var failure = volume.hasBackupFailure() ? why(volume.getBackupFailure()) : "";
-        var fix = "Check the backup target, and try now: muster volume backup " + volume.getName();
+        var fix = "Check its node and the backup target, and try now: muster volume backup " + volume.getName();
         if (VolumePolicies.overdue(volume, now)) {
             var due = new Age(Timestamps.instant(volume.getBackupDueAt()), now);
             return Optional.of(problem(Topic.BACKUP, volume, volume.getBackupDueAt(), "has an overdue backup")

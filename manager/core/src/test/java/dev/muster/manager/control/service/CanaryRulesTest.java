@@ -68,7 +68,7 @@ class CanaryRulesTest {
     @CsvSource(delimiter = '|', textBlock = """
             true | use NAME=VALUE with one of tasks
             task=1 | tasks
-            tasks=0 | use a number from 1 to 1000
+            tasks=0 | use a whole number from 1 to 1000
             tasks=1,tasks=2 | given twice
             traffic=5 | use a whole percentage
             traffic=101% | from 0% to 100%
