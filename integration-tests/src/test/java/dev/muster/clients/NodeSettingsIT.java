@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.Eventually;
 import dev.muster.cluster.OnCluster;
+import dev.muster.cluster.SwarmView;
 import dev.muster.cluster.TestCluster;
 import dev.muster.cluster.Transcript;
 import java.io.IOException;
@@ -84,6 +85,10 @@ class NodeSettingsIT {
         cluster.restart(WORKER, "--allow-privileged --config-file " + file);
         new Transcript(cluster, WORKER, "docker").play("mapped-users");
         cluster.restart(WORKER, "");
+        // After a slow start the node is down, and the next class would lose it.
+        Eventually.within(
+                Duration.ofSeconds(60),
+                () -> assertThat(new SwarmView(cluster).nodes(1)).contains("node-4 Ready"));
     }
 
     private void soon(String line, String expected) {
