@@ -310,7 +310,7 @@ test("somebody is invited by a link, chooses a password, changes it, and is sign
   await theirs.goto(invitation);
   await theirs.getByLabel(/Password/).fill("battery horse correct");
   await theirs.getByRole("button", { name: "Sign in" }).click();
-  await theirs.getByText("signed in as eve, role viewer").waitFor();
+  await theirs.getByRole("link", { name: "eve viewer" }).waitFor();
 
   await theirs.goto(`${site}/account`);
   await theirs.getByRole("button", { name: "Change password…" }).click();
@@ -415,7 +415,7 @@ test("a viewer signs in with a password, and sees what the role allows", async (
   await theirs.getByLabel("Name").fill("ann");
   await theirs.getByLabel("Password").fill("correct horse battery");
   await theirs.getByRole("button", { name: "Sign in" }).click();
-  await theirs.getByText("signed in as ann, role viewer").waitFor();
+  await theirs.getByRole("link", { name: "ann viewer" }).waitFor();
   assert.ok(await theirs.getByRole("button", { name: "Scale…" }).isDisabled());
   assert.equal(await theirs.getByRole("link", { name: "Shell" }).count(), 0);
   await other.close();

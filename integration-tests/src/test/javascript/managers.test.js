@@ -52,7 +52,7 @@ test("without a majority it says since when, where else to look, and that nothin
   await bannerShows("This manager has had no contact with other managers since");
   await bannerShows("2 of 3 managers do not respond");
   assert.ok(await page.getByRole("button", { name: "Scale…" }).isDisabled());
-  await page.locator("body.stale #live", { hasText: "as of" }).waitFor();
+  await page.locator("body.stale #live", { hasText: "As of" }).waitFor();
   await page.getByRole("link", { name: "Health", exact: true }).click();
   await page.getByRole("heading", { name: "1 of 3 managers responds." }).waitFor();
   assert.equal(await page.getByRole("row", { name: /does not respond/ }).count(), 2);
@@ -71,7 +71,7 @@ test("when its own manager is gone the page stays, names the others, and goes on
   assert.ok((await page.locator("#banner a").count()) > 0);
   next("start this one");
   await bannerIsHidden();
-  await page.locator("#live", { hasText: /^live$/ }).waitFor();
+  await page.locator("#live", { hasText: /^Live$/ }).waitFor();
 });
 
 test("a page shows why its manager is unavailable, and outlasts a closed port after that", async () => {
@@ -83,5 +83,5 @@ test("a page shows why its manager is unavailable, and outlasts a closed port af
   await page.route("**/*", (route) => route.abort("connectionrefused"));
   await page.waitForEvent("requestfailed");
   await page.unrouteAll();
-  await page.locator("#live", { hasText: /^live$/ }).waitFor();
+  await page.locator("#live", { hasText: /^Live$/ }).waitFor();
 });

@@ -5,7 +5,21 @@
 @param AccountView view
 @template.frame(
   frame = frame,
+  crumb = @`<li>Your account</li>`,
+  actions = @`<button data-do="logout">Sign out</button>`,
   content = @`
+    <section class="section">
+      @template.heading(title = "This browser")
+      <div class="actions">
+        <fieldset class="switch" data-keep>
+          <legend class="sr-only">Theme</legend>
+          <label><input type="radio" name="theme" id="theme-system"> System theme</label>
+          <label><input type="radio" name="theme" id="theme-light"> Light</label>
+          <label><input type="radio" name="theme" id="theme-dark"> Dark</label>
+        </fieldset>
+        <p class="muted">Press <kbd>?</kbd> on any page to see the keyboard shortcuts.</p>
+      </div>
+    </section>
     <section class="section">
       @template.heading(title = "Password")
       <div class="actions">

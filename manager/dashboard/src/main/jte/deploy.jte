@@ -7,12 +7,10 @@
 @template.frame(
   frame = frame,
   crumb = @`
-    @if(view.stack().isEmpty())
-      <a href="/stacks">stacks</a>
-    @else
-      <a href="/stacks/${view.stack()}">${view.stack()}</a>
+    @if(!view.stack().isEmpty())
+      <li><a href="/stacks/${view.stack()}">${view.stack()}</a></li>
     @endif
-    / deploy
+    <li>Deploy</li>
   `,
   content = @`
     <form id="deploy" data-path="/do/deploy" data-keep="${view.stack()} ${view.version()}" data-stack="${view.stack()}"

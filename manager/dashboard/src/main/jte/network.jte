@@ -6,7 +6,7 @@
 !{var may = frame.may(UserRole.OPERATOR);}
 @template.frame(
   frame = frame,
-  crumb = @`<a href="/networks">Networks</a> / ${view.network().name()}`,
+  name = view.network().name(),
   actions = @`
     <button data-dialog="remove" disabled="${!may || !view.network().removes()}">Remove…</button>
     @if(!may)

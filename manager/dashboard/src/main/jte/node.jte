@@ -6,7 +6,7 @@
 !{var may = frame.may(UserRole.ADMIN);}
 @template.frame(
   frame = frame,
-  crumb = @`<a href="/nodes">Nodes</a> / ${view.name()}`,
+  name = view.name(),
   actions = @`
     @if(!view.actions().availability().equals("drain"))
       <button id="open-drain" data-dialog="drain" disabled="${!may}">Drain…</button>

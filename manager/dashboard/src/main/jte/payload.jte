@@ -7,7 +7,7 @@
 !{var may = frame.may(UserRole.OPERATOR);}
 @template.frame(
   frame = frame,
-  crumb = @`<a href="/${view.word()}s">@if(view.word().equals("secret"))Secrets@elseConfigs@endif</a> / ${view.name()}`,
+  name = view.name(),
   actions = @`
     <button data-dialog="replace" disabled="${!may}">Replace…</button>
     <button data-dialog="remove" disabled="${!may || !view.users().isNone()}">Remove…</button>

@@ -16,11 +16,8 @@
 <body>
   <main id="main">
     <header class="summary">
-      <i class="mark warn"></i>
-      <div>
-        <h1>${page.reason().sentence()}</h1>
-        <p>${page.reason().advice()}</p>
-      </div>
+      <div class="sentence"><i class="mark warn"></i><h1>${page.reason().sentence()}</h1></div>
+      <p>${page.reason().advice()}</p>
     </header>
     <section class="section">
       @template.heading(title = "What to do")

@@ -6,12 +6,7 @@
 @param ServiceView view
 @template.frame(
   frame = frame,
-  crumb = @`
-    @if(!view.stack().isEmpty())
-      <a href="/stacks/${view.stack()}">${view.stack()}</a> /
-    @endif
-    ${view.health().name()}
-  `,
+  name = view.health().name(),
   actions = @`
     @if(view.canary().isPresent())
       <button id="open-promote" class="${view.health().mark().isTrouble() ? null : "primary"}" data-dialog="promote"

@@ -5,10 +5,7 @@
 !{var back = view.name().isEmpty() ? "/services" : "/services/" + view.name();}
 @template.frame(
   frame = frame,
-  crumb = @`
-    <a href="${back}">${view.name().isEmpty() ? "services" : view.name()}</a>
-    / ${view.name().isEmpty() ? "create" : "change"}
-  `,
+  crumb = @`<li>Settings</li>`,
   content = @`
     <form id="service-form" data-keep="${view.fields().getOrDefault("id", "new")}" autocomplete="off"
           data-plan="${view.name().isEmpty() ? "/do/plan-service" : "/do/plan-change"}" spellcheck="false">

@@ -6,7 +6,7 @@
 !{var may = frame.may(UserRole.OPERATOR);}
 @template.frame(
   frame = frame,
-  crumb = @`<a href="/stacks">stacks</a> / ${view.name()}`,
+  name = view.name(),
   actions = @`
     <a class="btn" href="/stacks/${view.name()}/deploy">Change and deploy…</a>
     @if(view.deploys().size() > 1)

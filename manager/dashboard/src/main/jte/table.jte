@@ -2,9 +2,11 @@
 @param Content head
 @param Content rows
 @param String css = "responsive"
-<table class="${css}">
-  <thead>
-    <tr>${head}</tr>
-  </thead>
-  <tbody>${rows}</tbody>
-</table>
+<div class="flush">
+  <table class="${css}">
+    <thead>
+      <tr>${head}</tr>
+    </thead>
+    <tbody>${rows}</tbody>
+  </table>
+</div>

@@ -6,11 +6,12 @@
 @param TaskView view
 @template.frame(
   frame = frame,
+  name = view.name(),
   crumb = @`
     @if(!view.service().isEmpty())
-      <a href="/services/${view.service()}">${view.service()}</a> /
+      <li><a href="/services/${view.service()}">${view.service()}</a></li>
     @endif
-    ${view.name()}
+    <li>${view.name()}</li>
   `,
   actions = @`
     @if(view.hasContainer())

@@ -5,7 +5,7 @@
 @param TaskFilesView view
 @template.frame(
   frame = frame,
-  crumb = @`<a href="/tasks/${view.task()}">${view.name()}</a> / files`,
+  crumb = @`<li><a href="/tasks/${view.task()}">${view.name()}</a></li><li>Files</li>`,
   content = @`
     <section class="section">
       @template.heading(title = "Path")

@@ -4,7 +4,7 @@
 @param UserView view
 @template.frame(
   frame = frame,
-  crumb = @`<a href="/users">Users</a> / ${view.user().name()}`,
+  name = view.user().name(),
   actions = @`
     <button data-dialog="role">Change role…</button>
     <button data-dialog="link">New password…</button>

@@ -6,7 +6,7 @@
 !{var may = frame.may(UserRole.OPERATOR);}
 @template.frame(
   frame = frame,
-  crumb = @`<a href="/volumes">Volumes</a> / ${view.name()}`,
+  name = view.name(),
   content = @`
     @template.problems(frame = frame, problems = view.problems())
     <section class="section">

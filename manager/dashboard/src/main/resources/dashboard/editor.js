@@ -65,8 +65,8 @@ function number() {
 /** The sentence on top says what the deploy would do. */
 function updateSummary() {
   const plan = document.querySelector('#plan [data-summary]');
-  const sentence = document.querySelector('.summary h1');
-  const mark = document.querySelector('.summary > .mark');
+  const sentence = document.querySelector('.sentence > .mark + *');
+  const mark = document.querySelector('.sentence > .mark');
   if (!(plan instanceof HTMLElement) || !sentence || !mark) return;
   sentence.textContent = plan.dataset.summary || '';
   mark.className = `mark ${plan.dataset.mark}`;

@@ -18,8 +18,8 @@ async function signIn(form) {
 
 if (parameters.get('invitation')) {
   document.title = 'Welcome · Muster';
-  document.body.innerHTML = `<main id="main"><header class="summary"><i class="mark neutral"></i><div>
-    <h1>Choose a password.</h1><p>With it and your name you sign in from now on.</p></div></header>
+  document.body.innerHTML = `<main id="main"><header class="summary">
+    <h1>Choose a password.</h1><p>With it and your name you sign in from now on.</p></header>
     <section class="section"><header><h2>Account</h2></header><form class="form">
     <label>Name <input name="user" autocomplete="username" readonly></label>
     <input type="hidden" name="invitation">

@@ -6,6 +6,8 @@ import './service-form.js';
 import './columns.js';
 import './contents.js';
 import './task.js';
+import './frame.js';
+import './search.js';
 import { reveal, values } from './forms.js';
 import { signInFromAddress, signIn, escaped, sessionHeader, errorPage, hideUnreachable, showUnreachable, showLogin } from './session.js';
 
@@ -45,6 +47,7 @@ function show(html) {
     // Elements that the user is reading or filling in stay.
     const callbacks = {
       beforeNodeMorphed: keep,
+      beforeAttributeUpdated: (/** @type {string} */ name, /** @type {Node} */ node) => !(name === 'open' && node instanceof HTMLDetailsElement && node.id),
       beforeNodeRemoved: (/** @type {Node} */ node) => !(node instanceof HTMLDialogElement && node.open),
     };
     // The option keeps the content of any element that has the focus, and so would keep the label of a button.
@@ -53,8 +56,6 @@ function show(html) {
   } else {
     document.body.innerHTML = html;
   }
-  const theme = document.getElementById(localStorage.getItem('theme') || '');
-  if (theme instanceof HTMLInputElement) theme.checked = true;
   document.dispatchEvent(new Event('shown'));
   const main = document.getElementById('main');
   document.title = main?.dataset.title || 'Muster';
@@ -69,7 +70,7 @@ function stale() {
   failures++;
   document.body.classList.add('stale');
   const live = document.getElementById('live');
-  if (live) live.textContent = 'as of';
+  if (live) live.textContent = 'As of';
   if (failures > 1) showUnreachable();
 }
 
@@ -110,7 +111,7 @@ async function refresh() {
     document.body.classList.toggle('stale', old);
     hideUnreachable();
     const live = document.getElementById('live');
-    if (live) live.textContent = old ? 'as of' : 'live';
+    if (live) live.textContent = old ? 'As of' : 'Live';
   } catch {
     if (request !== inFlight) return;
     stale();
@@ -197,11 +198,6 @@ document.addEventListener('click', event => {
     if (dialog instanceof HTMLDialogElement) dialog.showModal();
   }
   if (target.closest('[data-close]')) target.closest('dialog')?.close();
-});
-
-document.addEventListener('change', event => {
-  const choice = /** @type {HTMLInputElement} */ (event.target);
-  if (choice.name === 'theme') localStorage.setItem('theme', choice.id);
 });
 
 /** The first link of each row. */

@@ -144,7 +144,7 @@ function updateHeader() {
 function updateSummary() {
   const list = document.getElementById('log');
   const main = document.getElementById('main');
-  const sentence = main?.querySelector('.summary h1');
+  const sentence = main?.querySelector('.sentence > .mark + *');
   const state = document.querySelector('#log-state span');
   if (!list || !main || !sentence || !state) return;
   if (log.read && words()) {
@@ -155,11 +155,9 @@ function updateSummary() {
     main.dataset.title = `${count} ${words()}${(main.dataset.title || '').replace(/^.* · /, ' · ')}`;
   }
   if (log.warnings.size) {
-    const more = sentence.nextElementSibling || element('p', '');
-    more.textContent = `Lines are missing: ${[...log.warnings].join(', ')}.`;
-    sentence.after(more);
+    document.getElementById('explanation')?.replaceChildren(`Lines are missing: ${[...log.warnings].join(', ')}.`);
     main.dataset.mark = 'warn';
-    const mark = main.querySelector('.summary > .mark');
+    const mark = main.querySelector('.sentence > .mark');
     if (mark) mark.className = 'mark warn';
   }
   const button = document.querySelector('[data-pause]');

@@ -27,8 +27,8 @@ export function showLogin(why) {
   const provider = document.documentElement.dataset.provider;
   const others = provider ? `<section class="section"><header><h2>Without a password</h2></header><div class="steps"><div>
     <button data-provider-login>Sign in with ${escaped(provider)}</button></div></div></section>` : '';
-  document.body.innerHTML = `<main id="main"><header class="summary"><i class="mark ${why ? 'bad' : 'neutral'}"></i><div>
-    <h1>Sign in to this cluster.</h1><p role="status">${escaped(why || 'Then the page that you asked for opens.')}</p></div></header>${others}
+  document.body.innerHTML = `<main id="main"><header class="summary"><div class="sentence"><i class="mark ${why ? 'bad' : 'neutral'}"></i>
+    <h1>Sign in to this cluster.</h1></div><p role="status">${escaped(why || 'Then the page that you asked for opens.')}</p></header>${others}
     <section class="section"><header><h2>Account</h2></header><form class="form" data-login>
     <label>Name <input name="name" autocomplete="username" required></label>
     <label>Password <input name="password" type="password" autocomplete="current-password" required></label>
@@ -106,8 +106,8 @@ async function signOut() {
  * @param {string} message
  */
 export function errorPage(title, message) {
-  return `<main id="main"><header class="summary"><i class="mark off"></i><div><h1>${title}</h1>
-    <p>${escaped(message)}${message.endsWith('.') ? '' : '.'} <a href="/">To the overview</a></p></div></header></main>`;
+  return `<main id="main"><header class="summary"><div class="sentence"><i class="mark off"></i><h1>${title}</h1></div>
+    <p>${escaped(message)}${message.endsWith('.') ? '' : '.'} <a href="/">To the overview</a></p></header></main>`;
 }
 
 /** Says above the page that the manager does not answer. The other managers' addresses have come with the page. */

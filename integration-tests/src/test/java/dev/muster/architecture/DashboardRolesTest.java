@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class DashboardRolesTest {
     /** A line has a role and routes. A page is its address, an action its name, and another route METHOD:PATTERN. */
     private static final String LEAST_ROLES = """
-        viewer / /{page...} /health
+        viewer / /{page...} /health GET:/search
         viewer /logs GET:/lines POST:/lines
         viewer POST:/logout
 

@@ -30,6 +30,8 @@ final class Assets {
             "task.js",
             "logs.js",
             "forms.js",
+            "frame.js",
+            "search.js",
             "invited.js",
             "shell.js",
             "socket.js",

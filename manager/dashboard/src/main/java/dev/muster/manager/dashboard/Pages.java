@@ -9,12 +9,14 @@ import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.page.JtedocumentGenerated;
+import dev.muster.manager.dashboard.page.JtesearchResultsGenerated;
 import dev.muster.manager.dashboard.page.JteshellGenerated;
 import dev.muster.manager.dashboard.session.Reader;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.logs.LogSearch;
+import dev.muster.manager.dashboard.view.search.SearchView;
 import dev.muster.manager.text.Age;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
@@ -70,6 +72,7 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
                         exchange -> sendOwn(exchange, "users", exchange.pathParameter("name"), PageRenderer::users));
         add(router, "audit", ControlCalls.listAudit().rule().named("AuditView"), PageRenderer::audit);
         router.add("GET", PREFIX + "stacks/{name...}/deploy", all, named("stacks", PageRenderer::deploy));
+        router.add("GET", "/search", all, this::search);
         return router.add(
                 "GET",
                 PREFIX + "{page...}",
@@ -118,6 +121,18 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
                 assets.address("muster.css"),
                 assets.address("vendor/xterm.css"),
                 assets.address("shell.js")));
+    }
+
+    private void search(Exchange exchange) throws IOException {
+        String text = exchange.query("q").orElse("").strip();
+        UserRole role = exchange.caller().role();
+        respond(
+                exchange,
+                cache.page(
+                        context.views().of(exchange.caller()),
+                        "search " + role + " " + text,
+                        model -> write(
+                                out -> JtesearchResultsGenerated.render(out, null, SearchView.of(model, role, text)))));
     }
 
     /** Sends a page that differs from session to session. */

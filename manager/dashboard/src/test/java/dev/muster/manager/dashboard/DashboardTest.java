@@ -240,7 +240,7 @@ class DashboardTest {
         Dashboard alone = cut.manager();
         var login = Managers.ask(
                 alone, "POST", "/login", Map.of(), "{\"name\": \"ann\", \"password\": \"correct horse battery\"}");
-        assertThat(Managers.getPage(alone, Managers.session(login)).answer()).contains("role viewer");
+        assertThat(Managers.getPage(alone, Managers.session(login)).answer()).contains("<small>viewer<");
         assertThat(cut.state().version()).isEqualTo(version);
         assertThat(Managers.ask(alone, "POST", "/login", Map.of(), "{\"name\": \"ann\", \"password\": \"wrong\"}")
                         .answer())

@@ -157,7 +157,11 @@ class NarrowViewTest {
     }
 
     private static String page(Router router, String user, String page) throws IOException {
-        var exchange = new AskedExchange("GET", "/view/" + page, Map.of("User", user), "");
+        return get(router, user, "/view/" + page);
+    }
+
+    private static String get(Router router, String user, String address) throws IOException {
+        var exchange = new AskedExchange("GET", address, Map.of("User", user), "");
         try {
             router.handle(exchange);
             return exchange.answer();
@@ -185,11 +189,15 @@ class NarrowViewTest {
             assertThat(page(router, "ann", page)).as(page).containsPattern(OBJECT_OF_SHOP);
         }
         assertThat(page(router, "bob", "services")).contains("/services/web");
+        assertThat(get(router, "ann", "/search?q=shop"))
+                .contains("/services/shop_db", "/stacks/shop", "/secrets/shop_key");
+        assertThat(get(router, "bob", "/search?q=shop")).contains("Nothing matches");
     }
 
     @Test
     void noKindOfPageIsLeftOut() {
         assertThat(pages(cluster.state(), cluster.state()).routes().stream().map(Route::pattern))
+                .filteredOn(pattern -> pattern.startsWith(Pages.PREFIX))
                 .map(pattern -> pattern.split("/", -1)[2])
                 .allMatch(kind -> OTHER_PAGES.contains(kind)
                         || PAGES.stream().anyMatch(page -> page.split("/", -1)[0].equals(kind)));

@@ -47,7 +47,7 @@ class ProxyTest {
         Dashboard site = behind(proxy(PROXY, Optional.empty(), true));
         AskedExchange page = getPage(site, from(PROXY, "Remote-User", "ann", "Remote-Groups", "staff, other"));
         assertThat(page.answeredHeader("Muster-User")).isEqualTo("proxy:ann");
-        assertThat(page.answer()).contains("role viewer");
+        assertThat(page.answer()).contains("<small>viewer<");
 
         assertThat(getPage(site, from(PROXY, "Remote-User", "eve", "Remote-Groups", "other")))
                 .satisfies(refused -> assertThat(refused.status()).isEqualTo(403))

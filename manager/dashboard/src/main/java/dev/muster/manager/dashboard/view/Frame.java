@@ -4,19 +4,24 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterName;
 import dev.muster.manager.control.user.MetricsTokens;
 import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.Problems;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Age;
 import dev.muster.rpc.UserRole;
 import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The frame around each page.
  *
  * @param page the first part of its path, empty for the overview
  * @param host which manager answers
- * @param services the number of services that need attention
- * @param nodes the number of nodes that are down
- * @param routes the number of routes that need attention
+ * @param counters the problems under each link of the side bar
+ *
  * @param hasAccounts whether anybody can sign in with a password
  * @param freshness how reliable the page's data is
  */
@@ -26,12 +31,26 @@ public record Frame(
         String host,
         Age now,
         UserRole role,
-        long services,
-        long nodes,
-        long routes,
+        Map<NavItem, Counter> counters,
         boolean hasAccounts,
         Summary summary,
         Freshness freshness) {
+
+    /** How many problems there are, and the mark of the worst. */
+    public record Counter(int problems, Mark mark) {}
+
+    public Counter counter(NavItem item) {
+        return counters.getOrDefault(item, new Counter(0, Mark.OK));
+    }
+
+    /** The link of the side bar under which the page belongs. */
+    public Optional<NavItem> place() {
+        return Stream.of(NavItem.values()).filter(this::isUnder).findFirst();
+    }
+
+    public boolean isUnder(NavItem item) {
+        return item.contains(page);
+    }
 
     /** Whether the reader's role includes another. */
     public boolean may(UserRole other) {
@@ -49,15 +68,7 @@ public record Frame(
                 host,
                 new Age(freshness.asOf().orElse(now), now),
                 role,
-                model.services().stream()
-                        .filter(service -> service.mark().isTrouble())
-                        .count(),
-                state.nodes().values().stream()
-                        .filter(node -> Nodes.mark(node).isTrouble())
-                        .count(),
-                model.routes().stream()
-                        .filter(route -> route.mark().isTrouble())
-                        .count(),
+                counters(model),
                 state.users().values().stream().anyMatch(MetricsTokens::isPerson),
                 freshness
                         .summary()
@@ -65,6 +76,20 @@ public record Frame(
                                 page.isEmpty() || page.equals("health") ? outage : dated(summary, freshness, now))
                         .orElse(summary),
                 freshness);
+    }
+
+    /** The overview counts all problems, which come worst first. */
+    private static Map<NavItem, Counter> counters(PageModel model) {
+        var counters = new EnumMap<NavItem, Counter>(NavItem.class);
+        for (var problem : model.health().problems()) {
+            for (var item : List.of(NavItem.OVERVIEW, NavItem.of(problem))) {
+                counters.merge(
+                        item,
+                        new Counter(1, Problems.mark(problem)),
+                        (all, _) -> new Counter(all.problems() + 1, all.mark()));
+            }
+        }
+        return counters;
     }
 
     /** A cluster without a name is told from others by the beginning of its id. */

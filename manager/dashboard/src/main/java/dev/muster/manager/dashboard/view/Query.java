@@ -44,7 +44,7 @@ public record Query(SortedMap<String, String> values) {
                         .collect(Collectors.joining("&"));
     }
 
-    static String encoded(String text) {
+    public static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** A cluster volume in the list of volumes. Pure. */
 public record ClusterVolumeRow(String name, Mark mark, String status, String nodes, UsedBy users, String driver) {
-    static List<ClusterVolumeRow> all(ClusterState state) {
+    public static List<ClusterVolumeRow> all(ClusterState state) {
         var users = new VolumeUsers(state);
         return state.clusterVolumes().values().stream()
                 .map(volume -> new ClusterVolumeRow(

@@ -1,0 +1,161 @@
+package dev.muster.manager.dashboard.view.search;
+
+import dev.muster.api.ImageReference;
+import dev.muster.api.Kind;
+import dev.muster.api.LetterCase;
+import dev.muster.api.Names;
+import dev.muster.api.Node;
+import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.User;
+import dev.muster.manager.control.user.MetricsTokens;
+import dev.muster.manager.dashboard.view.NavItem;
+import dev.muster.manager.dashboard.view.Nodes;
+import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.Query;
+import dev.muster.manager.dashboard.view.Stacks;
+import dev.muster.manager.dashboard.view.payload.Payload;
+import dev.muster.manager.dashboard.view.task.TaskView;
+import dev.muster.manager.dashboard.view.volume.ClusterVolumeRow;
+import dev.muster.manager.monitoring.health.RouteHealth;
+import dev.muster.manager.monitoring.health.ServiceHealth;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ImageHealth;
+import dev.muster.manager.state.SlotNames;
+import dev.muster.rpc.UserRole;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Everything that the search can find for a role. An action is only a link to its form. Pure. */
+record SearchIndex(PageModel model, UserRole role) {
+    private static final List<Hit> ACTIONS = List.of(
+            action("Deploy a stack", "/deploy", NavItem.STACKS),
+            action("Create a service", "/create", NavItem.SERVICES),
+            action("Set up HTTPS certificates", "/settings#certificates", NavItem.SETTINGS),
+            action("Set the backup target", "/settings#backups", NavItem.SETTINGS),
+            action("Set up notifications", "/settings#notifications", NavItem.SETTINGS),
+            action("Manage trusted keys", "/settings#trust", NavItem.SETTINGS),
+            action("Change your password or theme, or sign out", "/account", NavItem.USERS));
+
+    /** In the order in which equally good matches are shown. */
+    Stream<Hit> all(List<String> words) {
+        return Stream.of(
+                        model.services().stream().map(SearchIndex::service),
+                        named("Stack", NavItem.STACKS, stacks()),
+                        model.routes().stream().map(this::route),
+                        named("Volume", NavItem.VOLUMES, volumes()),
+                        state().nodes().values().stream().map(SearchIndex::node),
+                        named("Network", NavItem.NETWORKS, networks()),
+                        named(
+                                "Secret",
+                                NavItem.SECRETS,
+                                Payload.all(state(), Kind.KIND_SECRET).map(Payload::name)),
+                        named(
+                                "Config",
+                                NavItem.CONFIGS,
+                                Payload.all(state(), Kind.KIND_CONFIG).map(Payload::name)),
+                        listed("Shared image", NavItem.IMAGES, images()),
+                        listed("Registry", NavItem.REGISTRIES, state().logins().keySet().stream()),
+                        named("User", NavItem.USERS, users()),
+                        NavItem.of(role).stream().map(page -> new Hit(page.text(), "Page", page.address(), page)),
+                        ACTIONS.stream(),
+                        serviceActions(words))
+                .flatMap(hits -> hits);
+    }
+
+    /** The task, service or node with this id, or the task of a slot such as {@code web.2}. */
+    Stream<Hit> withId(String id) {
+        var task = TaskView.find(state(), id)
+                .map(one -> new Hit(SlotNames.of(state(), one), "Task", "/tasks/" + one.getId(), NavItem.SERVICES));
+        return Stream.of(
+                        task,
+                        model.health().service(id).map(SearchIndex::service),
+                        state().node(id).map(SearchIndex::node))
+                .flatMap(Optional::stream);
+    }
+
+    private ClusterState state() {
+        return model.state();
+    }
+
+    private static Hit service(ServiceHealth service) {
+        String note = service.mark().isTrouble() ? "Service · " + service.brief() : "Service";
+        return new Hit(service.name(), note, "/services/" + service.name(), NavItem.SERVICES);
+    }
+
+    private Hit route(RouteHealth route) {
+        String note = state().service(route.route().getServiceId())
+                .map(service -> "Route to " + Names.of(service.getSpec()))
+                .orElse("Route");
+        return new Hit(route.address(), note, "/routes?q=" + Query.encoded(route.address()), NavItem.ROUTES);
+    }
+
+    private static Hit node(Node node) {
+        String note = Nodes.mark(node).isTrouble() ? "Node · " + Nodes.status(node) : "Node";
+        return new Hit(Nodes.name(node), note, "/nodes/" + node.getId(), NavItem.NODES);
+    }
+
+    private Stream<String> stacks() {
+        return Stream.concat(
+                        state().stacks().keySet().stream(),
+                        state().services().values().stream()
+                                .map(service -> Stacks.of(service.getSpec().getAnnotations())))
+                .filter(name -> !name.isEmpty());
+    }
+
+    private Stream<String> volumes() {
+        return Stream.of(
+                        state().volumes().keySet().stream(),
+                        ClusterVolumeRow.all(state()).stream().map(ClusterVolumeRow::name),
+                        state().nodes().values().stream()
+                                .flatMap(node -> node.getDescription().getVolumesList().stream()))
+                .flatMap(names -> names);
+    }
+
+    private Stream<String> networks() {
+        return state().networks().values().stream()
+                .filter(network -> !PredefinedNetwork.is(network) && !network.getPendingDelete())
+                .map(network -> network.getSpec().getAnnotations().getName());
+    }
+
+    private Stream<String> images() {
+        return ImageHealth.all(state()).stream()
+                .flatMap(image -> image.entry().getNamesList().stream())
+                .map(name -> ImageReference.familiar(name.getId()));
+    }
+
+    private Stream<String> users() {
+        return state().users().values().stream()
+                .filter(user -> role == UserRole.ADMIN && MetricsTokens.isPerson(user))
+                .map(User::getName);
+    }
+
+    /** Only for services that a word names, because every service has the same ones. */
+    private Stream<Hit> serviceActions(List<String> words) {
+        return model.services().stream()
+                .map(ServiceHealth::name)
+                .filter(name -> words.stream().anyMatch(LetterCase.lower(name)::contains))
+                .flatMap(name -> {
+                    String page = "/services/" + name;
+                    return Stream.of(
+                            action("Show logs of " + name, page + "/logs", NavItem.LOGS),
+                            action("Change the image of " + name, page + "/settings#image", NavItem.SETTINGS),
+                            action("Change scaling of " + name, page + "/settings#scaling", NavItem.SETTINGS),
+                            action("Add a route to " + name, page + "/settings#routes", NavItem.ROUTES));
+                });
+    }
+
+    /** Objects that have a page each. */
+    private static Stream<Hit> named(String kind, NavItem place, Stream<String> names) {
+        return names.distinct().map(name -> new Hit(name, kind, place.address() + "/" + Query.encoded(name), place));
+    }
+
+    /** Objects that are rows of a list. */
+    private static Stream<Hit> listed(String kind, NavItem place, Stream<String> names) {
+        return names.map(name -> new Hit(name, kind, place.address() + "?q=" + Query.encoded(name), place));
+    }
+
+    private static Hit action(String text, String address, NavItem place) {
+        return new Hit(text, "Action", address, place);
+    }
+}
