@@ -1,0 +1,84 @@
+package dev.muster.manager.dashboard.view.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.NodeState;
+import dev.muster.api.User;
+import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.rpc.UserRole;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class SearchViewTest {
+    private final Simulation cluster = new Simulation(1);
+
+    @BeforeEach
+    void aShop() {
+        cluster.nodes(2);
+        var web = Specs.replicated("shop_web", 1);
+        web.getAnnotationsBuilder()
+                .putLabels("com.docker.stack.namespace", "shop")
+                .putLabels("muster.route", "shop.example.com/api");
+        cluster.create(web);
+        cluster.put(
+                User.newBuilder().setId("u1").setName("ann").setRole("viewer").build());
+        cluster.run(Duration.ofSeconds(5));
+    }
+
+    private SearchView search(UserRole role, String text) {
+        return SearchView.of(PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now()), role, text);
+    }
+
+    private List<String> addresses(String text) {
+        return search(UserRole.VIEWER, text).hits().stream().map(Hit::address).toList();
+    }
+
+    @Test
+    void theExactNameComesFirstAndActionsLast() {
+        assertThat(addresses("SHOP"))
+                .startsWith(
+                        "/stacks/shop",
+                        "/services/shop_web",
+                        "/routes?q=shop.example.com%2Fapi",
+                        "/services/shop_web/logs");
+    }
+
+    @Test
+    void wordsMatchInAnyOrder() {
+        assertThat(addresses("web logs")).containsExactly("/services/shop_web/logs");
+    }
+
+    @Test
+    void aTaskIsFoundByItsIdOrItsSlot() {
+        String id = cluster.tasks("shop_web").getFirst().getId();
+        assertThat(addresses(id)).containsExactly("/tasks/" + id).isEqualTo(addresses("shop_web.1"));
+    }
+
+    @Test
+    void aResultSaysWhatIsWrongWithIt() {
+        cluster.nodeState("node2", NodeState.NODE_DOWN);
+        assertThat(search(UserRole.VIEWER, "node2").hits()).map(Hit::note).containsExactly("Node · down");
+    }
+
+    @Test
+    void onlyAdminsFindUsers() {
+        assertThat(addresses("ann")).isEmpty();
+        assertThat(addresses("audit")).isEmpty();
+        assertThat(search(UserRole.ADMIN, "ann").hits()).map(Hit::address).containsExactly("/users/ann");
+    }
+
+    @Test
+    void furtherResultsAreCounted() {
+        for (int i = 0; i < 20; i++) {
+            cluster.network("lan" + i);
+        }
+        var found = search(UserRole.VIEWER, "lan");
+        assertThat(found.hits()).hasSize(12);
+        assertThat(found.more()).isEqualTo(8);
+    }
+}
