@@ -9,13 +9,16 @@
   frame = frame,
   name = view.name(),
   actions = @`
-    <button data-dialog="replace" disabled="${!may}">Replace…</button>
-    <button data-dialog="remove" disabled="${!may || !view.users().isNone()}">Remove…</button>
-    @if(!may)
-      <span class="muted">needs the role operator</span>
-    @elseif(!view.users().isNone())
-      <span class="muted">can be removed when no service uses it</span>
-    @endif
+    @template.action(frame = frame, role = UserRole.OPERATOR, text = "Replace…", dialog = "replace", css = "primary")
+  `,
+  menu = @`
+    @template.action(
+      frame = frame,
+      role = UserRole.OPERATOR,
+      text = "Remove…",
+      dialog = "remove",
+      css = "danger",
+      blocked = view.users().isNone() ? "" : "A service uses it")
   `,
   content = @`
     @if(!view.difference().isEmpty())
@@ -49,7 +52,7 @@
       <section class="section">
         @template.heading(title = "Content")
         <div class="stack">
-          <pre class="well" tabindex="0" aria-label="Content of ${view.name()}">${view.text()}</pre>
+          <pre class="well flush" tabindex="0" aria-label="Content of ${view.name()}">${view.text()}</pre>
           @if(view.cut())
             <p class="muted">There is more: muster config inspect --pretty ${view.name()} shows all of it.</p>
           @endif

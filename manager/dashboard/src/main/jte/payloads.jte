@@ -7,10 +7,12 @@
 @template.frame(
   frame = frame,
   actions = @`
-    <button data-dialog="create" disabled="${!may}">Create a ${view.word()}…</button>
-    @if(!may)
-      <span class="muted">needs the role operator</span>
-    @endif
+    @template.action(
+      frame = frame,
+      role = UserRole.OPERATOR,
+      text = "Create a " + view.word() + "…",
+      dialog = "create",
+      css = "primary")
   `,
   content = @`
     <section class="section">

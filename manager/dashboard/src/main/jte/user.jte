@@ -5,11 +5,12 @@
 @template.frame(
   frame = frame,
   name = view.user().name(),
-  actions = @`
-    <button data-dialog="role">Change role…</button>
+  actions = @`<button class="primary" data-dialog="role">Change role…</button>`,
+  menu = @`
     <button data-dialog="link">New password…</button>
     <button data-dialog="sign-out">Sign out everywhere…</button>
-    <button data-dialog="remove">Remove…</button>
+    <hr>
+    <button class="danger" data-dialog="remove">Remove…</button>
   `,
   content = @`
     @template.sessions(list = view.sessions(), path = "/do/end-session")

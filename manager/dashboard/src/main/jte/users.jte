@@ -5,10 +5,7 @@
 @param UsersView view
 @template.frame(
   frame = frame,
-  actions = @`
-    <button data-dialog="add">Add a user…</button>
-    <a class="btn" href="/audit">Audit</a>
-  `,
+  actions = @`<button class="primary" data-dialog="add">Add a user…</button>`,
   content = @`
     <section class="section">
       @template.heading(title = "People")
