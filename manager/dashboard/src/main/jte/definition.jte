@@ -1,12 +1,12 @@
 @import dev.muster.manager.dashboard.view.service.Definition.Topic
-@import dev.muster.manager.dashboard.view.service.ServiceView
-@param ServiceView view
+@import dev.muster.manager.dashboard.view.service.ReleasesView
+@param ReleasesView view
 @param boolean may
 <section class="section" id="definition">
   <header>
     <h2>Definition</h2>
-    @if(!view.stack().isEmpty())
-      <p>part of the stack <a href="/stacks/${view.stack()}">${view.stack()}</a></p>
+    @if(!view.head().stack().isEmpty())
+      <p>part of the stack <a href="/stacks/${view.head().stack()}">${view.head().stack()}</a></p>
     @endif
   </header>
   <div class="definition">
@@ -15,7 +15,7 @@
         <header>
           <h3>${group.topic().title()}</h3>
           @if(may && !group.topic().anchor().isEmpty())
-            <a href="/services/${view.health().name()}/change#${group.topic().anchor()}"
+            <a href="/services/${view.head().health().name()}/settings#${group.topic().anchor()}"
                aria-label="Edit: ${group.topic().title()}">Edit</a>
           @endif
         </header>
@@ -23,8 +23,8 @@
           @for(var fact : group.facts())
             @if(group.topic() == Topic.ENVIRONMENT)
               <dt class="mono">${fact.name()}</dt>
-              <dd data-keep id="env-${view.health().id()}-${fact.name()}">
-                <button class="plain" data-reveal="${fact.name()}" data-service="${view.health().id()}"
+              <dd data-keep id="env-${view.head().health().id()}-${fact.name()}">
+                <button class="plain" data-reveal="${fact.name()}" data-service="${view.head().health().id()}"
                         title="${may ? "It is recorded who looks" : "needs the role operator"}"
                         disabled="${!may}">Show the value</button>
               </dd>
@@ -47,7 +47,7 @@
           @endif
         </dl>
         @if(group.more() > 0)
-          <p class="muted">and ${group.more()} more: <code>muster service inspect ${view.health().name()}</code></p>
+          <p class="muted">and ${group.more()} more: <code>muster service inspect ${view.head().health().name()}</code></p>
         @endif
       </div>
     @endfor

@@ -1,7 +1,7 @@
-@import dev.muster.manager.dashboard.view.service.ServiceView
-@param ServiceView view
-!{var name = view.health().name();}
-@if(view.definition().replicas() >= 0)
+@import dev.muster.manager.dashboard.view.service.ServiceHead
+@param ServiceHead view
+!{var name = view.name();}
+@if(view.replicas() >= 0)
   @template.dialog(
     id = "scale",
     path = "/do/scale",
@@ -10,7 +10,7 @@
     button = "Scale",
     fields = view.fields(),
     content = @`
-      @template.replicas(count = view.definition().replicas())
+      @template.replicas(count = view.replicas())
       @template.warning(text = view.automation().undone())
     `)
 @endif

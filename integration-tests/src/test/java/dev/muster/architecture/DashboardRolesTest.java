@@ -19,7 +19,8 @@ class DashboardRolesTest {
         viewer /logs GET:/lines POST:/lines
         viewer POST:/logout
 
-        viewer /services /create /services/{name...}/change
+        viewer /services /create /services/{name...}/change /services/{name...}/settings
+        viewer /services/{name...}/tasks /services/{name...}/logs /services/{name...}/releases
         responder scale restart restart-services rollback pause resume stop start stop-services start-services
         responder run-job rebalance plan-restart plan-rollback dismiss
         deployer image plan-change change promote-service

@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.Kind;
+import dev.muster.api.Service;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.page.JteaccountGenerated;
@@ -21,6 +22,9 @@ import dev.muster.manager.dashboard.page.JteregistriesGenerated;
 import dev.muster.manager.dashboard.page.JteroutesGenerated;
 import dev.muster.manager.dashboard.page.JteserviceFormGenerated;
 import dev.muster.manager.dashboard.page.JteserviceGenerated;
+import dev.muster.manager.dashboard.page.JteserviceLogsGenerated;
+import dev.muster.manager.dashboard.page.JteserviceReleasesGenerated;
+import dev.muster.manager.dashboard.page.JteserviceTasksGenerated;
 import dev.muster.manager.dashboard.page.JteservicesGenerated;
 import dev.muster.manager.dashboard.page.JtestackGenerated;
 import dev.muster.manager.dashboard.page.JtestacksGenerated;
@@ -52,7 +56,10 @@ import dev.muster.manager.dashboard.view.node.NodeView;
 import dev.muster.manager.dashboard.view.node.NodesView;
 import dev.muster.manager.dashboard.view.payload.PayloadView;
 import dev.muster.manager.dashboard.view.payload.PayloadsView;
+import dev.muster.manager.dashboard.view.service.ReleasesView;
 import dev.muster.manager.dashboard.view.service.ServiceFormView;
+import dev.muster.manager.dashboard.view.service.ServiceLogsView;
+import dev.muster.manager.dashboard.view.service.ServiceTasksView;
 import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.dashboard.view.service.ServicesView;
 import dev.muster.manager.dashboard.view.stack.StackView;
@@ -96,10 +103,20 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
     String services() {
         return isList()
                 ? render(JteservicesGenerated::render, ServicesView.of(model, request.query()))
-                : render(
-                        JteserviceGenerated::render,
-                        "service",
-                        ServiceView.of(model, request.name(), cluster::usageHistory));
+                : render(JteserviceGenerated::render, ServiceView.of(model, service(), cluster::usageHistory));
+    }
+
+    String serviceTasks() {
+        return render(JteserviceTasksGenerated::render, ServiceTasksView.of(model, service()));
+    }
+
+    String serviceLogs() {
+        return render(
+                JteserviceLogsGenerated::render, ServiceLogsView.of(model, service(), request.logs(), request.query()));
+    }
+
+    String serviceReleases() {
+        return render(JteserviceReleasesGenerated::render, ReleasesView.of(model, service()));
     }
 
     String serviceForm() {
@@ -147,9 +164,8 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
     }
 
     String logs() {
-        boolean wrap = !request.query().text("wrap").equals("off");
-        boolean times = !request.query().text("times").equals("off");
-        return render(JtelogsGenerated::render, LogsView.of(model, request.logs(), wrap, times));
+
+        return render(JtelogsGenerated::render, LogsView.of(model, "", request.logs(), request.query()));
     }
 
     String routes() {
@@ -202,6 +218,14 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
 
     String notFound(String sentence) {
         return render(JtenotFoundGenerated::render, NotFoundView.of(model, request.page(), request.name(), sentence));
+    }
+
+    /** The service that the address names. */
+    private Service service() {
+        return model.state()
+                .serviceNamed(request.name())
+                .or(() -> model.state().service(request.name()))
+                .orElseThrow(() -> new HttpFailure(404, "There is no service " + request.name()));
     }
 
     /** Some lists have no pages below them. */

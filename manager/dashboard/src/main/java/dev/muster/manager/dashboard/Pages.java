@@ -49,6 +49,11 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
         add(router, "services", all, PageRenderer::services);
         router.add("GET", PREFIX + "create", all, unnamed("services", PageRenderer::serviceForm));
         router.add("GET", PREFIX + "services/{name...}/change", all, named("services", PageRenderer::serviceForm));
+        router.add("GET", PREFIX + "services/{name...}/settings", all, named("services", PageRenderer::serviceForm));
+        router.add("GET", PREFIX + "services/{name...}/tasks", all, named("services", PageRenderer::serviceTasks));
+        router.add("GET", PREFIX + "services/{name...}/logs", all, named("services", PageRenderer::serviceLogs));
+        router.add(
+                "GET", PREFIX + "services/{name...}/releases", all, named("services", PageRenderer::serviceReleases));
         add(router, "tasks", all, PageRenderer::task);
         add(router, "stacks", all, PageRenderer::stacks);
         add(router, "deploy", all, PageRenderer::deploy);

@@ -204,7 +204,9 @@ class AccountTest {
                 .getService();
         post(root, "user-role", Map.of("user", "ann", "was", "viewer", "role", "deployer"));
         var ann = ann();
-        assertThat(page(ann, "/services/web")).contains("/do/image").doesNotContain("hunter2");
+        assertThat(page(ann, "/services/web"))
+                .contains("/services/web/settings#image")
+                .doesNotContain("hunter2");
         var form = Map.of("id", web.getId(), "version", "" + web.getMeta().getVersion(), "image", "web:2");
 
         assertThat(post(ann, "image", form).answer()).contains("is being updated to web:2", "there is no registry");

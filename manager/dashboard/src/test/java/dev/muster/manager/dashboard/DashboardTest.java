@@ -201,6 +201,9 @@ class DashboardTest {
             "/",
             "/services",
             "/services/web",
+            "/services/web/tasks",
+            "/services/web/logs?q=%3Cscript%3E",
+            "/services/web/releases",
             "/nodes",
             "/nodes/node1",
             "/stacks",
@@ -221,7 +224,7 @@ class DashboardTest {
                     .contains("<h1>")
                     .doesNotContain("<script", "<img", "<b onclick", "hidden-value");
         }
-        assertThat(getPage("/services/web", session).answer()).contains("PASSWORD");
+        assertThat(getPage("/services/web/releases", session).answer()).contains("PASSWORD");
     }
 
     @Test

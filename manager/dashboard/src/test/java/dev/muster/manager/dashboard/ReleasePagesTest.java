@@ -24,7 +24,7 @@ import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.dashboard.view.PageModel;
-import dev.muster.manager.dashboard.view.service.ServiceView;
+import dev.muster.manager.dashboard.view.service.ServiceHead;
 import dev.muster.manager.node.usage.ClusterUsage;
 import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
@@ -76,6 +76,14 @@ class ReleasePagesTest {
         return page("services/web");
     }
 
+    private String tasks() throws IOException {
+        return page("services/web/tasks");
+    }
+
+    private String releases() throws IOException {
+        return page("services/web/releases");
+    }
+
     private void press(String page, String action) throws IOException {
         var fields = RenderedForm.fields(RenderedForm.form(page, "/do/" + action + "\""));
         ask("POST", "/do/" + action, new JsonMapper().writeValueAsString(fields));
@@ -120,22 +128,23 @@ class ReleasePagesTest {
                         "v1, revision 1",
                         ">95%<",
                         ">3 (1.5%)<",
-                        ">3800<",
-                        "canary, slot 2");
+                        ">3800<");
+        assertThat(tasks()).contains("canary, slot 2");
         assertThat(page("")).contains("2 of 2 canaries running");
         assertThatThrownBy(() -> press(outdated, "promote-service")).hasMessageContaining("updated again");
 
         press(shown, "promote-service");
-        assertThat(web()).contains("web is healthy.", "Promoted, by ann", "standby, slot 1", "kept for a rollback");
+        assertThat(web()).contains("web is healthy.");
+        assertThat(releases()).contains("Promoted, by ann");
+        assertThat(tasks()).contains("standby, slot 1", "kept for a rollback");
     }
 
     @Test
     void anAutomaticRollbackIsShownWithItsReason() throws IOException {
         create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=1"));
         update("bad");
-        assertThat(web())
-                .contains("Rolled back (automatic): failure", "rolled back because slot 1 (canary) failed")
-                .doesNotContain("Promote…");
+        assertThat(releases()).contains("Rolled back (automatic): failure");
+        assertThat(web()).contains("rolled back because slot 1 (canary) failed").doesNotContain("Promote…");
     }
 
     @Test
@@ -167,7 +176,7 @@ class ReleasePagesTest {
         });
         cluster.run(Duration.ofSeconds(60));
         role = UserRole.RESPONDER;
-        String plan = plan(web(), "to1", "rollback");
+        String plan = plan(releases(), "to1", "rollback");
         assertThat(plan)
                 .contains(
                         "Roll web back to revision 1?",
@@ -219,8 +228,7 @@ class ReleasePagesTest {
                         .addTaskMemoryKib(1)
                         .build());
         var model = PageModel.of(cluster.state(), new UsageView(nodes, nodes, Map.of()), cluster.now());
-        assertThat(ServiceView.of(model, "web", _ -> Map.of())
-                        .orElseThrow()
+        assertThat(ServiceHead.of(model, cluster.service("web"))
                         .automation()
                         .facts()
                         .toString())
@@ -261,7 +269,9 @@ class ReleasePagesTest {
                 .addPreStartBuilder()
                 .addCommand("migrate");
         create(spec, Map.of());
-        assertThat(web()).contains("web is waiting for pre_start.", "pre_start, step 1", "Hooks");
+        assertThat(web()).contains("web is waiting for pre_start.");
+        assertThat(tasks()).contains("pre_start, step 1");
+        assertThat(releases()).contains("Hooks");
 
         cluster.run(Duration.ofMinutes(11));
         assertThat(page("")).containsPattern("Its pre_start.* has failed");

@@ -19,6 +19,7 @@ import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.deploy.PlanView.Field;
+import dev.muster.manager.dashboard.view.service.ReleasesView;
 import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.dashboard.view.service.Timeline;
 import dev.muster.manager.node.usage.UsageView;
@@ -62,9 +63,8 @@ class ServiceFormsTest {
         return cluster.state().serviceNamed("db").orElseThrow();
     }
 
-    private ServiceView view() {
-        return ServiceView.of(PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now), "db", _ -> Map.of())
-                .orElseThrow();
+    private ReleasesView releases() {
+        return ReleasesView.of(PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now), db());
     }
 
     /** Asks for the plan, and applies it. */
@@ -77,7 +77,7 @@ class ServiceFormsTest {
     private String post(String action, Map<String, String> typed) {
         cluster.now = cluster.now.plusSeconds(5);
         // As in the editor, the name of a stack comes before its file.
-        var fields = new LinkedHashMap<>(view().fields());
+        var fields = new LinkedHashMap<>(ServiceView.fields(db()));
         fields.putAll(new TreeMap<>(typed).reversed());
         return Managers.ask(
                         manager,
@@ -137,7 +137,7 @@ class ServiceFormsTest {
         var gate = new Gate(_ -> new HttpCaller("ann", UserRole.RESPONDER, "192.0.2.1"));
         var router = Actions.addTo(new Router(gate), () -> cluster.control, () -> {});
         for (String action : List.of("scale", "restart", "resume")) {
-            var fields = new TreeMap<>(view().fields());
+            var fields = new TreeMap<>(ServiceView.fields(db()));
             fields.put("replicas", "3");
             var exchange = new AskedExchange(
                     "POST",
@@ -162,7 +162,7 @@ class ServiceFormsTest {
         var responder = new HttpCaller("ann", UserRole.RESPONDER, "192.0.2.1");
         var router = new Router((_, exchange, handler) -> handler.handle(exchange.by(responder)));
         Actions.addTo(router, () -> cluster.control, () -> {});
-        var fields = new TreeMap<>(view().fields());
+        var fields = new TreeMap<>(ServiceView.fields(db()));
         fields.putAll(
                 action.equals("change")
                         ? Map.of("image", "other")
@@ -198,18 +198,18 @@ class ServiceFormsTest {
         assertThat(Replicas.of(db().getSpec())).isEqualTo(1);
         assertThat(post("scale", Map.of("replicas", "0", "stop", "1"))).contains("Back to 1");
         assertThat(Replicas.of(db().getSpec())).isZero();
-        assertThat(view().previous()).isEqualTo("1 task");
+        assertThat(ServiceView.previous(db())).isEqualTo("1 task");
     }
 
     @Test
     void theHistoryShowsChangesOfReplicas() {
         post("scale", Map.of("replicas", "3"));
         change(Map.of("replicas", "2", "image", "postgres:16"));
-        assertThat(view().previous()).isEqualTo("15 with 3 tasks");
-        assertThat(view().revisions().getFirst().fields())
+        assertThat(ServiceView.previous(db())).isEqualTo("15 with 3 tasks");
+        assertThat(releases().revisions().getFirst().fields())
                 .containsExactly(
                         new Field("image", "postgres:15", "postgres:16"), new Field("deploy.replicas", "3", "2"));
-        assertThat(view().timeline().events())
+        assertThat(releases().timeline().events())
                 .extracting(Timeline.Event::text)
                 .contains("Scaled from 1 to 3, by root", "Scaled from 3 to 2, by root")
                 .noneMatch(says -> says.startsWith("Settings"));
@@ -218,11 +218,11 @@ class ServiceFormsTest {
     @Test
     void aRevisionAfterARollbackIsComparedWithWhatWasRunning() {
         change(Map.of("image", "busybox:1.36"));
-        assertThat(view().previous()).isEqualTo("postgres:15");
+        assertThat(ServiceView.previous(db())).isEqualTo("postgres:15");
         post("rollback", Map.of());
         change(Map.of("env.new1.name", "LEVEL", "env.new1.value", "debug"));
         post("restart", Map.of());
-        assertThat(view().revisions().get(1).fields()).containsExactly(new Field("LEVEL", "not set", "set"));
+        assertThat(releases().revisions().get(1).fields()).containsExactly(new Field("LEVEL", "not set", "set"));
     }
 
     private List<String> failures() {

@@ -306,7 +306,10 @@ class WholeServiceTest {
 
     @Test
     void pagesHaveNoValuesAndNoMarkupOfUsers() {
-        for (String path : List.of("services/full", "services/full/change")) {
+        for (String path : List.of("services/full", "services/full/tasks")) {
+            assertThat(page(path)).doesNotContain("swordfish", "<b>a");
+        }
+        for (String path : List.of("services/full/releases", "services/full/change")) {
             assertThat(page(path)).contains("KEY", "&lt;b").doesNotContain("swordfish", "<b>a");
         }
     }

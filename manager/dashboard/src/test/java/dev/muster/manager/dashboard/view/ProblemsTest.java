@@ -8,6 +8,8 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.dashboard.view.cluster.Overview;
+import dev.muster.manager.dashboard.view.service.ReleasesView;
+import dev.muster.manager.dashboard.view.service.ServiceTasksView;
 import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
@@ -46,7 +48,7 @@ class ProblemsTest {
     }
 
     private ServiceView page(String name) {
-        return ServiceView.of(model(), name, _ -> Map.of()).orElseThrow();
+        return ServiceView.of(model(), cluster.service(name), _ -> Map.of());
     }
 
     private void failedWith(String service, String error) {
@@ -71,7 +73,10 @@ class ProblemsTest {
         assertThat(problem("web").task()).isEmpty();
         ServiceView web = page("web");
         assertThat(web.why().orElseThrow().original()).isEqualTo(error);
-        assertThat(web.summary().toString() + web.why().orElseThrow().what() + web.slots() + web.timeline())
+        assertThat(web.summary().toString()
+                        + web.why().orElseThrow().what()
+                        + ServiceTasksView.of(model(), cluster.service("web")).slots()
+                        + ReleasesView.of(model(), cluster.service("web")).timeline())
                 .containsOnlyOnce("refuses the image")
                 .doesNotContain("access denied");
     }
@@ -114,7 +119,7 @@ class ProblemsTest {
         assertThat(problem("web").task())
                 .isEqualTo(page("web").why().orElseThrow().task())
                 .isNotEmpty();
-        assertThat(page("web").update().orElseThrow().message())
+        assertThat(page("web").head().update().orElseThrow().message())
                 .matches("Update paused because (slot 1|a task) failed\\.");
     }
 

@@ -73,7 +73,7 @@ class RouteHealthTest {
     }
 
     private ServiceView service() {
-        return ServiceView.of(model(), "web", _ -> Map.of()).orElseThrow();
+        return ServiceView.of(model(), cluster.service("web"), _ -> Map.of());
     }
 
     private List<Mark> marks() {

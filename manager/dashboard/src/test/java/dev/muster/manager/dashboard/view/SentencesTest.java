@@ -54,8 +54,7 @@ class SentencesTest {
         assertThat(Overview.of(model(), NO_QUERY).problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.reason()).contains("node.labels.type==ssd"));
-        assertThat(ServiceView.of(model(), "database", _ -> Map.of())
-                        .orElseThrow()
+        assertThat(ServiceView.of(model(), cluster.service("database"), _ -> Map.of())
                         .summary()
                         .sentence())
                 .contains("1 task waits", "node.labels.type==ssd");

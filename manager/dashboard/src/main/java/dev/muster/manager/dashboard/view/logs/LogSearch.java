@@ -65,6 +65,11 @@ public record LogSearch(
         return values.isEmpty() ? "" : values.getLast().strip();
     }
 
+    /** The same search on a service's tab: in all its tasks, unless it names some. */
+    LogSearch within(String service) {
+        return new LogSearch(tasks.isEmpty() ? List.of(service) : List.of(), tasks, nodes, text, since, until, errors);
+    }
+
     /** Whether the query names no source of logs. */
     public boolean isEmpty() {
         return services.isEmpty() && tasks.isEmpty() && nodes.isEmpty();

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.view.logs;
 import dev.muster.api.Task;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
+import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
@@ -52,7 +53,11 @@ public record LogsView(
         return !lines.isEmpty() && query.until().isEmpty();
     }
 
-    public static LogsView of(PageModel model, LogSearch query, boolean wrap, boolean times) {
+    /** @param service whose tab this is; empty on the page of all logs */
+    public static LogsView of(PageModel model, String service, LogSearch asked, Query options) {
+        LogSearch query = service.isEmpty() ? asked : asked.within(service);
+        boolean wrap = !options.text("wrap").equals("off");
+        boolean times = !options.text("times").equals("off");
         ClusterState state = model.state();
         Optional<String> unknown = unknown(state, query);
         String problem = query.problem(model.now()).orElse("");
@@ -60,7 +65,7 @@ public record LogsView(
         return new LogsView(
                 summary(query, unknown),
                 query,
-                chips(query, displayOptions(wrap, times)),
+                chips(asked, displayOptions(wrap, times)),
                 model.services().stream()
                         .map(ServiceHealth::name)
                         .sorted()
@@ -99,7 +104,7 @@ public record LogsView(
         return query.filters().stream()
                 .map(field -> new Chip(
                         field,
-                        "/logs?"
+                        "?"
                                 + LogSearch.address(all.stream()
                                         .filter(other -> !other.equals(field))
                                         .toList())))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.log.LogPattern;
 import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +32,8 @@ class LogsViewTest {
 
     private LogsView view(Map<String, List<String>> address) {
         var query = LogSearch.of(name -> address.getOrDefault(name, List.of()));
-        return LogsView.of(PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now()), query, true, true);
+        return LogsView.of(
+                PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now()), "", query, new Query(new TreeMap<>()));
     }
 
     @Test
@@ -56,7 +59,7 @@ class LogsViewTest {
                 .isEqualTo("/lines?follow=1&tail=500&service=shop_cart&task=" + task + "&node=node1&since=1h&q=a+b");
         assertThat(view.chips())
                 .contains(new LogsView.Chip(
-                        new LogSearch.Field("node", "node1"), "/logs?service=shop_cart&task=web.2&since=1h&q=a+b"));
+                        new LogSearch.Field("node", "node1"), "?service=shop_cart&task=web.2&since=1h&q=a+b"));
         assertThat(view.live()).isTrue();
     }
 

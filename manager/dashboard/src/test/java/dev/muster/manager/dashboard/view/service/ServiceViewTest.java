@@ -21,17 +21,20 @@ import org.junit.jupiter.api.Test;
 class ServiceViewTest {
     private final Simulation cluster = new Simulation(1);
 
+    private PageModel model() {
+        return PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now());
+    }
+
     private ServiceView web() {
         return ServiceView.of(
-                        PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now()),
-                        "web",
-                        tasks -> Map.of(
-                                tasks.getFirst().getId(),
-                                List.of(
-                                        new TaskPoint(cluster.now().minusSeconds(900), 10, 50L << 20),
-                                        new TaskPoint(cluster.now().minusSeconds(870), 20, 100L << 20),
-                                        new TaskPoint(cluster.now(), 20, 100L << 20))))
-                .orElseThrow();
+                model(),
+                cluster.service("web"),
+                tasks -> Map.of(
+                        tasks.getFirst().getId(),
+                        List.of(
+                                new TaskPoint(cluster.now().minusSeconds(900), 10, 50L << 20),
+                                new TaskPoint(cluster.now().minusSeconds(870), 20, 100L << 20),
+                                new TaskPoint(cluster.now(), 20, 100L << 20))));
     }
 
     @Test
@@ -41,11 +44,11 @@ class ServiceViewTest {
         spec.setUpdate(Specs.update(1, Duration.ofSeconds(30)));
         cluster.create(spec);
         cluster.run(Duration.ofSeconds(30));
-        assertThat(web().update()).isEmpty();
+        assertThat(web().head().update()).isEmpty();
 
         cluster.update("web", next -> Specs.image(next, "shop/web:2"));
         cluster.run(Duration.ofSeconds(10));
-        UpdateView update = web().update().orElseThrow();
+        UpdateView update = web().head().update().orElseThrow();
         assertThat(update.slots())
                 .extracting(UpdateView.Slot::word)
                 .containsOnlyOnce("done")
@@ -62,7 +65,7 @@ class ServiceViewTest {
         cluster.update("web", next -> Specs.image(next, "shop/web:2"));
         cluster.run(Duration.ofMinutes(1));
 
-        ServiceView web = web();
+        var web = ReleasesView.of(model(), cluster.service("web"));
         assertThat(web.revisions()).extracting(RevisionView::number).containsExactly(2L, 1L);
         assertThat(web.revisions().getFirst().fields()).contains(new PlanView.Field("image", "v1", "shop/web:2"));
         assertThat(web.timeline().events())

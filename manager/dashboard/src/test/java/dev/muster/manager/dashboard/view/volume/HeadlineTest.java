@@ -61,7 +61,7 @@ class HeadlineTest {
     }
 
     private ServiceView web() {
-        return ServiceView.of(model(), "web", _ -> Map.of()).orElseThrow();
+        return ServiceView.of(model(), cluster.service("web"), _ -> Map.of());
     }
 
     private static ServiceSpec.Builder inStack(ServiceSpec.Builder spec) {
@@ -84,7 +84,9 @@ class HeadlineTest {
         cluster.update("web", spec -> Specs.constrained(spec, "node.labels.no == where"));
         cluster.run(MINUTE);
         assertThat(overview().summary().mark()).isEqualTo(Mark.WARN);
-        assertThat(web().health().reason()).startsWith("A new task waits: ").contains("node.labels.no");
+        assertThat(web().head().health().reason())
+                .startsWith("A new task waits: ")
+                .contains("node.labels.no");
     }
 
     @Test
@@ -96,7 +98,7 @@ class HeadlineTest {
         cluster.update("web", spec -> Specs.image(spec, "bad"));
         cluster.run(MINUTE);
         assertThat(overview().summary().mark()).isEqualTo(Mark.WARN);
-        assertThat(web().health().reason()).startsWith("A new task fails: ");
+        assertThat(web().head().health().reason()).startsWith("A new task fails: ");
     }
 
     @ParameterizedTest
@@ -111,7 +113,7 @@ class HeadlineTest {
             assertThat(overview().problems().getFirst().since().text()).isEqualTo("10 min");
             assertThat(web().why().orElseThrow().what()).containsPattern("[0-9]{2} times since 00:00");
         }
-        assertThat(web().health().reason())
+        assertThat(web().head().health().reason())
                 .matches(
                         end == TaskState.TASK_COMPLETE
                                 ? "Slot 1 exits without an error after [23] s, [0-9]{2} times since 00:00\\."
@@ -151,7 +153,7 @@ class HeadlineTest {
         cluster.run(MINUTE);
         cluster.rollBack("web");
         everyListSays("web is rolling back: 1 of 1 running.");
-        assertThat(web().update().orElseThrow().noun()).isEqualTo("rollback");
+        assertThat(web().head().update().orElseThrow().noun()).isEqualTo("rollback");
     }
 
     @Test

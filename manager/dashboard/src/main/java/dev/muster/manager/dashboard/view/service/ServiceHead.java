@@ -1,0 +1,117 @@
+package dev.muster.manager.dashboard.view.service;
+
+import dev.muster.api.DeployRecord.Result;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.label.AutoscaleSpec;
+import dev.muster.manager.dashboard.view.Images;
+import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.Problem;
+import dev.muster.manager.dashboard.view.Stacks;
+import dev.muster.manager.dashboard.view.Summary;
+import dev.muster.manager.monitoring.health.DeployHealth;
+import dev.muster.manager.monitoring.health.RouteHealth;
+import dev.muster.manager.monitoring.health.ServiceHealth;
+import dev.muster.manager.state.StackDeploys;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What all pages of a service show above their tabs, and what its dialogs need. Pure.
+ *
+ * @param fields that each form sends: which service, and which version of it was shown
+ * @param addresses where browsers reach it
+ * @param tasks how many run, and what decides their number
+ * @param replicas -1 if the service's mode has no replica count
+ */
+public record ServiceHead(
+        Summary summary,
+        ServiceHealth health,
+        Map<String, String> fields,
+        List<Address> addresses,
+        String stack,
+        String image,
+        String tasks,
+        long replicas,
+        List<Problem> problems,
+        Optional<UpdateView> update,
+        Optional<CanaryView> canary,
+        Automation automation,
+        ServiceMenu menu) {
+    private static final int MAX_ADDRESSES = 2;
+
+    /** @param link empty if a browser cannot open it */
+    public record Address(String text, String link) {}
+
+    public String name() {
+        return health.name();
+    }
+
+    public static ServiceHead of(PageModel model, Service service) {
+        var spec = service.getSpec();
+        List<RouteHealth> routes = model.routes().stream()
+                .filter(one -> one.route().getServiceId().equals(service.getId()))
+                .toList();
+        var health = ServiceHealth.of(model.state(), service, model.now()).with(routes);
+        var update = UpdateView.of(model, service);
+        var canary = CanaryView.of(model, service);
+        var automation = Automation.of(model, service);
+        var problems = problems(model, service);
+        return new ServiceHead(
+                ServiceSummaries.of(health, update.map(UpdateView::risk).orElse(""))
+                        .with(problems),
+                health,
+                ServiceView.fields(service),
+                addresses(model, service, routes),
+                Stacks.of(spec.getAnnotations()),
+                Images.name(spec.getTask().getContainer().getImage()),
+                health.counts()
+                        + AutoscaleSpec.LABEL
+                                .of(spec)
+                                .map(range -> ", autoscaling from " + range.min() + " to " + range.max())
+                                .orElse(""),
+                Replicas.isReplicated(spec) ? Replicas.of(spec) : -1,
+                problems,
+                update,
+                canary,
+                automation,
+                ServiceMenu.of(service, health, update, automation));
+    }
+
+    /** Its routes, and then its published ports. */
+    private static List<Address> addresses(PageModel model, Service service, List<RouteHealth> routes) {
+        return Stream.concat(
+                        routes.stream()
+                                .filter(one -> !one.route().getPreview()
+                                        && one.route().getRedirect().isEmpty())
+                                .map(one -> new Address(
+                                        one.address(),
+                                        one.address().startsWith("*")
+                                                ? ""
+                                                : one.status().getUrl())),
+                        Definition.ports(model.state(), service.getEndpoint().getPortsList()).stream()
+                                .map(port -> new Address("port " + port.text(), port.link())))
+                .limit(MAX_ADDRESSES)
+                .toList();
+    }
+
+    /** What is wrong beside its tasks: a rollback of its update or of its deploy, or its shared image. */
+    private static List<Problem> problems(PageModel model, Service service) {
+        var stack = StackDeploys.stackOf(service);
+        var image = StackDeploys.image(service.getSpec());
+        boolean affected = DeployHealth.openRollback(model.state(), stack).stream()
+                .flatMap(deploy -> deploy.getServicesList().stream())
+                .anyMatch(part -> part.getResult() == Result.ROLLED_BACK
+                        && (part.getId().equals(service.getId())
+                                || part.getImage().equals(image)));
+        return Stream.of(
+                        model.problems(image, Topic.SHARED_IMAGE),
+                        model.problems(service.getId(), Topic.UPDATE),
+                        affected ? model.problems(stack, Topic.DEPLOY) : List.<Problem>of())
+                .flatMap(List::stream)
+                .toList();
+    }
+}
