@@ -30,6 +30,7 @@ const PAGES = {
   logs: "/logs?service=web",
   search: "/logs?service=web&service=crash&q=payments",
   health: "/health",
+  settings: "/settings#backups",
   account: "/account",
   routes: "/routes",
   networks: "/networks",

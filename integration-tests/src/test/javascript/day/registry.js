@@ -42,7 +42,7 @@ test("a private image is refused until a login is added", async () => {
   await page.getByLabel("Password or token").fill(password);
   await page.getByLabel("Password or token").press("Enter");
   await page.getByRole("row", { name: /myregistry\.com.*muster.*private_app.*accepted/ }).waitFor();
-  assert.equal(await page.getByLabel("Password or token").inputValue(), "");
+  await page.getByLabel("Password or token").waitFor({ state: "detached" });
   assert.ok(!(await page.content()).includes(password));
 
   await open("/logs?service=private_app");

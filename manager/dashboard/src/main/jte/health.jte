@@ -1,10 +1,8 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.cluster.HealthView
 @import dev.muster.manager.monitoring.health.Mark
-@import dev.muster.rpc.UserRole
 @param Frame frame
 @param HealthView view
-!{var may = frame.may(UserRole.ADMIN);}
 !{var lags = view.managers().stream().anyMatch(manager -> !manager.lag().isEmpty());}
 @template.frame(frame = frame, content = @`
   @template.problems(frame = frame, problems = view.problems())
@@ -44,58 +42,37 @@
     <div class="stack">
       <div class="diagnosis"><i class="mark ${view.size().mark().css()}"></i><p>${view.size().text()}</p></div>
       <div class="diagnosis"><i class="mark ${view.backup().mark().css()}"></i><p>${view.backup().text()}</p></div>
+      <div class="diagnosis"><i class="mark neutral"></i><p>${view.saved()}</p></div>
       @if(view.backup().mark().isTrouble())
-        @template.command(text = "muster swarm backup cluster.backup")
+        <div class="actions"><a class="btn" href="/settings#backups">Set up backups</a></div>
       @endif
     </div>
   </section>
   <section class="section">
-    @template.heading(title = "Join tokens", note = "one for workers, and one for managers")
-    <div class="stack">
-      <p>The join commands are on the page <a href="/nodes">Nodes</a>, under “Add a node”.</p>
-      <div class="actions">
-        <button data-dialog="worker-token" disabled="${!may}">New token for workers…</button>
-        <button data-dialog="manager-token" disabled="${!may}">New token for managers…</button>
-        @if(!may)
-          <span class="muted">needs the role admin</span>
-        @endif
-      </div>
-    </div>
+    <header>
+      <h2>Certificates</h2>
+      <p>Those of nodes are valid for ${view.lifetime()}, and renewed automatically.</p>
+      <a class="end" href="/settings#joining">Tokens and CA</a>
+    </header>
+    @template.table(head = @`
+      <th>Certificate</th>
+      <th>Expires in</th>
+      <th class="num">On</th>
+    `, rows = @`
+      @for(var certificate : view.certificates())
+        <tr>
+          <th scope="row">${certificate.name()}</th>
+          <td>
+            !{var left = certificate.end().ahead();}
+            @if(certificate.mark() == Mark.RUN)
+              <i class="mark run"></i><span>${left}<span class="muted">, is being replaced</span></span>
+            @else
+              @template.status(mark = certificate.mark(), text = left)
+            @endif
+          </td>
+          <td class="num" data-label="On">${certificate.end().dateTime()}</td>
+        </tr>
+      @endfor
+    `)
   </section>
-  <section class="section">
-    @template.heading(title = "Certificates", note = "Nodes renew theirs automatically.")
-    <div class="stack">
-      @template.table(head = @`
-        <th>Certificate</th>
-        <th>Expires in</th>
-        <th class="num">On</th>
-      `, rows = @`
-        @for(var certificate : view.certificates())
-          <tr>
-            <th scope="row">${certificate.name()}</th>
-            <td>
-              !{var left = certificate.end().ahead();}
-              @if(certificate.mark() == Mark.RUN)
-                <i class="mark run"></i><span>${left}<span class="muted">, is being replaced</span></span>
-              @else
-                @template.status(mark = certificate.mark(), text = left)
-              @endif
-            </td>
-            <td class="num" data-label="On">${certificate.end().dateTime()}</td>
-          </tr>
-        @endfor
-      `)
-      <div class="actions"><button data-dialog="root" disabled="${!may}">Replace the root…</button></div>
-    </div>
-  </section>
-  <section class="section">
-    @template.heading(title = "Settings")
-    <div class="stack">
-      @template.facts(facts = view.facts())
-      <div class="actions"><button data-dialog="settings" disabled="${!may}">Change…</button></div>
-    </div>
-  </section>
-  @if(may)
-    @template.healthDialogs(view = view)
-  @endif
 `)

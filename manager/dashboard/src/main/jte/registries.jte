@@ -9,8 +9,13 @@
 !{var may = frame.may(UserRole.OPERATOR);}
 @template.frame(
   frame = frame,
+  actions = view.showsForm() ? null : @`
+    @template.action(
+      frame = frame, role = UserRole.OPERATOR, text = "Add a login…", href = "/registries?add=1", css = "primary")
+  `,
+  about = @`<span>Rules for signed images are in the <a href="/settings#trust">settings</a>.</span>`,
   content = @`
-    @if(!view.asked().isEmpty())
+    @if(view.showsForm())
       @template.registryForm(frame = frame, view = view)
     @endif
     @if(!view.logins().isEmpty())
@@ -55,10 +60,6 @@
         `)
       </section>
     @endif
-    @if(view.asked().isEmpty())
-      @template.registryForm(frame = frame, view = view)
-    @endif
-    @template.trustRules(view = view.trust(), may = frame.may(UserRole.ADMIN))
     @if(may)
       @for(var row : view.logins())
         @template.dialog(

@@ -1,44 +1,41 @@
-@import dev.muster.manager.dashboard.view.image.TrustView
+@import dev.muster.manager.dashboard.view.settings.TrustView
 @import java.util.Map
 @param TrustView view
 @param boolean may
-<section class="section">
-  @template.heading(title = "Trust rules", note = "A matching image needs a cosign signature by one of the keys.")
-  <div class="stack">
-    @if(view.rules().isEmpty())
-      <p class="muted">There are no rules: no image needs a signature.</p>
-    @else
-      @template.table(css = "responsive logins", head = @`
-        <th>Images</th>
-        <th>Keys</th>
-        <th>Services</th>
-        <th><span class="sr-only">Action</span></th>
-      `, rows = @`
-        @for(var rule : view.rules())
-          <tr>
-            <th scope="row">${rule.pattern()}</th>
-            <td class="mono" data-label="Keys">${rule.keys()}</td>
-            <td data-label="Services">@template.usedBy(users = rule.users())</td>
-            <td class="num">@if(may)
-              <button class="plain" data-dialog="untrust-${rule.pattern()}">Remove…</button>
-            @endif</td>
-          </tr>
-        @endfor
-      `)
-    @endif
-    @for(var warning : view.warnings())
-      <p><i class="mark warn"></i> ${warning}</p>
+@if(!view.rules().isEmpty())
+  @template.table(css = "responsive logins", head = @`
+    <th>Images</th>
+    <th>Keys</th>
+    <th>Services</th>
+    <th><span class="sr-only">Action</span></th>
+  `, rows = @`
+    @for(var rule : view.rules())
+      <tr>
+        <th scope="row">${rule.pattern()}</th>
+        <td class="mono" data-label="Keys">${rule.keys()}</td>
+        <td data-label="Services">@template.usedBy(users = rule.users())</td>
+        <td class="num">@if(may)
+          <button class="plain" data-dialog="keys-${rule.pattern()}">Keys…</button>
+          <button class="plain" data-dialog="untrust-${rule.pattern()}">Remove…</button>
+        @endif</td>
+      </tr>
     @endfor
-    @if(may)
-      <div class="actions"><button data-dialog="trust">Add a rule…</button></div>
-    @else
-      <p class="muted">Changing them needs the role admin.</p>
-    @endif
-  </div>
-</section>
+  `)
+@endif
+<div class="part">
+  @for(var warning : view.warnings())
+    @template.warning(text = warning)
+  @endfor
+  <p class="muted">An image that matches a rule needs a cosign signature by one of its keys.</p>
+  @if(may)
+    <div class="actions"><button data-dialog="add-trust-rule">Add a rule…</button></div>
+  @else
+    <p class="muted">Changing this needs the role admin.</p>
+  @endif
+</div>
 @if(may)
   @template.dialog(
-    id = "trust",
+    id = "add-trust-rule",
     path = "/do/set-trust-rule",
     title = "Require signatures",
     command = "muster registry trust {pattern} --key cosign.pub",
@@ -54,6 +51,21 @@
       </p>
     `)
   @for(var rule : view.rules())
+    @template.dialog(
+      id = "keys-" + rule.pattern(),
+      path = "/do/set-trust-rule",
+      title = "Keys for " + rule.pattern(),
+      command = "muster registry trust {pattern} --key cosign.pub",
+      button = "Save",
+      fields = Map.of("pattern", rule.pattern()),
+      content = @`
+        <label>
+          Trusted keys
+          <textarea name="keys" class="mono" rows="8" spellcheck="false" required>
+${rule.pem()}</textarea>
+        </label>
+        <p class="muted">An image that only a removed key has signed can no longer be deployed.</p>
+      `)
     @template.dialog(
       id = "untrust-" + rule.pattern(),
       path = "/do/remove-trust-rule",

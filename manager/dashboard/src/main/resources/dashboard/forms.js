@@ -112,7 +112,11 @@ export function open(dialog) {
  */
 export function reveal(html) {
   const dialog = document.createElement('dialog');
-  dialog.innerHTML = html + '<div class="actions"><button type="button" data-close autofocus>Close <kbd>Esc</kbd></button></div>';
+  const close = '<div class="actions"><button type="button" data-close autofocus>Close <kbd>Esc</kbd></button></div>';
+  dialog.innerHTML = html;
+  if (!dialog.querySelector('[data-close]')) dialog.insertAdjacentHTML('beforeend', close);
+  // What is shown only once must not be lost to a slip of the hand.
+  if (dialog.querySelector('[data-once]')) dialog.setAttribute('closedby', 'none');
   for (const code of dialog.querySelectorAll('[data-link]')) {
     if (code instanceof HTMLElement) code.textContent = location.origin + code.dataset.link;
   }

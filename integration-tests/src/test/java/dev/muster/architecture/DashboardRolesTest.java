@@ -48,7 +48,9 @@ class DashboardRolesTest {
         operator create-network remove-network
         operator create-secret replace-secret remove-secret create-config replace-config remove-config
 
-        admin join-commands rotate-token rotate-root settings
+        viewer /settings
+        admin join-commands rotate-token rotate-root settings certificates route-settings
+        admin notifications test-notification set-backup-target remove-backup-target back-up-state
 
         admin /users /audit add-user invite user-role sign-out remove-user
         admin end-session revoke-client

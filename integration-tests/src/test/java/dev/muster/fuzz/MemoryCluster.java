@@ -21,6 +21,7 @@ import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.gate.Gate;
+import dev.muster.manager.control.node.Deliveries;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.monitoring.health.HealthCache;
@@ -72,6 +73,7 @@ public final class MemoryCluster {
                 },
                 ExternalAuthority.NONE,
                 Repositories.NONE,
+                new Deliveries.Senders((_, _) -> Optional.empty(), () -> {}),
                 Optional.empty(),
                 Map.of(),
                 Map::of,

@@ -50,6 +50,7 @@ public final class StateSaver implements AutoCloseable {
                         host.facts().hostname(),
                         host.sources().clock()));
         saver.thread.start();
+        manager.sendStateWith(saver::send);
         return saver;
     }
 

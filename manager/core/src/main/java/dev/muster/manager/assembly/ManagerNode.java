@@ -27,12 +27,15 @@ import dev.muster.manager.consensus.raft.RaftNode;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.LogsEndpoint;
+import dev.muster.manager.control.node.Deliveries;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.image.shared.ImageStore;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.loop.LeaderTerms;
 import dev.muster.manager.monitoring.health.HealthCache;
 import dev.muster.manager.monitoring.metrics.ServiceMetrics;
 import dev.muster.manager.monitoring.metrics.TaskWatch;
+import dev.muster.manager.monitoring.notify.SlackWebhook;
 import dev.muster.manager.node.channel.CallRouter;
 import dev.muster.manager.node.channel.ChannelEndpoint;
 import dev.muster.manager.node.channel.LegacyExecEndpoint;
@@ -98,6 +101,9 @@ public final class ManagerNode implements AutoCloseable {
     private final UsageCopier usageCopier;
     private final ManagerMetrics metrics;
     private final ManagerServer server;
+    private volatile Runnable stateSender = () -> {
+        throw ControlFailure.unavailable("this manager cannot send the state now: try again");
+    };
 
     /** Assembles the manager; it does nothing before {@link #start}. */
     ManagerNode(
@@ -210,6 +216,8 @@ public final class ManagerNode implements AutoCloseable {
                 nodes,
                 externalCa(),
                 context.repositories(),
+                new Deliveries.Senders(
+                        new SlackWebhook(context.outbound(), Duration.ofSeconds(10))::post, () -> stateSender.run()),
                 Optional.of(images),
                 context.outbound().environment(),
                 () -> usage.latest().traffic(),
@@ -241,6 +249,11 @@ public final class ManagerNode implements AutoCloseable {
      */
     public void awaitLeading() {
         firstTerm.await();
+    }
+
+    /** Sets what sends the state to the backup target when a user asks. It can start only after this manager. */
+    public void sendStateWith(Runnable sender) {
+        stateSender = sender;
     }
 
     /** The control API, which serves users' requests. */

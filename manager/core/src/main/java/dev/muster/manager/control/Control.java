@@ -19,6 +19,7 @@ import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.Logs;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.node.Clusters;
+import dev.muster.manager.control.node.Deliveries;
 import dev.muster.manager.control.node.Nodes;
 import dev.muster.manager.control.payload.Configs;
 import dev.muster.manager.control.payload.Secrets;
@@ -67,6 +68,7 @@ public record Control(
         Clusters clusters,
         BackupTargets targets,
         StateRecords stateRecords,
+        Deliveries deliveries,
         Nodes nodes,
         Services services,
         Tasks tasks,
@@ -113,6 +115,7 @@ public record Control(
             NodeChannel nodes,
             ExternalAuthority outside,
             Repositories repositories,
+            Deliveries.Senders senders,
             Optional<ImageStore> store,
             Map<String, String> environment,
             Supplier<Map<String, ServiceTraffic>> traffic,
@@ -128,6 +131,7 @@ public record Control(
                 new Clusters(transactions, new RootUpdate(outside, secureRandom, clock), clock, secureRandom),
                 new BackupTargets(transactions, repositories, clock, secureRandom),
                 new StateRecords(transactions),
+                new Deliveries(transactions, senders),
                 new Nodes(transactions, clock),
                 new Services(transactions, pins, clock, random),
                 new Tasks(transactions),

@@ -3,6 +3,7 @@ package dev.muster.manager.control;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.log.LogSource;
+import dev.muster.manager.control.node.Deliveries;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.monitoring.health.HealthCache;
 import dev.muster.manager.node.usage.UsageView;
@@ -29,7 +30,7 @@ public final class TestControl {
             InstantSource clock,
             RandomGenerator random,
             SecureRandom secureRandom) {
-        return Control.of(
+        return of(
                 proposer,
                 states,
                 images,
@@ -37,6 +38,34 @@ public final class TestControl {
                 nodes,
                 outside,
                 Repositories.NONE,
+                new Deliveries.Senders((_, _) -> Optional.empty(), () -> {}),
+                clock,
+                random,
+                secureRandom);
+    }
+
+    /** With a backup target and a receiver of notifications. */
+    public static Control of(
+            Proposer proposer,
+            ClusterStates states,
+            ImageResolver images,
+            LogSource logs,
+            NodeChannel nodes,
+            ExternalAuthority outside,
+            Repositories repositories,
+            Deliveries.Senders senders,
+            InstantSource clock,
+            RandomGenerator random,
+            SecureRandom secureRandom) {
+        return Control.of(
+                proposer,
+                states,
+                images,
+                logs,
+                nodes,
+                outside,
+                repositories,
+                senders,
                 Optional.empty(),
                 Map.of(),
                 Map::of,

@@ -55,6 +55,8 @@ final class Actions {
         PayloadActions.addTo(actions);
         RegistryActions.addTo(actions);
         ClusterActions.addTo(actions);
+        SettingsActions.addTo(actions);
+        TargetActions.addTo(actions);
         UserActions.addTo(actions);
         AccountActions.addTo(actions);
         return router;

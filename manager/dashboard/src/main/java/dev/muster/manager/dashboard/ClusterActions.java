@@ -2,12 +2,9 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.AuditSubject;
 import dev.muster.api.Cluster;
-import dev.muster.api.ClusterName;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.DismissProblemRequest;
-import dev.muster.api.Durations;
-import dev.muster.api.ExternalCa;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.HealthCalls;
@@ -15,19 +12,15 @@ import dev.muster.api.Kind;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Node;
 import dev.muster.api.Reachability;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtetokensGenerated;
-import dev.muster.manager.dashboard.view.cluster.ClusterSettingsView;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
-import dev.muster.stack.grammar.GoDuration;
-import java.util.TreeMap;
 
 /** Actions on the cluster itself. One request. */
 record ClusterActions(Calls calls) {
@@ -41,8 +34,7 @@ record ClusterActions(Calls calls) {
                         (own, _) -> own.joinCommands())
                 .add("dismiss", HealthCalls.dismissProblem().rule(), ClusterActions::dismiss)
                 .add("rotate-token", ControlCalls.updateCluster().rule(), ClusterActions::rotateToken)
-                .add("rotate-root", ControlCalls.updateCluster().rule(), ClusterActions::rotateRoot)
-                .add("settings", ControlCalls.updateCluster().rule(), ClusterActions::settings);
+                .add("rotate-root", ControlCalls.updateCluster().rule(), ClusterActions::rotateRoot);
     }
 
     private Done dismiss(Form form) {
@@ -105,59 +97,6 @@ record ClusterActions(Calls calls) {
                 .clearSigningCaCertificatePem()
                 .clearSigningCaKeyPem();
         update(form, UpdateClusterRequest.newBuilder().setSpec(spec.setCaForceRotate(spec.getCaForceRotate() + 1)));
-        return new Done(
-                "The root certificate is being replaced. This page shows when all nodes have new certificates.");
-    }
-
-    /** Autolock is left to the command: a new key ends all sessions, also the one that would have to show it. */
-    private Done settings(Form form) {
-        ClusterSpec before = cluster().getCluster().getSpec();
-        if (form.has("autolock") && !before.getAutolock()) {
-            throw new HttpFailure(
-                    400,
-                    "To lock the managers, run `muster swarm update --autolock`, which prints the" + " unlock key.");
-        }
-        ClusterSpec.Builder spec = before.toBuilder()
-                .setTaskHistoryLimit(integer(form, "history"))
-                .setHeartbeatPeriod(duration(form, "heartbeat"))
-                .setNodeCertExpiry(duration(form, "expiry"))
-                .setSnapshotInterval(form.number("interval"))
-                .setKeepOldSnapshots(form.number("snapshots"))
-                .clearExternalCas();
-        form.optional("cluster").ifPresent(name -> ClusterName.set(spec, name));
-        form.text("authorities")
-                .lines()
-                .map(String::strip)
-                .filter(url -> !url.isEmpty())
-                .forEach(url -> spec.addExternalCas(authority(before, url)));
-        if (ClusterSettingsView.of(spec.build()).equals(ClusterSettingsView.of(before))) {
-            return Done.NO_CHANGE;
-        }
-        Cluster after = update(form, UpdateClusterRequest.newBuilder().setSpec(spec));
-
-        var back = new TreeMap<>(ClusterSettingsView.of(before).fields());
-        back.put("version", Long.toString(after.getMeta().getVersion()));
-        return new Done("The settings are changed.", "Undo", "/do/settings", back);
-    }
-
-    /** An authority that is already configured keeps its other settings. */
-    private static ExternalCa authority(ClusterSpec before, String url) {
-        return before.getExternalCasList().stream()
-                .filter(known -> known.getUrl().equals(url))
-                .findFirst()
-                .orElseGet(() ->
-                        ExternalCa.newBuilder().setProtocol("cfssl").setUrl(url).build());
-    }
-
-    private static long integer(Form form, String name) {
-        return form.text(name).strip().equals("-1") ? -1 : form.number(name);
-    }
-
-    private static com.google.protobuf.Duration duration(Form form, String name) {
-        try {
-            return Durations.of(GoDuration.parse(form.text(name).strip()));
-        } catch (SyntaxFailure failure) {
-            throw new HttpFailure(400, String.valueOf(failure.getMessage()));
-        }
+        return new Done("The root certificate is being replaced. Health shows when all nodes have new certificates.");
     }
 }

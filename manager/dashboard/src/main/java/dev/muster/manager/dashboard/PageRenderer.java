@@ -26,6 +26,7 @@ import dev.muster.manager.dashboard.page.JteserviceLogsGenerated;
 import dev.muster.manager.dashboard.page.JteserviceReleasesGenerated;
 import dev.muster.manager.dashboard.page.JteserviceTasksGenerated;
 import dev.muster.manager.dashboard.page.JteservicesGenerated;
+import dev.muster.manager.dashboard.page.JtesettingsGenerated;
 import dev.muster.manager.dashboard.page.JtestackGenerated;
 import dev.muster.manager.dashboard.page.JtestacksGenerated;
 import dev.muster.manager.dashboard.page.JtetaskFilesGenerated;
@@ -62,6 +63,7 @@ import dev.muster.manager.dashboard.view.service.ServiceLogsView;
 import dev.muster.manager.dashboard.view.service.ServiceTasksView;
 import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.dashboard.view.service.ServicesView;
+import dev.muster.manager.dashboard.view.settings.SettingsView;
 import dev.muster.manager.dashboard.view.stack.StackView;
 import dev.muster.manager.dashboard.view.stack.StacksView;
 import dev.muster.manager.dashboard.view.task.MissingTaskView;
@@ -161,6 +163,11 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
 
     String health() {
         return render(JtehealthGenerated::render, HealthView.of(model, freshness));
+    }
+
+    String settings() {
+        requireList();
+        return render(JtesettingsGenerated::render, SettingsView.of(model));
     }
 
     String logs() {

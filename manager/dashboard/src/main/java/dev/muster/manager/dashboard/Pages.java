@@ -59,6 +59,7 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
         add(router, "deploy", all, PageRenderer::deploy);
         add(router, "nodes", all, PageRenderer::nodes);
         add(router, "health", all, PageRenderer::health);
+        add(router, "settings", all, PageRenderer::settings);
         add(router, "logs", all, PageRenderer::logs);
         add(router, "routes", all, PageRenderer::routes);
         add(router, "networks", all, PageRenderer::networks);

@@ -1,6 +1,9 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.ControlCalls;
+import dev.muster.api.ListRegistryLoginsRequest;
+import dev.muster.api.ListTrustRulesRequest;
+import dev.muster.api.ListTrustRulesResponse;
 import dev.muster.api.RemoveRegistryLoginRequest;
 import dev.muster.api.RemoveTrustRuleRequest;
 import dev.muster.api.SetRegistryLoginRequest;
@@ -8,6 +11,7 @@ import dev.muster.api.SetTrustRuleRequest;
 import dev.muster.api.TrustCalls;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.dashboard.view.settings.TrustView;
 
 /** Actions on the cluster's logins to registries, and on its trust rules. One request. */
 record RegistryActions(Calls calls) {
@@ -22,6 +26,19 @@ record RegistryActions(Calls calls) {
     }
 
     private Outcome trust(Form form) {
+        boolean unchanged =
+                calls.call(TrustCalls.list(), ListTrustRulesRequest.getDefaultInstance()).getEntriesList().stream()
+                        .map(ListTrustRulesResponse.Entry::getRule)
+                        .anyMatch(rule -> rule.getPattern().equals(form.text("pattern"))
+                                && TrustView.pem(rule)
+                                        .strip()
+                                        .equals(form.text("keys")
+                                                .replace("\r", "")
+                                                .strip()));
+        if (unchanged) {
+            return Done.NO_CHANGE;
+        }
+
         var request =
                 SetTrustRuleRequest.newBuilder().setName(form.text("pattern")).addKeys(form.text("keys"));
         var response = calls.call(TrustCalls.set(), request.build());
@@ -45,10 +62,27 @@ record RegistryActions(Calls calls) {
                 .setHelper(form.optional("helper").orElse(""))
                 .setNoCheck(form.has("no-check"))
                 .setReplaces(form.number("serial"));
+        if (isStored(request)) {
+            return Done.NO_CHANGE;
+        }
         var login = calls.call(ControlCalls.setRegistryLogin(), request.build()).getLogin();
         return new Done("The cluster logs in to " + login.getId() + " as " + login.getUsername()
                         + (request.getNoCheck() ? ". The login was not checked." : "."))
                 .thenGoTo("/registries");
+    }
+
+    /** An empty password field keeps the stored password. */
+    private boolean isStored(SetRegistryLoginRequest.Builder request) {
+        return request.getPassword().isEmpty()
+                && calls
+                        .call(ControlCalls.listRegistryLogins(), ListRegistryLoginsRequest.getDefaultInstance())
+                        .getLoginsList()
+                        .stream()
+                        .anyMatch(login -> login.getId().equals(request.getName())
+                                && login.getSerial() == request.getReplaces()
+                                && login.getHelper().equals(request.getHelper())
+                                && request.getUsername()
+                                        .equals(login.getHelper().isEmpty() ? login.getUsername() : ""));
     }
 
     private Outcome remove(Form form) {

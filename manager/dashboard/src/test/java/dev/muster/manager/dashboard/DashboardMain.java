@@ -44,6 +44,7 @@ public final class DashboardMain {
             "/volumes",
             "/registries",
             "/health",
+            "/settings",
             "/logs",
             "/users",
             "/account");

@@ -208,6 +208,7 @@ class DashboardTest {
             "/nodes/node1",
             "/stacks",
             "/health",
+            "/settings",
             "/deploy",
             "/logs",
             "/logs?service=web&q=%3Cscript%3E&node=%3Cimg",

@@ -25,15 +25,15 @@ class HealthPageTest {
     }
 
     @Test
-    void aMissingOrOldBackupComesWithTheCommand() {
-        assertThat(page()).contains("No backup is recorded.", "muster swarm backup");
+    void aMissingOrOldBackupLeadsToTheSettings() {
+        assertThat(page()).contains("No backup is recorded.", "/settings#backups");
         CurrentActor.as(Actor.newBuilder().setName("ann").build(), () -> {
             managers.control.clusters().recordBackup("elm", managers.now);
             return true;
         });
-        assertThat(page()).contains("by ann on elm.").doesNotContain("muster swarm backup");
+        assertThat(page()).contains("by ann on elm.").doesNotContain("/settings#backups");
         managers.now = managers.now.plus(Duration.ofDays(8));
-        assertThat(page()).contains("The last backup is 8 days old.", "muster swarm backup");
+        assertThat(page()).contains("The last backup is 8 days old.", "/settings#backups");
     }
 
     @Test

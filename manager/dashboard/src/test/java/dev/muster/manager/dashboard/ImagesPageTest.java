@@ -143,7 +143,7 @@ class ImagesPageTest {
         store(NEW, holder);
         name(NEW);
 
-        for (var path : List.of("", "health", "images", "services/web")) {
+        for (var path : List.of("", "images", "services/web")) {
             assertThat(page(path)).as(path).contains("The shared image app:1</a> " + text);
         }
         var metrics = new Families();

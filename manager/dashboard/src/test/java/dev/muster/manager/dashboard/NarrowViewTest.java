@@ -9,6 +9,7 @@ import dev.muster.api.AuditSubject;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
 import dev.muster.api.ConfigSpec;
+import dev.muster.api.FollowedStack;
 import dev.muster.api.Kind;
 import dev.muster.api.Mount;
 import dev.muster.api.Network;
@@ -78,7 +79,7 @@ class NarrowViewTest {
             "volumes",
             "volumes/shop_data",
             "volumes/shop_old",
-            "health",
+            "settings",
             "users/ann",
             "audit");
 
@@ -86,7 +87,7 @@ class NarrowViewTest {
     private static final String OBJECT_OF_SHOP = "(?s)<main.*(?<!There is no [a-z]{1,9} )shop(_|[.]yml|</a></th>)";
 
     /** They show no object of a stack. */
-    private static final Set<String> OTHER_PAGES = Set.of("account", "{page...}");
+    private static final Set<String> OTHER_PAGES = Set.of("account", "health", "{page...}");
 
     private static final String DIGEST = "sha256:" + "a".repeat(64);
 
@@ -97,6 +98,7 @@ class NarrowViewTest {
     }
 
     private ClusterState deployShop() {
+        cluster.put(FollowedStack.newBuilder().setId("shop").build());
         var spec =
                 Specs.replicated("shop_db", 2).setAnnotations(inShop("shop_db").putLabels("muster.route", "db.test"));
         spec.getTaskBuilder()

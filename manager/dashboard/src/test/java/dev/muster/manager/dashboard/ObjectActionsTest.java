@@ -186,7 +186,7 @@ class ObjectActionsTest {
 
     @Test
     void showingTheJoinTokensIsAudited() {
-        assertThat(getPage("/health")).doesNotContain("SWMTKN");
+        assertThat(getPage("/settings")).doesNotContain("SWMTKN");
         assertThat(post("join-commands", Map.of())).contains("muster swarm join --token SWMTKN-1-");
         assertThat(getPage("/audit")).contains("ShowJoinTokens");
     }
@@ -216,7 +216,7 @@ class ObjectActionsTest {
         assertThat(post("settings", form)).contains("This changes nothing");
         assertThat(state().cluster().orElseThrow().getSpec().getTaskHistoryLimit())
                 .isEqualTo(9);
-        assertThat(getPage("/health")).contains("value=\"720h\"");
+        assertThat(getPage("/settings")).contains("value=\"720h\"");
 
         ask(new AskedExchange(
                 "POST",
@@ -232,21 +232,21 @@ class ObjectActionsTest {
 
     @Test
     void aClusterShowsItsIdUntilItHasAName() {
-        assertThat(getPage("/health"))
-                .contains("· Muster c", "valid for 90 days")
+        assertThat(getPage("/settings"))
+                .contains("· Muster c", "value=\"2160h\"")
                 .doesNotContain("0m0s");
         var form = new HashMap<>(cluster("cluster", "<b>shop"));
         form.putAll(Map.of("history", "5", "heartbeat", "5s", "expiry", "2160h", "interval", "10000"));
         form.putAll(Map.of("snapshots", "0", "authorities", ""));
         post("settings", form);
-        assertThat(getPage("/health")).contains("&lt;b&gt;shop").doesNotContain("Muster c");
+        assertThat(getPage("/settings")).contains("&lt;b&gt;shop").doesNotContain("Muster c");
         assertThat(state().cluster().orElseThrow().getSpec().getAnnotations().getName())
                 .isEqualTo("default");
         form.putAll(cluster("cluster", "x".repeat(41)));
         assertThatThrownBy(() -> post("settings", form)).hasMessageContaining("at most 40 characters");
         form.putAll(cluster("cluster", ""));
         post("settings", form);
-        assertThat(getPage("/health")).contains("· Muster c");
+        assertThat(getPage("/settings")).contains("· Muster c");
     }
 
     @Test
@@ -256,7 +256,7 @@ class ObjectActionsTest {
         form.putAll(Map.of("snapshots", "1", "authorities", ""));
         assertThatThrownBy(() -> post("settings", form)).hasMessageContaining("muster swarm update --autolock");
         assertThat(state().cluster().orElseThrow().getUnlockKey()).isEmpty();
-        assertThat(getPage("/health")).doesNotContain("name=\"autolock\"");
+        assertThat(getPage("/settings")).doesNotContain("name=\"autolock\"");
 
         control.clusters().lock();
         var key = state().cluster().orElseThrow().getUnlockKey();

@@ -59,6 +59,16 @@ class RegistriesPageTest {
         assertThat(cluster.state().logins()).isEmpty();
     }
 
+    @Test
+    void anEmptyPasswordKeepsTheLogin() throws IOException {
+        var before = cluster.login(password("r.example", "right"));
+        var form = RenderedForm.fields(
+                RenderedForm.form(page(UserRole.ADMIN, "?registry=r.example"), "set-registry-login"));
+        form.remove("no-check");
+        assertThat(post(UserRole.ADMIN, "set", form)).contains("This changes nothing");
+        assertThat(cluster.stored().getSerial()).isEqualTo(before.getSerial());
+    }
+
     private String remove(UserRole role, long serial) throws IOException {
         return post(
                 role, "remove", Map.of("registry", "r.example", "name", "r.example", "serial", Long.toString(serial)));
@@ -69,15 +79,17 @@ class RegistriesPageTest {
         long serial = cluster.login(password("r.example", "right")).getSerial();
         var helper = Map.of("registry", "r.example", "helper", "cloud", "serial", Long.toString(serial));
 
-        assertThat(page(UserRole.VIEWER, ""))
+        assertThat(page(UserRole.VIEWER, "?add=1"))
                 .contains("r.example")
                 .doesNotContain("/do/set-registry", "/do/remove-registry");
         assertThatThrownBy(() -> set(UserRole.DEPLOYER, serial)).hasMessageContaining("operator");
         assertThatThrownBy(() -> remove(UserRole.DEPLOYER, serial)).hasMessageContaining("operator");
-        assertThat(page(UserRole.OPERATOR, "")).doesNotContain("name=\"helper\"");
+        assertThat(page(UserRole.OPERATOR, "?add=1"))
+                .contains("/do/set-registry")
+                .doesNotContain("name=\"helper\"");
         assertThatThrownBy(() -> post(UserRole.OPERATOR, "set", helper)).hasMessageContaining("needs the role admin");
         post(UserRole.ADMIN, "set", helper);
-        assertThat(page(UserRole.ADMIN, "")).contains("name=\"helper\"", "from the helper cloud");
+        assertThat(page(UserRole.ADMIN, "?add=1")).contains("name=\"helper\"", "from the helper cloud");
     }
 
     @Test
@@ -92,14 +104,15 @@ class RegistriesPageTest {
 
         assertThatThrownBy(() -> trust("set", "keys", "text")).hasMessageContaining("not a public key");
         assertThat(trust("set", "keys", key)).contains("Images of r.example/* must be signed");
-        assertThat(page(UserRole.OPERATOR, ""))
+        assertThat(trust("set", "keys", key)).contains("This changes nothing");
+        assertThat(pages.get(UserRole.OPERATOR, "settings"))
                 .contains("r.example/*", "/services/web", "a tag without a digest")
                 .doesNotContain("-trust-rule");
-        assertThat(page(UserRole.ADMIN, "")).contains("/do/remove-trust-rule");
+        assertThat(pages.get(UserRole.ADMIN, "settings")).contains("/do/remove-trust-rule");
 
         assertThatThrownBy(() -> trust("remove", "name", "other")).hasMessageContaining("Nothing was removed");
         trust("remove", "name", "r.example/*");
-        assertThat(page(UserRole.ADMIN, "")).contains("no image needs a signature");
+        assertThat(pages.get(UserRole.ADMIN, "settings")).contains("No image needs a signature");
         assertThat(pages.get(UserRole.ADMIN, "audit")).contains("SetTrustRule", "RemoveTrustRule", "r.example/*");
     }
 

@@ -65,7 +65,7 @@ class RoutesPageTest {
         var changed = cluster.state().cluster().orElseThrow().toBuilder();
         changed.getNotificationsBuilder().setError("the request timed out");
         cluster.replace(changed.build());
-        assertThat(List.of(page(""), page("health"))).allMatch(page -> page.contains("the request timed out"));
+        assertThat(List.of(page(""), page("settings"))).allMatch(page -> page.contains("the request timed out"));
     }
 
     @Test
@@ -85,7 +85,7 @@ class RoutesPageTest {
             node.getDescriptionBuilder().getProxyBuilder().setProblem("<x-node>");
             return node;
         });
-        for (String path : List.of("routes", "services/web", "", "health")) {
+        for (String path : List.of("routes", "services/web", "")) {
             assertThat(page(path))
                     .as(path)
                     .contains("&lt;x-authority&gt;", "&lt;x-node&gt;")
@@ -113,7 +113,7 @@ class RoutesPageTest {
         }
         deployWeb("a.test,tls=secret:pem,users=staff");
         acme("ann@a.test", "dns");
-        assertThat(page("secrets")).contains("4 secrets, 1 not used.", "<a href=\"/routes\">--acme-dns-secret</a>");
+        assertThat(page("secrets")).contains("4 secrets, 1 not used.", "<a href=\"/settings\">--acme-dns-secret</a>");
         assertThat(page("secrets/staff"))
                 .contains("web uses staff.")
                 .doesNotContain("not used", "No service uses", "/do/remove-secret");

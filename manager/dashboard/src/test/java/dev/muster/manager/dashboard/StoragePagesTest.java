@@ -181,7 +181,7 @@ class StoragePagesTest {
         assertThat(page("")).doesNotContain("Problems");
 
         managers.now = managers.now.plus(Duration.ofHours(2));
-        for (String path : List.of("", "health", "volumes", "volumes/db")) {
+        for (String path : List.of("", "volumes", "volumes/db")) {
             assertThat(page(path)).as(path).contains("db has an overdue backup.");
         }
         assertThat(page("")).contains("<h1>db has an overdue backup.</h1>");
@@ -193,11 +193,9 @@ class StoragePagesTest {
         record();
         target(BackupTarget.newBuilder().setPruneFailure(failure("locked")).setStateFailure(failure("away")));
 
-        for (String path : List.of("", "health")) {
-            assertThat(page(path))
-                    .as(path)
-                    .contains("elm: wrong password", "elm: no rsync", "elm: locked", "elm: away");
-        }
+        assertThat(page("")).contains("elm: wrong password", "elm: no rsync", "elm: locked", "elm: away");
+        assertThat(page("settings")).contains("elm: locked", "elm: away", "Backups need attention.");
+        assertThat(page("health")).contains("elm: away");
     }
 
     @Test
@@ -208,7 +206,7 @@ class StoragePagesTest {
                 .addBefore(TaskCommand.newBuilder().setCommand("dump -p swordfish"));
         managers.log.propose(changes().create(backup.build()).build());
 
-        assertThat(page("health")).contains("s3:example.com/b").doesNotContain("swordfish");
+        assertThat(page("settings")).contains("s3:example.com/b").doesNotContain("swordfish");
         assertThat(page("volumes/db")).contains("backup of db on elm").doesNotContain("swordfish");
     }
 

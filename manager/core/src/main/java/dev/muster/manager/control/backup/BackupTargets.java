@@ -61,10 +61,11 @@ public final class BackupTargets {
         var read = transactions.read();
         ControlFailure.requireLevel(read, FeatureLevel.V0_1_0, "a backup target");
         var known = at(address, read);
-        var variables = request.getCredentials().isEmpty()
+        var credentials = request.getCredentials().isEmpty()
                 ? known.getState().getVariablesMap()
                 : TargetCredentials.parse(
                         Lookup.secret(read, request.getCredentials()).getSpec().getData());
+        var variables = TargetCredentials.with(credentials, request.getVariablesMap());
         var present = Lookup.cluster(read).getBackupTarget();
         // Repositories that open with the present passwords are a copy of the present target.
         boolean copy = !request.hasPasswords()

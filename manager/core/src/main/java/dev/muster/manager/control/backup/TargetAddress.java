@@ -44,6 +44,11 @@ public record TargetAddress(String text) {
         return below("state").equals(target.getState().getAddress());
     }
 
+    /** The same for the address of a target, which is empty if there is none. */
+    public boolean isAt(String address) {
+        return !address.isEmpty() && below("state").equals(new TargetAddress(address).below("state"));
+    }
+
     private Repository repository(String name, String password, Map<String, String> variables) {
         if (password.isBlank() || password.chars().anyMatch(Character::isISOControl)) {
             throw ControlFailure.invalid("the " + name + " password must be one line of text");

@@ -59,6 +59,21 @@ public final class TargetCredentials {
         return variables;
     }
 
+    /** Sets single variables. An empty value removes one. */
+    static Map<String, String> with(Map<String, String> credentials, Map<String, String> changes) {
+        var variables = new TreeMap<>(credentials);
+        changes.forEach((key, value) -> {
+            if (!ALLOWED.contains(key)) {
+                throw ControlFailure.invalid("the credentials can have only these keys: " + String.join(", ", ALLOWED));
+            }
+            if (value.length() > MAX_BYTES || value.chars().anyMatch(Character::isISOControl)) {
+                throw ControlFailure.invalid(key + " must be one line of at most 16 kB");
+            }
+            variables.compute(key, (_, _) -> value.isEmpty() ? null : value);
+        });
+        return variables;
+    }
+
     /** Windows PowerShell writes UTF-16. */
     private static String decoded(ByteString saved) {
         boolean wide = saved.startsWith(ByteString.fromHex("fffe"));

@@ -12,6 +12,7 @@ import dev.muster.api.ExecOutput;
 import dev.muster.api.FollowCalls;
 import dev.muster.api.HealthCalls;
 import dev.muster.api.ImageCalls;
+import dev.muster.api.NodeCalls;
 import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RouteCalls;
 import dev.muster.api.ServiceLogsRequest;
@@ -215,6 +216,18 @@ public record Calls(Control control, HttpCaller caller) {
     public void taskFile(TaskFileRequest request, TaskDetails.Receiver<TaskFile> receiver) throws IOException {
         check(ControlCalls.exec());
         control.taskDetails().file(request, receiver);
+    }
+
+    /** Sends a message to the receiver of notifications, and waits for its response. */
+    public void testNotification() {
+        check(ControlCalls.updateCluster());
+        control.deliveries().testNotification();
+    }
+
+    /** Sends the cluster's state to the backup target, and waits for the result. */
+    public void sendState() {
+        check(NodeCalls.sendState());
+        control.deliveries().senders().state().run();
     }
 
     /** Creates an account whose password nobody knows, for {@link #invite}. */

@@ -32,7 +32,7 @@ public record UsedBy(List<String> services, int more) {
     }
 
     public static String link(String name) {
-        return name.startsWith("--") ? "/routes" : "/services/" + name;
+        return name.startsWith("--") ? "/settings" : "/services/" + name;
     }
 
     public boolean isNone() {

@@ -6,8 +6,6 @@ import dev.muster.api.Node;
 import dev.muster.api.Reachability;
 import dev.muster.host.DurationText;
 import dev.muster.host.SizeText;
-import dev.muster.manager.dashboard.view.Facts.Fact;
-import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.dashboard.view.Meter;
 import dev.muster.manager.dashboard.view.Nodes;
@@ -27,9 +25,7 @@ import dev.muster.pki.PkiFailure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param size of the state, and how large it may become
  * @param leader the dashboard of the leader, if another manager leads: only it knows how far the others are behind
  * @param certificates the root and node certificates that expire first
- * @param fields that each form sends: which version of the cluster's settings was shown
+ *
  */
 public record HealthView(
         Summary summary,
@@ -48,9 +44,8 @@ public record HealthView(
         BackupView backup,
         List<Problem> problems,
         List<Certificate> certificates,
-        List<Fact> facts,
-        ClusterSettingsView settings,
-        Map<String, String> fields)
+        String saved,
+        String lifetime)
         implements PageView {
     private static final int MAX_CERTIFICATES = 4;
 
@@ -74,9 +69,7 @@ public record HealthView(
                 .map(node -> manager(model, node, freshness))
                 .toList();
         Cluster cluster = state.cluster().orElse(Cluster.getDefaultInstance());
-        var problems =
-                model.problems(problem -> !Set.of(Topic.NODE, Topic.SERVICE, Topic.UPDATE, Topic.DEPLOY, Topic.STACK)
-                        .contains(problem.getTopic()));
+        var problems = model.problems(Topic.MANAGERS, Topic.SAVED_STATE, Topic.SENT_STATE);
         return new HealthView(
                 summary(state).with(problems),
                 managers,
@@ -89,14 +82,8 @@ public record HealthView(
                 BackupView.of(model, cluster),
                 problems,
                 certificates(model, cluster),
-                facts(model, cluster, ClusterSettingsView.of(ClusterSettings.inForce(cluster))),
-                ClusterSettingsView.of(ClusterSettings.inForce(cluster)),
-                Map.of("version", Long.toString(cluster.getMeta().getVersion())));
-    }
-
-    /** The common form fields plus one more. */
-    public Map<String, String> with(String name, String value) {
-        return FormFields.with(fields, name, value);
+                saved(model, cluster),
+                DurationText.exact(ClusterSettings.certificateLifetime(cluster.getSpec())));
     }
 
     private static boolean answers(Node node) {
@@ -198,29 +185,6 @@ public record HealthView(
                         "health");
     }
 
-    private static List<Fact> facts(PageModel model, Cluster cluster, ClusterSettingsView settings) {
-        return List.of(
-                new Fact("name", settings.name().isEmpty() ? "none" : settings.name()),
-                new Fact("id", cluster.getId()),
-                new Fact("feature level", Integer.toString(cluster.getFeatureLevel())),
-                new Fact(
-                        "managers locked",
-                        settings.autolock() ? "yes: after a restart a manager needs the unlock key" : "no"),
-                new Fact("history", settings.history() + " ended tasks per slot"),
-                new Fact(
-                        "nodes report",
-                        "every " + DurationText.exact(ClusterSettings.heartbeatPeriod(cluster.getSpec()))),
-                new Fact(
-                        "certificates",
-                        "of nodes are valid for "
-                                + DurationText.exact(ClusterSettings.certificateLifetime(cluster.getSpec()))),
-                new Fact("snapshots", "every " + settings.interval() + " log entries"),
-                new Fact(
-                        "backup target",
-                        cluster.hasBackupTarget() ? cluster.getBackupTarget().getAddress() : "none"),
-                new Fact("state saved", saved(model, cluster)));
-    }
-
     private static String saved(PageModel model, Cluster cluster) {
         List<String> copies = cluster.getSavedStatesMap().entrySet().stream()
                 .filter(saved -> model.state().managers().containsKey(saved.getKey())
@@ -229,6 +193,8 @@ public record HealthView(
                         + model.age(saved.getValue().getAt()).text() + " ago")
                 .sorted()
                 .toList();
-        return copies.isEmpty() ? "not yet" : String.join(", ", copies);
+        return copies.isEmpty()
+                ? "No manager has saved a copy yet."
+                : "Copies were saved " + String.join(", ", copies) + ".";
     }
 }

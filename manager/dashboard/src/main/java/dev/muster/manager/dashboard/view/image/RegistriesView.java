@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param asked the registry for which the form is filled in; empty if the address names none
  * @param replaced the login that this registry has
  */
-public record RegistriesView(Summary summary, List<Row> logins, String asked, Optional<Row> replaced, TrustView trust)
+public record RegistriesView(Summary summary, List<Row> logins, String asked, Optional<Row> replaced, boolean showsForm)
         implements PageView {
 
     /**
@@ -50,7 +50,7 @@ public record RegistriesView(Summary summary, List<Row> logins, String asked, Op
                 rows,
                 asked,
                 rows.stream().filter(row -> row.registry().equals(asked)).findFirst(),
-                TrustView.of(model));
+                !asked.isEmpty() || rows.isEmpty() || !query.text("add").isEmpty());
     }
 
     /** Names the form. The browser keeps what is typed until the name changes: with the address, or with a new login. */

@@ -1,0 +1,253 @@
+package dev.muster.manager.dashboard;
+
+import dev.muster.api.Cluster;
+import dev.muster.api.ClusterName;
+import dev.muster.api.ClusterSpec;
+import dev.muster.api.ControlCalls;
+import dev.muster.api.Durations;
+import dev.muster.api.ExternalCa;
+import dev.muster.api.GetClusterRequest;
+import dev.muster.api.SyntaxFailure;
+import dev.muster.api.UpdateClusterRequest;
+import dev.muster.api.check.ConstraintSyntax;
+import dev.muster.http.HttpFailure;
+import dev.muster.manager.control.gate.Calls;
+import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.dashboard.view.FormFields;
+import dev.muster.manager.dashboard.view.settings.SettingsForm;
+import dev.muster.manager.dashboard.view.settings.SpecForms;
+import dev.muster.manager.monitoring.notify.SlackWebhook;
+import dev.muster.manager.route.ExternalAccount;
+import dev.muster.manager.text.Words;
+import dev.muster.rpc.Recorded;
+import dev.muster.rpc.RpcFailure;
+import dev.muster.stack.grammar.ByteSize;
+import dev.muster.stack.grammar.GoDuration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The forms for what {@code swarm update} sets. Each changes only its own settings. One request. */
+record SettingsActions(Calls calls) {
+
+    static void addTo(Actions actions) {
+        var update = ControlCalls.updateCluster().rule();
+        actions.of(SettingsActions::new, "")
+                .add("settings", update, SettingsActions::general)
+                .add("certificates", update, SettingsActions::certificates)
+                .add("route-settings", update, SettingsActions::routes)
+                .add("notifications", update, SettingsActions::notifications)
+                .add("test-notification", update.recording(Recorded.REQUEST), (own, _) -> own.test());
+    }
+
+    /** A form of one group of settings, and the cluster as it is now. */
+    private record Edit(Form form, Cluster cluster, Function<ClusterSpec, SettingsForm> fields) {
+        ClusterSpec.Builder spec() {
+            return cluster.getSpec().toBuilder();
+        }
+
+        SettingsForm before() {
+            return fields.apply(cluster.getSpec());
+        }
+
+        String text(String name) {
+            return form.text(name).strip().replace("\r", "");
+        }
+
+        List<String> lines(String name) {
+            return text(name)
+                    .lines()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty())
+                    .toList();
+        }
+
+        /** Parses a field, and names it if it is wrong. */
+        <T> T parsed(String name, Function<String, T> parser) {
+            try {
+                return parser.apply(text(name));
+            } catch (SyntaxFailure failure) {
+                var entry = before().entries().stream()
+                        .filter(one -> one.name().equals(name))
+                        .findFirst()
+                        .orElseThrow();
+                throw new HttpFailure(
+                        400, "“" + entry.label() + "”: " + before().withLabels(String.valueOf(failure.getMessage())));
+            }
+        }
+    }
+
+    private Edit edit(Form form, Function<ClusterSpec, SettingsForm> fields) {
+        var request = GetClusterRequest.newBuilder().setWithoutTokens(true).build();
+        var edit = new Edit(form, calls.call(ControlCalls.getCluster(), request).getCluster(), fields);
+        if (form.has("shown") && !form.text("shown").equals(edit.before().fingerprint())) {
+            throw Form.changed();
+        }
+        return edit;
+    }
+
+    private Outcome certificates(Form form) {
+        var edit = edit(form, SpecForms::certificates);
+        var spec = edit.spec();
+        var acme = spec.getRoutesBuilder().getAcmeBuilder();
+        var dns = SettingSecret.of(calls, form, "acme-dns-secret", "dns", acme.getDnsSecret());
+        var eab = SettingSecret.of(calls, form, "acme-eab-secret", "eab", acme.getEabSecret());
+        if (eab.isTyped()) {
+            var _ = edit.parsed("eab", _ -> ExternalAccount.of(eab.wanted()));
+        }
+        if (!edit.text("acme-root").equals(edit.before().values().get("acme-root"))) {
+            acme.setRootPem(edit.text("acme-root").isEmpty() ? "" : edit.text("acme-root") + "\n");
+        }
+        acme.setEmail(edit.text("acme-email"))
+                .setUrl(edit.text("acme-url"))
+                .setDnsProvider(edit.text("acme-dns"))
+                .setDnsSecret(dns.name())
+                .setEabSecret(eab.name());
+        return save(edit, spec.build(), "the settings for certificates", List.of(dns, eab));
+    }
+
+    private Outcome routes(Form form) {
+        var edit = edit(form, SpecForms::routes);
+        var spec = edit.spec();
+        for (var constraint : edit.lines("route-constraint")) {
+            ConstraintSyntax.problem(constraint).ifPresent(problem -> {
+                throw new HttpFailure(400, edit.before().withLabels("--route-constraint: ") + problem);
+            });
+        }
+        spec.getRoutesBuilder()
+                .setHttpPort(edit.parsed("http", SettingsActions::port))
+                .setHttpsPort(edit.parsed("https", SettingsActions::port))
+                .setDashboard(edit.text("dashboard-name"))
+                .setMaxHeaderBytes(
+                        edit.parsed("route-max-header-size", text -> text.isEmpty() ? 0L : ByteSize.parse(text)))
+                .clearConstraints()
+                .addAllConstraints(edit.lines("route-constraint"))
+                .clearProxyProtocol()
+                .addAllProxyProtocol(edit.lines("route-proxy-protocol"))
+                .clearTrustedProxies()
+                .addAllTrustedProxies(edit.lines("route-trusted-proxy"));
+        return save(edit, spec.build(), "the settings for routes", List.of());
+    }
+
+    private Outcome notifications(Form form) {
+        var edit = edit(form, SpecForms::notifications);
+        if (edit.text("notify").contains("/")) {
+            // The plan would show it, and it is a password.
+            throw new HttpFailure(400, "“Secret for the URL” takes a name. Put the URL into “Webhook URL”.");
+        }
+        var secret = SettingSecret.of(
+                calls, form, "notify", "url", edit.cluster().getSpec().getNotifySecret());
+        if (secret.isTyped() && SlackWebhook.problem(secret.wanted()).isPresent()) {
+            throw new HttpFailure(400, "“Webhook URL” needs one https:// or http:// URL, without a login.");
+        }
+        return save(
+                edit,
+                edit.spec().setNotifySecret(secret.name()).build(),
+                "the settings for notifications",
+                List.of(secret));
+    }
+
+    private Outcome test() {
+        calls.testNotification();
+        return new Done("The receiver has accepted the test message.");
+    }
+
+    /** Autolock is left to the command: a new key ends all sessions, also the one that would have to show it. */
+    private Outcome general(Form form) {
+        var edit = edit(form, SpecForms::general);
+        var before = edit.cluster().getSpec();
+        if (form.has("autolock") && !before.getAutolock()) {
+            throw new HttpFailure(
+                    400, "To lock the managers, run `muster swarm update --autolock`, which prints the unlock key.");
+        }
+        var spec = edit.spec()
+                .setTaskHistoryLimit(edit.parsed("history", text -> text.equals("-1") ? -1L : count(text)))
+                .setHeartbeatPeriod(Durations.of(edit.parsed("heartbeat", GoDuration::parse)))
+                .setNodeCertExpiry(Durations.of(edit.parsed("expiry", GoDuration::parse)))
+                .setSnapshotInterval(edit.parsed("interval", SettingsActions::count))
+                .setKeepOldSnapshots(edit.parsed("snapshots", SettingsActions::count))
+                .clearExternalCas();
+        form.optional("cluster").ifPresent(name -> ClusterName.set(spec, name));
+        edit.lines("authorities").forEach(url -> spec.addExternalCas(authority(before, url)));
+        return save(edit, spec.build(), "the general settings", List.of());
+    }
+
+    /** An authority that is already configured keeps its other settings. */
+    private static ExternalCa authority(ClusterSpec before, String url) {
+        return before.getExternalCasList().stream()
+                .filter(known -> known.getUrl().equals(url))
+                .findFirst()
+                .orElseGet(() ->
+                        ExternalCa.newBuilder().setProtocol("cfssl").setUrl(url).build());
+    }
+
+    private Outcome save(Edit edit, ClusterSpec spec, String subject, List<SettingSecret> secrets) {
+        var typed = secrets.stream().filter(SettingSecret::isTyped).toList();
+        var after = edit.fields().apply(spec);
+        var changes = edit.before().changes(after);
+        if (changes.isEmpty() && typed.isEmpty()) {
+            return Done.NO_CHANGE;
+        }
+        var effects = new SettingsEffects(calls, edit.cluster().getSpec(), spec).all();
+        var plan = new SettingsPlan(
+                "Change " + subject + "?",
+                changes,
+                Stream.concat(effects.stream(), typed.stream().map(SettingSecret::effect))
+                        .distinct()
+                        .toList(),
+                Stream.concat(
+                                typed.stream().map(SettingSecret::command),
+                                Stream.of(edit.before().command(after)))
+                        .collect(Collectors.joining("\n"))
+                        .strip());
+        return plan.confirm(edit.form(), () -> {
+            try {
+                SettingSecret.storeWith(calls, typed, () -> {
+                    if (!changes.isEmpty()) {
+                        update(edit, spec);
+                    }
+                });
+            } catch (RpcFailure refusal) {
+                throw new RpcFailure(refusal.code(), after.withLabels(refusal.text()));
+            }
+            var message = Words.capitalized(subject) + " are changed.";
+            if (!typed.isEmpty()) {
+                return new Done(message);
+            }
+            var back = FormFields.with(
+                    edit.before().values(),
+                    "shown",
+                    edit(new Form(Map.of()), edit.fields()).before().fingerprint());
+            return new Done(message, "Undo", "/do/" + after.action(), back);
+        });
+    }
+
+    private void update(Edit edit, ClusterSpec spec) {
+        long version = edit.form().has("shown")
+                ? edit.cluster().getMeta().getVersion()
+                : edit.form().number("version");
+        calls.call(
+                ControlCalls.updateCluster(),
+                UpdateClusterRequest.newBuilder()
+                        .setVersion(version)
+                        .setSpec(spec)
+                        .build());
+    }
+
+    private static long count(String text) {
+        if (!text.matches("[0-9]{1,18}")) {
+            throw new SyntaxFailure("expected a whole number");
+        }
+        return Long.parseLong(text);
+    }
+
+    /** 0 stands for the default. */
+    private static int port(String text) {
+        if (!text.matches("|[1-9][0-9]{0,4}")) {
+            throw new SyntaxFailure("expected a port from 1 to 65535");
+        }
+        return text.isEmpty() ? 0 : Integer.parseInt(text);
+    }
+}
