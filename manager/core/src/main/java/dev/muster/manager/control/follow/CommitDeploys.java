@@ -94,7 +94,7 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
                 var owner = Actor.newBuilder().setName(stack.getOwner()).build();
                 var warnings = CurrentActor.as(
                         owner,
-                        () -> deploy(read, (state, changes) -> {
+                        () -> deploy(read, "", (state, changes) -> {
                             changes.audit(audit(stack, read.commit()));
                             return unchanged(state, stack).orElseThrow(ControlFailure::outOfSequence);
                         }));
@@ -180,11 +180,11 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
     /**
      * Returns the warnings.
      *
+     * @param planId of a dry run; empty if there was none
      * @param followed gives the object to write with the deploy, or refuses the deploy
      */
-    List<String> deploy(CommitFiles.Read read, Writer.Decision<FollowedStack> followed) {
-        var request =
-                read.request().orElseThrow(() -> ControlFailure.invalid(String.join("\n", bounded(read.problems()))));
+    List<String> deploy(CommitFiles.Read read, String planId, Writer.Decision<FollowedStack> followed) {
+        var request = request(read).toBuilder().setPlanId(planId).build();
         var response = stacks.apply(request, read.commit(), (state, changes) -> {
             var stack = followed.decide(state, changes).toBuilder()
                     .clearFailure()
@@ -199,6 +199,11 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
         });
         return Stream.concat(response.getWarningsList().stream(), read.warnings().stream())
                 .toList();
+    }
+
+    /** Refuses files that have problems. */
+    static ApplyStackRequest request(CommitFiles.Read read) {
+        return read.request().orElseThrow(() -> ControlFailure.invalid(String.join("\n", bounded(read.problems()))));
     }
 
     /** Empty if following has ended, or if another deploy came first. */

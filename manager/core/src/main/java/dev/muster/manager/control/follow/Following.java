@@ -2,6 +2,7 @@ package dev.muster.manager.control.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowStackRequest;
 import dev.muster.api.FollowStackResponse;
@@ -9,6 +10,7 @@ import dev.muster.api.FollowedStack;
 import dev.muster.api.ListFollowedStacksResponse;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
+import dev.muster.api.StackSpec;
 import dev.muster.api.UnfollowStackRequest;
 import dev.muster.api.UnfollowStackResponse;
 import dev.muster.host.SizeText;
@@ -22,10 +24,12 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.stack.Stacks;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
+import dev.muster.rpc.RpcCode;
 import dev.muster.stack.StackTexts;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -53,20 +57,41 @@ public final class Following {
 
     /** Deploys the newest commit now, so that nothing is stored that does not work. Replaces earlier settings. */
     public FollowStackResponse follow(FollowStackRequest request, HttpCaller caller) {
-        var before = transactions.read();
-        check(before, request);
-        var wanted = withFullTag(FollowedStack.newBuilder()
-                .setId(request.getName())
-                .setSource(request.getSource())
-                .setOwner(caller.name())
-                .setOwnerFingerprint(Owners.fingerprint(before, caller))
-                .setWebhookToken(FollowedStacks.named(before, request.getName())
-                        .map(FollowedStack::getWebhookToken)
-                        .orElseGet(this::newToken))
-                .build());
+        return follow(request, caller, "");
+    }
+
+    /** What {@link #follow} would deploy now. The id of its plan begins with the commit. */
+    public Preview preview(FollowStackRequest request, HttpCaller caller) {
+        var wanted = wanted(transactions.read(), request, caller);
         var read = withGit(() -> deploys.fetch(wanted));
+        var deploy = CommitDeploys.request(read);
+        var plan = deploys.stacks().apply(deploy.toBuilder().setDryRun(true).build(), read.commit(), (_, _) -> {});
+        return new Preview(
+                read.commit(),
+                deploy.getStack(),
+                plan.toBuilder()
+                        .setPlanId(read.commit() + plan.getPlanId())
+                        .addAllWarnings(read.warnings())
+                        .addAllWarnings(warnings(request))
+                        .build());
+    }
+
+    /** The newest commit, what its files describe, and what deploying it would change. */
+    public record Preview(String commit, StackSpec specs, ApplyStackResponse plan) {}
+
+    /** @param planId of a {@link #preview}: refuses to do anything else. Empty if there was none */
+    public FollowStackResponse follow(FollowStackRequest request, HttpCaller caller, String planId) {
+        var before = transactions.read();
+        var wanted = wanted(before, request, caller);
+        var read = withGit(() -> deploys.fetch(wanted));
+        if (!planId.isEmpty() && !planId.startsWith(read.commit())) {
+            throw new ControlFailure(
+                    RpcCode.ABORTED,
+                    "Nothing was deployed: there is a new commit since the preview. Check the new preview.");
+        }
         var warnings = deploys.deploy(
                 read,
+                planId.isEmpty() ? "" : planId.substring(read.commit().length()),
                 (state, _) -> FollowedStacks.named(state, wanted.getId())
                         .map(stored ->
                                 wanted.toBuilder().setMeta(stored.getMeta()).build())
@@ -74,12 +99,8 @@ public final class Following {
         var response = FollowStackResponse.newBuilder()
                 .setCommit(read.commit())
                 .addAllWarnings(warnings)
+                .addAllWarnings(warnings(request))
                 .setWebhookPath(WEBHOOK_PATH + wanted.getWebhookToken());
-        if (request.getSource().getUrl().matches("(http|git)://.*")) {
-            response.addWarnings(
-                    "the repository is read without TLS: anyone who intercepts the connection can read secrets and"
-                            + " deploy anything");
-        }
         before.nodes().values().stream()
                 .filter(node -> node.getRole() == NodeRole.ROLE_MANAGER
                         && node.getStatus().getState() == NodeState.NODE_READY)
@@ -88,6 +109,27 @@ public final class Following {
                 .findFirst()
                 .ifPresent(response::setDashboard);
         return response.build();
+    }
+
+    private FollowedStack wanted(ClusterState state, FollowStackRequest request, HttpCaller caller) {
+        check(state, request);
+        return withFullTag(FollowedStack.newBuilder()
+                .setId(request.getName())
+                .setSource(request.getSource())
+                .setOwner(caller.name())
+                .setOwnerFingerprint(Owners.fingerprint(state, caller))
+                .setWebhookToken(FollowedStacks.named(state, request.getName())
+                        .map(FollowedStack::getWebhookToken)
+                        .orElseGet(this::newToken))
+                .build());
+    }
+
+    private static List<String> warnings(FollowStackRequest request) {
+        return request.getSource().getUrl().matches("(http|git)://.*")
+                ? List.of(
+                        "the repository is read without TLS: anyone who intercepts the connection can read secrets and"
+                                + " deploy anything")
+                : List.of();
     }
 
     private static void check(ClusterState state, FollowStackRequest request) {
@@ -137,6 +179,11 @@ public final class Following {
                         .orElseThrow(() -> ControlFailure.precondition(
                                 "stack " + request.getName() + " does not follow a" + " repository"))));
         return UnfollowStackResponse.getDefaultInstance();
+    }
+
+    /** With its variables and its webhook's token. */
+    public Optional<FollowedStack> stored(String name) {
+        return FollowedStacks.named(transactions.read(), name);
     }
 
     public ListFollowedStacksResponse list() {

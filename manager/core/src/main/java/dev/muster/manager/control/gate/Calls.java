@@ -10,6 +10,9 @@ import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.FollowCalls;
+import dev.muster.api.FollowStackRequest;
+import dev.muster.api.FollowStackResponse;
+import dev.muster.api.FollowedStack;
 import dev.muster.api.HealthCalls;
 import dev.muster.api.ImageCalls;
 import dev.muster.api.NodeCalls;
@@ -27,6 +30,7 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.Route;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.container.TaskDetails;
+import dev.muster.manager.control.follow.Following;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.PreparedChange;
 import dev.muster.manager.control.stack.KeptStack;
@@ -38,6 +42,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
@@ -260,6 +265,24 @@ public record Calls(Control control, HttpCaller caller) {
     public KeptStack keptStack(String stack) {
         check(ControlCalls.applyStack());
         return control.stacks().kept(stack);
+    }
+
+    /** The first step of {@code FollowStack}: what it would deploy. */
+    public Following.Preview preview(FollowStackRequest request) {
+        check(FollowCalls.follow());
+        return control.following().preview(request, caller);
+    }
+
+    /** The second step: does exactly what the preview has shown. */
+    public FollowStackResponse follow(FollowStackRequest request, String planId) {
+        check(FollowCalls.follow());
+        return control.following().follow(request, caller, planId);
+    }
+
+    /** A followed stack with its confidential fields, for those who may replace them. */
+    public Optional<FollowedStack> followedStack(String stack) {
+        check(FollowCalls.follow());
+        return control.following().stored(stack);
     }
 
     /** Records in the audit log that the caller is shown something confidential. */
