@@ -1,8 +1,12 @@
+@import dev.muster.api.DeployRecord
+@import dev.muster.api.FollowCalls
 @import dev.muster.manager.dashboard.view.deploy.PlanView
+@import java.util.List
 @import java.util.Map
 @param String stack
 @param long to
 @param PlanView plan
+@param List<DeployRecord> history
 @template.dialog(
   id = "stack-rollback",
   path = "/do/roll-back-stack",
@@ -11,12 +15,17 @@
   button = "Roll back",
   fields = Map.of("stack", stack, "to", Long.toString(to), "plan", plan.previewed()),
   content = @`
-    <p>${plan.sentence()}</p>
-    @for(var change : plan.changes())
-      <p><b>${change.kind()} ${change.name()}</b> ${change.does()}. ${String.join(" ", change.first())}</p>
-      @template.differences(fields = change.fields())
-    @endfor
-    @for(var note : plan.notes())
-      @template.warning(text = note.text())
-    @endfor
+    <p>
+      @for(var deploy : history)
+        @if(deploy.getNumber() == to && !deploy.getCommit().isEmpty())
+          That is commit <code>${FollowCalls.shortCommit(deploy.getCommit())}</code>.
+        @endif
+      @endfor
+      ${plan.sentence()}
+    </p>
+    @template.planChanges(plan = plan)
+    @if(!history.isEmpty() && history.getFirst().getResult() == DeployRecord.Result.IN_PROGRESS)
+      @template.warning(text = "Deploy " + history.getFirst().getNumber() + " is still in progress. This replaces it.")
+    @endif
+    @template.planNotes(plan = plan)
   `)

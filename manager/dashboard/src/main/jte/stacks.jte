@@ -1,40 +1,61 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.stack.StacksView
+@import dev.muster.manager.text.Words
+@import dev.muster.rpc.UserRole
 @param Frame frame
 @param StacksView view
+!{var operator = UserRole.OPERATOR;}
 @template.frame(
   frame = frame,
-  actions = @`<a class="btn" href="/deploy">Deploy a stack file…</a>`,
+  actions = @`
+    @template.action(frame = frame, role = operator, text = "Follow a repository…", dialog = "follow")
+    @template.action(frame = frame, role = operator, text = "Deploy a stack file…", href = "/deploy", css = "primary")
+  `,
   content = @`
-    <section class="section">
-      @template.heading(title = "Stacks", note = "trouble first")
-      <div class="stack">
-        @template.filter(filter = view.stacks().filter(), what = "name")
-        @if(!view.stacks().rows().isEmpty())
-          @template.table(head = @`
-            <th>Name</th>
-            <th>State</th>
-            <th class="num">Services</th>
-            <th class="num">Tasks</th>
-            <th>Deployed</th>
-          `, rows = @`
-            @for(var row : view.stacks().rows())
-              <tr>
-                <th scope="row"><a href="/stacks/${row.name()}">${row.name()}</a></th>
-                <td class="wide">@template.status(mark = row.mark(), text = row.status())</td>
-                <td class="num" data-label="Services">${row.services()}</td>
-                <td class="num" data-label="Tasks">${row.running()} / ${row.desired()}</td>
-                <td data-label="Deployed">@if(row.deployed().isPresent())
-                  @template.clock(time = row.deployed().get())
-                  @if(!row.by().isEmpty())
-                    <span class="muted">by ${row.by()}</span>
-                  @endif
-                @endif</td>
-              </tr>
-            @endfor
-          `)
-        @endif
-        @template.pager(page = view.stacks(), what = "stacks")
-      </div>
-    </section>
+    @if(view.stacks().found() > 0 || !view.stacks().filter().isEmpty())
+      <section class="section">
+        <header>
+          <h2>Stacks</h2>
+          <p>Problems first</p>
+          <div class="end">@template.filter(filter = view.stacks().filter(), what = "name")</div>
+        </header>
+        <div class="stack">
+          @if(!view.stacks().rows().isEmpty())
+            @template.table(css = "responsive stacked", head = @`
+              <th>Name</th>
+              <th>State</th>
+              <th>Tasks</th>
+              <th>Last deploy</th>
+            `, rows = @`
+              @for(var row : view.stacks().rows())
+                <tr>
+                  <th scope="row">
+                    <a href="/stacks/${row.name()}">${row.name()}</a>
+                    <small>
+                      ${Words.count(row.services(), "service", "services")}
+                      ${row.follows() ? "· follows a repository" : ""}
+                    </small>
+                  </th>
+                  <td class="state">@template.status(mark = row.mark(), text = row.status())</td>
+                  <td class="nowrap beside">${row.running()} / ${row.desired()}</td>
+                  <td data-label="Last deploy">@if(row.deployed().isPresent())
+                    @if(row.last().isPresent())
+                      @template.result(mark = row.last().get().mark(), text = row.last().get().result())
+                    @endif
+                    <small>
+                      @if(!row.by().isEmpty())${row.by()} ·@endif
+                      @template.clock(time = row.deployed().get())
+                    </small>
+                  @endif</td>
+                </tr>
+              @endfor
+            `)
+          @endif
+          @template.pager(page = view.stacks(), what = "stacks")
+        </div>
+      </section>
+    @endif
+    @if(frame.may(operator))
+      @template.follow(view = view.following())
+    @endif
   `)

@@ -1,6 +1,7 @@
 // Fills the document with the page for its address, and keeps it up to date with the cluster.
 // @ts-check
 import './editor.js';
+import './follow.js';
 import './services.js';
 import './service-form.js';
 import './columns.js';

@@ -34,6 +34,7 @@ class DashboardRolesTest {
 
         viewer /stacks /deploy /stacks/{name...}/deploy
         operator preview deploy remove-stack plan-stack-rollback roll-back-stack
+        operator plan-follow follow-stack check-repository show-webhook unfollow-stack
 
         viewer /registries /images
         operator set-registry-login remove-registry-login unshare-image

@@ -48,6 +48,7 @@ final class Actions {
         MarkedServices.addTo(actions);
         TaskActions.addTo(actions);
         StackActions.addTo(actions);
+        FollowActions.addTo(actions);
         NodeActions.addTo(actions);
         PruneActions.addTo(actions);
         ObjectActions.addTo(actions);

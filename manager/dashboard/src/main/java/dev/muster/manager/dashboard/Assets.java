@@ -21,6 +21,7 @@ final class Assets {
             "live.js",
             "session.js",
             "editor.js",
+            "follow.js",
             "draft.js",
             "uploads.js",
             "services.js",

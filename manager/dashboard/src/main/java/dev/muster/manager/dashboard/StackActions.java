@@ -5,6 +5,7 @@ import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.RollBackStackRequest;
+import dev.muster.api.StackHistoryRequest;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
@@ -52,8 +53,11 @@ record StackActions(Calls calls) {
                 ReleaseCalls.rollBackStack(), rollback(form).setDryRun(true).build());
         var plan = PlanView.of(
                 shown.getPlan(), List.of(), List.of(), shown.getPlan().getPlanId());
-        return new Html(Pages.write(
-                out -> JtestackRollbackGenerated.render(out, null, form.text("stack"), shown.getTo(), plan)));
+        var history = calls.call(
+                ReleaseCalls.stackHistory(),
+                StackHistoryRequest.newBuilder().setName(form.text("stack")).build());
+        return new Html(Pages.write(out -> JtestackRollbackGenerated.render(
+                out, null, form.text("stack"), shown.getTo(), plan, history.getDeploysList())));
     }
 
     private Done rollBack(Form form) {

@@ -155,7 +155,7 @@ public record Definition(List<Group> groups, List<Port> ports, String image, lon
         return PortAddresses.prefix(port) + port.getPublishedPort() + " → " + port.getTargetPort();
     }
 
-    static List<Port> ports(ClusterState state, List<PortConfig> ports) {
+    public static List<Port> ports(ClusterState state, List<PortConfig> ports) {
         String host = state.nodes().values().stream()
                 .filter(node -> node.getStatus().getState() == NodeState.NODE_READY)
                 .map(node -> node.getStatus().getAddress())

@@ -1,44 +1,93 @@
 package dev.muster.manager.dashboard.view.stack;
 
+import dev.muster.api.Canaries;
 import dev.muster.api.DeployRecord;
+import dev.muster.api.DeployRecord.Result;
+import dev.muster.api.DeployedService;
 import dev.muster.api.FollowCalls;
+import dev.muster.api.Kind;
 import dev.muster.api.ReleaseText;
+import dev.muster.api.Timestamps;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Age;
-import java.util.Map;
+import dev.muster.manager.text.Words;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
 
 /**
- * One deploy in the history of a stack. Pure.
+ * A deploy of a stack, with its result. Pure.
  *
- * @param by the user and the commit, as far as they are known
- * @param back the form fields that roll back to it
+ * @param commit empty if it did not come from a repository
+ * @param canary the service whose canaries are on trial; empty if none are
+ * @param failed the service that has failed or was rolled back; empty if there is none, or it was removed
  */
 public record DeployRow(
+        String stack,
         long number,
         Age made,
         String by,
+        String commit,
         Mark mark,
         String result,
         String changes,
         String detail,
-        Map<String, String> back) {
+        String canary,
+        String failed) {
+    private static final int MAX_RECENT = 6;
+
+    /** The newest deploys of all stacks. */
+    public static List<DeployRow> recent(PageModel model) {
+        return model.state().objects(Kind.KIND_DEPLOY).values().stream()
+                .map(DeployRecord.class::cast)
+                .sorted(Comparator.comparing((DeployRecord deploy) ->
+                                Timestamps.instant(deploy.getMeta().getCreatedAt()))
+                        .thenComparingLong(DeployRecord::getNumber)
+                        .reversed())
+                .limit(MAX_RECENT)
+                .map(deploy -> of(model, deploy))
+                .toList();
+    }
+
     static DeployRow of(PageModel model, DeployRecord deploy) {
-        var user = deploy.getActor().getName();
-        var commit = FollowCalls.shortCommit(deploy.getCommit());
+        var state = model.state();
+        String canary = service(deploy, part -> deploy.getResult() == Result.IN_PROGRESS && isOnTrial(state, part));
         return new DeployRow(
+                deploy.getStack(),
                 deploy.getNumber(),
                 model.age(deploy.getMeta().getCreatedAt()),
-                ((user.isEmpty() ? "" : "by " + user) + " " + commit).strip(),
+                deploy.getActor().getName(),
+                FollowCalls.shortCommit(deploy.getCommit()),
                 switch (deploy.getResult()) {
                     case SUCCEEDED -> Mark.OK;
                     case IN_PROGRESS -> Mark.RUN;
-                    case FAILED, ROLLED_BACK -> Mark.BAD;
+                    case ROLLED_BACK -> Mark.WARN;
+                    case FAILED -> Mark.BAD;
                     case REPLACED, UNRECOGNIZED -> Mark.OFF;
                 },
-                ReleaseText.result(deploy),
+                canary.isEmpty() ? Words.capitalized(ReleaseText.result(deploy)) : "On trial",
                 ReleaseText.changes(deploy),
-                deploy.getDetail(),
-                Map.of("stack", deploy.getStack(), "to", Long.toString(deploy.getNumber())));
+                canary.isEmpty() ? deploy.getDetail() : canary + " runs it in canaries first",
+                canary,
+                service(
+                        deploy,
+                        part -> (part.getResult() == Result.FAILED || part.getResult() == Result.ROLLED_BACK)
+                                && state.service(part.getId()).isPresent()));
+    }
+
+    private static String service(DeployRecord deploy, Predicate<DeployedService> wanted) {
+        return deploy.getServicesList().stream()
+                .filter(wanted)
+                .map(DeployedService::getName)
+                .findFirst()
+                .orElse("");
+    }
+
+    static boolean isOnTrial(ClusterState state, DeployedService part) {
+        return state.service(part.getId())
+                .filter(service -> Canaries.isOpen(service) && service.getRevision() == part.getRevision())
+                .isPresent();
     }
 }

@@ -2,56 +2,60 @@ package dev.muster.manager.dashboard.view.stack;
 
 import dev.muster.api.Annotations;
 import dev.muster.api.FollowedStack;
+import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Kind;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
 import dev.muster.api.Timestamps;
-import dev.muster.manager.dashboard.view.Facts;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Problem;
-import dev.muster.manager.dashboard.view.Repository;
+import dev.muster.manager.dashboard.view.RouteTargets;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.payload.Payload;
 import dev.muster.manager.dashboard.view.service.ServiceSummaries;
-import dev.muster.manager.dashboard.view.service.ServicesView;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.state.ObjectKey;
-import dev.muster.manager.state.StackDeploys;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * A stack's page: its objects and its last deploy. Pure.
+ * A stack's page: its addresses, services, data and deploys. Pure.
  *
+ * @param health of all its services, those with problems first
+ * @param services the first of them
  * @param others networks, secrets and configs
  * @param deployed the last deploy; empty if it is not known
  * @param changed services that were changed by hand since then; the next deploy reverts them
- * @param repository empty if the stack follows none
  */
 public record StackView(
         Summary summary,
-        List<Problem> problems,
-        List<DeployRow> deploys,
         String name,
-        List<ServicesView.Row> services,
+        List<Address> addresses,
+        RouteTargets targets,
+        List<Problem> problems,
+        List<ServiceHealth> health,
+        List<ServiceLoad> services,
+        List<DataAtRisk> data,
+        Deploys deploys,
+        FollowView following,
         List<Resource> others,
         Optional<Deployed> deployed,
-        List<String> changed,
-        List<Facts.Fact> repository,
-        String removalText)
+        List<String> changed)
         implements PageView {
+    private static final int MAX_SERVICES = 100;
 
     public record Resource(String kind, String name, String description) {}
 
@@ -69,39 +73,79 @@ public record StackView(
      */
     public static Optional<StackView> of(PageModel model, String name, boolean reads) {
         ClusterState state = model.state();
-        List<ServicesView.Row> services = model.services().stream()
-                .filter(health -> isIn(
-                        name, state.service(health.id()).orElseThrow().getSpec().getAnnotations()))
-                .map(health -> ServicesView.row(
-                        model, health, state.service(health.id()).orElseThrow()))
+        List<ServiceHealth> health = model.services().stream()
+                .filter(one -> isIn(
+                        name, state.service(one.id()).orElseThrow().getSpec().getAnnotations()))
                 .toList();
         List<Resource> others = others(state, name);
         Optional<Stack> record = Optional.ofNullable(state.stacks().get(name));
         Optional<FollowedStack> followed = FollowedStacks.named(state, name);
-        if (followed.isEmpty() && services.isEmpty() && others.isEmpty() && record.isEmpty()) {
+        if (followed.isEmpty() && health.isEmpty() && others.isEmpty() && record.isEmpty()) {
             return Optional.empty();
         }
-        List<ServiceHealth> health =
-                services.stream().map(ServicesView.Row::health).toList();
-        var problems = model.problems(name, Topic.DEPLOY, Topic.STACK);
+        var data = DataAtRisk.of(
+                model,
+                health.stream()
+                        .map(one -> state.service(one.id()).orElseThrow())
+                        .toList());
+        List<String> changed =
+                record.map(stack -> changed(state, stack, health)).orElse(List.of());
+        var deploys = Deploys.of(model, name, !changed.isEmpty());
+        var addresses = Address.of(model, health);
+        var isOwn = problems(name, health, addresses, data);
+        // The summary of the services covers their own problems, and those of their routes.
+        var further = model.problems(
+                isOwn.and(problem -> problem.getTopic() != Topic.SERVICE && problem.getTopic() != Topic.ROUTE));
         return Optional.of(new StackView(
-                summary(name, health).with(problems),
-                problems,
-                StackDeploys.of(state, name).stream()
-                        .map(deploy -> DeployRow.of(model, deploy))
-                        .toList(),
+                followed.filter(stack -> !stack.hasDeployed() && health.isEmpty())
+                        .map(StackView::neverDeployed)
+                        .orElseGet(() -> summary(name, health, deploys).with(further)),
                 name,
-                services,
+                addresses,
+                RouteTargets.of(state, health),
+                model.problems(isOwn),
+                health,
+                health.stream()
+                        .limit(MAX_SERVICES)
+                        .map(one -> ServiceLoad.of(model, one))
+                        .toList(),
+                data,
+                deploys,
+                FollowView.of(model, name, reads),
                 others,
                 record.map(stack -> new Deployed(
                         model.age(stack.getMeta().getUpdatedAt()),
                         stack.getActor().getName(),
                         reads ? stack.getFilesList() : List.of())),
-                record.filter(_ -> followed.isEmpty())
-                        .map(stack -> changed(state, stack, health))
-                        .orElse(List.of()),
-                followed.map(stack -> Repository.facts(model, stack, reads)).orElse(List.of()),
-                removalText(health, others)));
+                followed.isEmpty() ? changed : List.of()));
+    }
+
+    /** Selects the problems of the stack and of its parts. */
+    private static Predicate<HealthProblem> problems(
+            String name, List<ServiceHealth> health, List<Address> addresses, List<DataAtRisk> data) {
+        var services = health.stream().map(ServiceHealth::id).collect(Collectors.toSet());
+        var hosts = addresses.stream()
+                .flatMap(one -> one.route().stream())
+                .map(route -> route.getHost())
+                .collect(Collectors.toSet());
+        var volumes = data.stream().map(DataAtRisk::name).collect(Collectors.toSet());
+        return problem -> switch (problem.getTopic()) {
+            case DEPLOY, STACK -> problem.getId().equals(name);
+            case SERVICE, UPDATE -> services.contains(problem.getId());
+            case ROUTE -> hosts.contains(problem.getId());
+            case BACKUP, STANDBY -> volumes.contains(problem.getName());
+            default -> false;
+        };
+    }
+
+    private static Summary neverDeployed(FollowedStack stack) {
+        return new Summary(
+                stack.hasFailure() ? Mark.WARN : Mark.NEUTRAL,
+                "No commit has been deployed yet.",
+                stack.hasFailure()
+                        ? Words.sentence(stack.getFailure().getError())
+                        : "The repository is checked every minute.",
+                stack.getId());
     }
 
     private static boolean isIn(String stack, Annotations annotations) {
@@ -147,12 +191,11 @@ public record StackView(
     }
 
     /** Describes what a removal deletes. */
-    private static String removalText(List<ServiceHealth> services, List<Resource> others) {
+    public String removalText() {
         List<String> parts = new ArrayList<>();
-
-        if (!services.isEmpty()) {
-            parts.add(Words.count(services.size(), "service", "services") + " with "
-                    + Words.count(running(services), "running task", "running tasks"));
+        if (!health.isEmpty()) {
+            parts.add(Words.count(health.size(), "service", "services") + " with "
+                    + Words.count(running(health), "running task", "running tasks"));
         }
         for (String kind : List.of("network", "secret", "config")) {
             long count = others.stream()
@@ -169,7 +212,13 @@ public record StackView(
         return services.stream().mapToLong(ServiceHealth::running).sum();
     }
 
-    static Summary summary(String name, List<ServiceHealth> services) {
+    /** Such as {@code 8 of 9 tasks running}. */
+    public String tasks() {
+        return running(health) + " of "
+                + Words.count(health.stream().mapToLong(ServiceHealth::desired).sum(), "task", "tasks") + " running";
+    }
+
+    private static Summary summary(String name, List<ServiceHealth> services, Deploys deploys) {
         Mark mark = StacksView.mark(services);
         String status = StacksView.status(services);
         if (mark.isTrouble()) {
@@ -183,7 +232,13 @@ public record StackView(
                     troubled == 1 ? services.getFirst().reason() : status + ".",
                     name);
         }
-        Optional<Summary> unsettled = ServiceSummaries.unsettled(services);
+        Optional<Summary> unsettled = deploys.onTrial()
+                .map(trial -> new Summary(
+                        Mark.RUN,
+                        "Deploy " + trial.number() + " is on trial.",
+                        "The other tasks of " + trial.canary() + " keep their version until its canaries are promoted.",
+                        name))
+                .or(() -> ServiceSummaries.unsettled(services));
         if (unsettled.isPresent()) {
             return unsettled.get();
         }
@@ -207,6 +262,6 @@ public record StackView(
                 "stack",
                 name,
                 "services",
-                services.stream().map(row -> row.health().id()).collect(Collectors.joining(" ")));
+                health.stream().map(ServiceHealth::id).collect(Collectors.joining(" ")));
     }
 }

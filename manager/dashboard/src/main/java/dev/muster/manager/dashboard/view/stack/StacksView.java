@@ -13,6 +13,8 @@ import dev.muster.manager.dashboard.view.service.ServiceSummaries;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.StackDeploys;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
@@ -23,12 +25,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The list of stacks. Pure. */
-public record StacksView(Summary summary, Page<Row> stacks) implements PageView {
+public record StacksView(Summary summary, Page<Row> stacks, FollowView following) implements PageView {
 
     /**
      * A stack with its services; those with problems are named.
      *
      * @param deployed the time of the last deploy; empty if not known
+     * @param last its result; empty if it was not recorded
      */
     public record Row(
             String name,
@@ -38,12 +41,15 @@ public record StacksView(Summary summary, Page<Row> stacks) implements PageView 
             long running,
             long desired,
             Optional<Age> deployed,
-            String by) {}
+            String by,
+            Optional<DeployRow> last,
+            boolean follows) {}
 
     public static StacksView of(PageModel model, Query query) {
         ClusterState state = model.state();
         Map<String, List<ServiceHealth>> stacks = new TreeMap<>();
         state.stacks().keySet().forEach(name -> stacks.put(name, new ArrayList<>()));
+        FollowedStacks.all(state).forEach(stack -> stacks.put(stack.getId(), new ArrayList<>()));
         for (ServiceHealth health : model.services()) {
             String stack =
                     Stacks.of(state.service(health.id()).orElseThrow().getSpec().getAnnotations());
@@ -56,7 +62,10 @@ public record StacksView(Summary summary, Page<Row> stacks) implements PageView 
                 .sorted(Comparator.comparing((Row row) -> !row.mark().isTrouble())
                         .thenComparing(Row::name))
                 .toList();
-        return new StacksView(summary(rows), Page.of(rows, row -> row.name() + " " + row.status(), query));
+        return new StacksView(
+                summary(rows),
+                Page.of(rows, row -> row.name() + " " + row.status(), query),
+                FollowView.of(model, "", false));
     }
 
     private static Row row(PageModel model, String name, List<ServiceHealth> services) {
@@ -72,7 +81,9 @@ public record StacksView(Summary summary, Page<Row> stacks) implements PageView 
                 services.stream().mapToLong(ServiceHealth::running).sum(),
                 services.stream().mapToLong(ServiceHealth::desired).sum(),
                 record.map(stack -> model.age(stack.getMeta().getUpdatedAt())),
-                record.map(stack -> stack.getActor().getName()).orElse(""));
+                record.map(stack -> stack.getActor().getName()).orElse(""),
+                StackDeploys.of(model.state(), name).stream().findFirst().map(deploy -> DeployRow.of(model, deploy)),
+                FollowedStacks.named(model.state(), name).isPresent());
     }
 
     /** The worst state among the stack's services. */
@@ -101,7 +112,7 @@ public record StacksView(Summary summary, Page<Row> stacks) implements PageView 
             return new Summary(
                     Mark.NEUTRAL,
                     "There are no stacks yet.",
-                    "Create one with `muster stack deploy -c FILE NAME`.",
+                    "A stack is an application: the services, volumes and secrets of a Compose file.",
                     "stacks");
         }
         long troubled = rows.stream().filter(row -> row.mark().isTrouble()).count();

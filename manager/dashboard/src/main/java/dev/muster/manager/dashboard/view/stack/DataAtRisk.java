@@ -1,0 +1,144 @@
+package dev.muster.manager.dashboard.view.stack;
+
+import com.google.protobuf.Timestamp;
+import dev.muster.api.CopyStatus;
+import dev.muster.api.Service;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.StorageHealth;
+import dev.muster.manager.service.placement.NewestCopy;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import dev.muster.manager.storage.BackupStatus;
+import dev.muster.manager.storage.VolumePolicies;
+import dev.muster.manager.text.Age;
+import dev.muster.manager.text.Words;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A volume or another mount of a stack, and what would be lost of it now. Pure.
+ *
+ * @param link empty if it has no page
+ * @param node where the data is; empty if Muster keeps no track of that, or there is no data
+ * @param notes what is wrong with its copies, and what they lack
+ * @param backs whether a backup can be made now
+ */
+public record DataAtRisk(
+        String name,
+        String link,
+        String node,
+        Loss nodeFails,
+        Loss damaged,
+        List<String> notes,
+        boolean backs,
+        boolean needsTarget) {
+    private static final int MAX_ROWS = 100;
+
+    /**
+     * What one kind of accident would cost.
+     *
+     * @param copy the copy that would be used, or why there is none
+     * @param planned whether such copies are made regularly
+     */
+    public record Loss(Mark mark, String amount, String copy, boolean planned) {}
+
+    static List<DataAtRisk> of(PageModel model, List<Service> services) {
+        var users = services.stream()
+                .filter(service -> service.getSpec().getTask().getContainer().getMountsCount() > 0)
+                .map(service -> service.getSpec().getAnnotations().getName())
+                .collect(Collectors.toSet());
+        if (users.isEmpty()) {
+            return List.of();
+        }
+        var records = model.state().volumes().values().stream().collect(Collectors.groupingBy(Volume::getName));
+        return BackupStatus.of(model.state(), model.now()).getVolumesList().stream()
+                .filter(status -> status.getServicesList().stream().anyMatch(users::contains))
+                .limit(MAX_ROWS)
+                .map(status -> of(model, status, record(model.state(), status, records)))
+                .toList();
+    }
+
+    /** Several nodes may each have a volume of the name. One without a record has no copies. */
+    private static Volume record(ClusterState state, CopyStatus status, Map<String, List<Volume>> records) {
+        String node = status.getNode().split(" ", 2)[0];
+        return records.getOrDefault(status.getName(), List.of()).stream()
+                .filter(volume -> volume.getHome().isEmpty()
+                        ? node.isEmpty()
+                        : node.equals(volume.getHomeName()) || node.equals(NodeName.of(state, volume.getHome())))
+                .findFirst()
+                .orElse(Volume.getDefaultInstance());
+    }
+
+    private static DataAtRisk of(PageModel model, CopyStatus status, Volume volume) {
+        var state = model.state();
+        var newest = NewestCopy.of(state, volume);
+        boolean target = StorageHealth.hasTarget(state);
+        boolean lost = !volume.getHome().isEmpty() && NodeEligibility.unreachable(state.node(volume.getHome()));
+        // Nothing is written while the node is down.
+        Instant end = state.node(volume.getHome())
+                .filter(_ -> lost)
+                .map(home -> Timestamps.instant(home.getStatus().getSince()))
+                .orElse(model.now());
+        boolean scheduled = !volume.getPolicy().getSchedule().isEmpty();
+        boolean standby = volume.getPolicy().hasStandby();
+        boolean late = volume.hasBackupFailure() || VolumePolicies.overdue(volume, model.now());
+        Loss damaged = newest.backup()
+                .map(backup -> new Loss(
+                        scheduled && !late ? Mark.OK : Mark.WARN,
+                        writes(backup.getAt(), end),
+                        "Backup from " + model.age(backup.getAt()).minute() + "." + next(model, volume),
+                        scheduled))
+                .orElseGet(() -> new Loss(
+                        Mark.WARN,
+                        "Everything",
+                        target ? "No backup." + next(model, volume) : "No backup target.",
+                        scheduled));
+        Loss nodeFails = newest.standby()
+                .filter(_ -> newest.isUsableStandby())
+                .map(copy -> new Loss(
+                        standby && !volume.hasStandbyFailure() && !VolumePolicies.standbyLate(volume, model.now())
+                                ? Mark.OK
+                                : Mark.WARN,
+                        writes(copy.getAt(), end),
+                        (copy.getAside().isEmpty() ? "Standby copy on " : "Old copy on ") + status.getOtherNode() + ".",
+                        standby))
+                .orElseGet(() -> new Loss(damaged.mark(), damaged.amount(), withoutStandby(newest, status), standby));
+        return new DataAtRisk(
+                status.getName(),
+                status.getName().matches("[\\w.-]+") ? "/volumes/" + status.getName() : "",
+                status.getNode(),
+                nodeFails,
+                damaged,
+                Stream.concat(status.getProblemsList().stream(), status.getNotesList().stream())
+                        .map(Words::sentence)
+                        .toList(),
+                target && !lost && !status.getNode().isEmpty(),
+                !target);
+    }
+
+    private static String withoutStandby(NewestCopy newest, CopyStatus status) {
+        if (newest.standby().isEmpty()) {
+            return "No standby copy.";
+        }
+        return newest.isStandby()
+                ? "The standby copy is on " + status.getOtherNode() + "."
+                : "The backup is newer than the standby copy.";
+    }
+
+    private static String writes(Timestamp copy, Instant end) {
+        Instant at = Timestamps.instant(copy);
+        return new Age(at, at.isAfter(end) ? at : end).text() + " of writes";
+    }
+
+    private static String next(PageModel model, Volume volume) {
+        Age due = model.age(volume.getBackupDueAt());
+        return due.at().isAfter(model.now()) ? " The next is at " + due.minute() + "." : "";
+    }
+}

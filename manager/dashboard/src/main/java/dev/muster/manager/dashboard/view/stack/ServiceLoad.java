@@ -1,0 +1,68 @@
+package dev.muster.manager.dashboard.view.stack;
+
+import dev.muster.api.Service;
+import dev.muster.api.TaskStates;
+import dev.muster.host.SizeText;
+import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.service.ServicesView;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.ServiceHealth;
+import dev.muster.manager.monitoring.health.SlotHealth;
+import dev.muster.manager.node.usage.UsageView.TaskUsage;
+import java.math.BigDecimal;
+import java.util.List;
+
+/**
+ * A service on its stack's page, with its tasks and what they use. Pure.
+ *
+ * @param tasks empty if there are too many to draw
+ * @param cores empty unless every running task has reported; so is the memory
+ */
+public record ServiceLoad(ServicesView.Row row, List<Mark> tasks, String cores, String memory) {
+    private static final int MAX_DRAWN = 8;
+
+    /** Keeps a page of a hundred services cheap. */
+    private static final int MAX_SUMMED = 200;
+
+    static ServiceLoad of(PageModel model, ServiceHealth health) {
+        var state = model.state();
+        Service service = state.service(health.id()).orElseThrow();
+        var row = ServicesView.row(model, health, service);
+        if (Math.max(health.desired(), health.running()) > MAX_SUMMED) {
+            return new ServiceLoad(row, List.of(), "", "");
+        }
+        var slots = health.desired() > MAX_DRAWN ? List.<SlotHealth>of() : SlotHealth.all(state, service, model.now());
+        var running = state.tasksByService(health.id()).stream()
+                .filter(TaskStates::up)
+                .toList();
+        var usage = running.stream()
+                .flatMap(task -> model.usage().task(task).stream())
+                .toList();
+        boolean known = !usage.isEmpty() && usage.size() == running.size();
+        return new ServiceLoad(
+                row,
+                slots.stream().limit(MAX_DRAWN).map(ServiceLoad::mark).toList(),
+                known
+                        ? BigDecimal.valueOf(
+                                        usage.stream()
+                                                .mapToLong(TaskUsage::cpuPercent)
+                                                .sum(),
+                                        2)
+                                .toPlainString()
+                        : "",
+                known
+                        ? SizeText.memory(
+                                usage.stream().mapToLong(TaskUsage::memoryBytes).sum())
+                        : "");
+    }
+
+    private static Mark mark(SlotHealth slot) {
+        return switch (slot.kind()) {
+            case RUNNING -> Mark.OK;
+            case STARTING -> Mark.RUN;
+            case WAITING, RESTARTING -> Mark.WARN;
+            case FAILING -> Mark.BAD;
+            case ENDED -> Mark.OFF;
+        };
+    }
+}
