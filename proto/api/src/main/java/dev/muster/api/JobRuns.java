@@ -19,6 +19,12 @@ public final class JobRuns {
         return isScheduled(service) && !service.getJobStatus().getSchedule().hasCurrent();
     }
 
+    /** Whether the task belongs to a run before the job's latest one. Such a task stays only for its logs. */
+    public static boolean isEarlier(Service service, Task task) {
+        return !TaskStates.extra(task)
+                && task.getJobIteration() != service.getJobStatus().getIteration();
+    }
+
     /** Empty if the job has no schedule, or is stopped. */
     public static Optional<Instant> next(Service service) {
         var status = service.getJobStatus().getSchedule();
@@ -56,9 +62,10 @@ public final class JobRuns {
         return LetterCase.lower(run.getResult().name()).replace('_', ' ');
     }
 
-    /** Such as {@code run 7 timed out: not complete after 2h0m0s}. */
+    /** Such as {@code run 4 failed on node-3 with exit code 1}, or {@code run 7 timed out: not complete after 2h}. */
     public static String describe(JobRun run) {
+        String message = run.getMessage();
         return "run " + (run.getIteration() == 0 ? "" : run.getIteration() + " ") + result(run)
-                + (run.getMessage().isEmpty() ? "" : ": " + run.getMessage());
+                + (message.isEmpty() ? "" : (message.startsWith("on ") ? " " : ": ") + message);
     }
 }

@@ -117,6 +117,13 @@ public final class TaskStates {
         return !before(task.getStatus().getState(), state);
     }
 
+    /** Whether a node was given the task. An orphaned task's logs are lost with its node. */
+    public static boolean mayHaveLogs(Task task) {
+        return !task.getNodeId().isEmpty()
+                && reached(task, TaskState.TASK_ASSIGNED)
+                && task.getStatus().getState() != TaskState.TASK_ORPHANED;
+    }
+
     /** Whether the task has failed, or was rejected by its node. */
     public static boolean failed(Task task) {
         var observed = task.getStatus().getState();

@@ -1,5 +1,6 @@
 package dev.muster.manager.storage;
 
+import dev.muster.api.JobRuns;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
@@ -59,7 +60,9 @@ public record VolumeGroup(Set<String> names, List<Use> uses) {
                     state.revision(service.getId(), service.getRevision()).orElseThrow();
             var slots = state.slots(service.getId()).values().stream()
                     .map(Map::values)
-                    .filter(tasks -> tasks.stream().anyMatch(task -> task.getDesiredState() != TaskState.TASK_REMOVE))
+                    .filter(tasks -> tasks.stream()
+                            .anyMatch(task -> task.getDesiredState() != TaskState.TASK_REMOVE
+                                    && !JobRuns.isEarlier(service, task)))
                     .toList();
             for (var tasks : slots.isEmpty() ? List.<Collection<Task>>of(List.of()) : slots) {
                 long slot = tasks.stream().findFirst().map(Task::getSlot).orElse(1L);

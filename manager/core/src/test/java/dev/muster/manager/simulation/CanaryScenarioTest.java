@@ -192,6 +192,17 @@ class CanaryScenarioTest {
     }
 
     @Test
+    void aFailedCanaryKeepsItsLogsThroughLaterReleases() {
+        trial("tasks=all,promote=10s,keep=10s", false);
+        update("bad");
+        var failed = cluster.tasks("web").stream().filter(TaskStates::failed).toList();
+        List.of("v3", "v4", "v5").forEach(this::update);
+
+        assertThat(failed).isNotEmpty();
+        assertThat(cluster.tasks("web")).containsAll(failed);
+    }
+
+    @Test
     void aRollbackAfterScalingStillReturnsToTheStandbyTasks() {
         trial("tasks=all,promote=10s,keep=15m", false);
         var standby = web.running().stream().skip(3).map(Task::getId).toList();

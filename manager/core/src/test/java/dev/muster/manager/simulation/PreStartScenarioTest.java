@@ -316,6 +316,23 @@ class PreStartScenarioTest {
     }
 
     @Test
+    void theLastFiveFailedStepsKeepTheirLogsThroughRollbacksAndLaterReleases() {
+        var spec = Specs.replicated("web", 1);
+        spec.getUpdateBuilder().setFailureAction(UpdateConfig.FailureAction.ROLLBACK);
+        deployed(spec);
+        for (int version = 2; version <= 7; version++) {
+            release("v" + version, A_WHILE, "fails");
+        }
+        release("v8", A_WHILE, "migrates");
+
+        assertThat(images()).containsExactly("v8");
+        assertThat(cluster.tasks("web"))
+                .filteredOn(Hooks::isPreStart)
+                .extracting(Task::getId)
+                .containsExactlyInAnyOrderElementsOf(List.copyOf(runs.keySet()).subList(1, 7));
+    }
+
+    @Test
     void theRunsOfAScheduledJobDoNotRepeatIt() {
         var spec = steps(Specs.image(Specs.service("web"), "migrates"), "migrates")
                 .setReplicatedJob(ReplicatedJobMode.getDefaultInstance());

@@ -58,9 +58,8 @@ class ScheduleScenarioTest {
                  60 s  job.a created, to be complete
                  61 s  job.a is running
                  71 s  job.a is complete
-                120 s  job.a to be remove
+                120 s  job.a to be shutdown
                 120 s  job.b created, to be complete
-                120 s  job.a deleted
                 121 s  job.b is running
                 131 s  job.b is complete
                 """);
@@ -88,21 +87,20 @@ class ScheduleScenarioTest {
         assertThat(cluster.trace().text()).isEqualTo("""
                  60 s  job.a created, to be complete
                  61 s  job.a is running
-                120 s  job.a to be remove
+                120 s  job.a to be shutdown
                 120 s  job.b created, to be ready
                 121 s  job.a is shutdown
                 121 s  job.b to be complete
-                121 s  job.a deleted
                 122 s  job.b is running
                 """);
         assertThat(results()).containsExactly("run 1 replaced: run 2 began");
     }
 
     @Test
-    void aRunFailsAfterThreeRestartsAndTheLastTwentyResultsStay() {
+    void aRunFailsAfterThreeRestartsAndStaysAmongTheTwentyResults() {
         cluster.create(everyMinute("bad", "late=1h"));
         until(110);
-        assertThat(results()).containsExactly("run 1 failed: on node1: failed");
+        assertThat(results()).containsExactly("run 1 failed on node1: failed");
         assertThat(cluster.tasks("job"))
                 .hasSize(4)
                 .extracting(Task::getId)
@@ -111,7 +109,7 @@ class ScheduleScenarioTest {
                         .getFailedTask());
         cluster.update("job", spec -> Specs.image(spec, "v1"));
         until(21 * 60 + 30);
-        assertThat(results()).hasSize(20).startsWith("run 2 complete");
+        assertThat(results()).hasSize(20).startsWith("run 1 failed on node1: failed", "run 3 complete");
     }
 
     @Test
@@ -159,7 +157,7 @@ class ScheduleScenarioTest {
         assertThat(results())
                 .containsExactly(
                         "run 1 complete",
-                        "run 2 failed: 1 of 2 tasks did not complete; on node2: the task lost its node",
+                        "run 2 failed on node2: the task lost its node (1 of 2 tasks did not complete)",
                         "run 3 failed: no node can run it");
     }
 

@@ -287,11 +287,13 @@ public record ServiceHealth(
 
     /** The task whose failure is the reason of the trouble; empty if it has another reason. */
     public Optional<Task> failedTask(ClusterState state, Optional<SlotHealth> failing) {
-        long revision = state.service(id).orElseThrow().getRevision();
+        var service = state.service(id).orElseThrow();
         // A paused update may have left the old task running.
         return failing.flatMap(SlotHealth::last)
                 .or(() -> state.tasksByService(id).stream()
-                        .filter(task -> task.getRevision() == revision && ExitTexts.isFailure(state, task))
+                        .filter(task ->
+                                task.getRevision() == service.getRevision() && !JobRuns.isEarlier(service, task))
+                        .filter(task -> ExitTexts.isFailure(state, task))
                         .filter(task -> cause.equals(Cause.NONE)
                                 || cause.stored().text().equals(task.getStatus().getErr()))
                         .max(Comparator.comparing(

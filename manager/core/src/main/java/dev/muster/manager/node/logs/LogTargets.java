@@ -1,8 +1,6 @@
 package dev.muster.manager.node.logs;
 
 import dev.muster.api.LogSelector;
-import dev.muster.api.Task;
-import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.log.LogOrder;
 import dev.muster.manager.state.ClusterState;
@@ -25,11 +23,11 @@ final class LogTargets {
         var nodes = new TreeSet<String>();
         for (var serviceId : selector.getServiceIdsList()) {
             state.tasksByService(serviceId).stream()
-                    .filter(LogTargets::mayHaveLogs)
+                    .filter(TaskStates::mayHaveLogs)
                     .forEach(task -> nodes.add(task.getNodeId()));
         }
         for (var taskId : selector.getTaskIdsList()) {
-            state.task(taskId).filter(LogTargets::mayHaveLogs).ifPresent(task -> nodes.add(task.getNodeId()));
+            state.task(taskId).filter(TaskStates::mayHaveLogs).ifPresent(task -> nodes.add(task.getNodeId()));
         }
         if (LogOrder.isNarrowed(selector)) {
             nodes.retainAll(selector.getNodeIdsList());
@@ -72,13 +70,5 @@ final class LogTargets {
                 || touched.keys().stream()
                         .anyMatch(key -> selector.getTaskIdsList().contains(key.id())
                                 || selector.getNodeIdsList().contains(key.id()));
-    }
-
-    /** An orphaned task's logs are lost with its node. */
-    private static boolean mayHaveLogs(Task task) {
-        var observed = task.getStatus().getState();
-        return !task.getNodeId().isEmpty()
-                && !TaskStates.before(observed, TaskState.TASK_ASSIGNED)
-                && observed != TaskState.TASK_ORPHANED;
     }
 }

@@ -39,6 +39,9 @@ final class PreStartRun {
     static final String ORIGIN = "pre-start";
     private static final String ACTION = "PreStart";
 
+    /** How many failed steps keep their logs, whatever has run or was rolled back since. */
+    private static final int MAX_FAILED = 5;
+
     private final ClusterState state;
     private final Service service;
     private final PreStartStatus status;
@@ -205,13 +208,19 @@ final class PreStartRun {
                 .automatic(ACTION, service, message);
     }
 
-    /** Keeps as many ended tasks as there are steps, for their logs. */
+    /** Keeps as many ended tasks as there are steps, and the last failed ones, for their logs. */
     private void removeOld(List<Task> tasks) {
-        tasks.stream()
+        var ended = tasks.stream()
                 .filter(task -> !TaskStates.active(task) && task.getDesiredState() != TaskState.TASK_REMOVE)
                 .sorted(Comparator.comparing(TaskTimes::created).reversed())
+                .toList();
+        var failed = ended.stream()
+                .filter(task -> TaskStates.mayHaveLogs(task) && task.getStatus().getState() != TaskState.TASK_COMPLETE)
+                .limit(MAX_FAILED)
+                .toList();
+        ended.stream()
                 .skip(Hooks.of(service.getSpec()).getPreStartCount())
-                .filter(task -> !isCurrent(task))
+                .filter(task -> !isCurrent(task) && !failed.contains(task))
                 .forEach(task -> changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE)));
     }
 

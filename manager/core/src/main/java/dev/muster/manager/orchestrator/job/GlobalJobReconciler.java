@@ -34,13 +34,16 @@ public final class GlobalJobReconciler implements ControlLoop {
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var changeSets = new ArrayList<ChangeSet>();
         var limit = new PassLimit(state, now);
+        for (var job : Mode.touched(state, touched, Mode.GLOBAL_JOB)) {
+            changeSets.addAll(EarlierRuns.retire(state, job, limit, now, name()));
+        }
         GlobalSlot.forEachTouched(state, touched, Mode.GLOBAL_JOB, global -> {
             var service = global.service();
             var slot = global.slot();
             var all = state.tasksBySlot(slot);
             var tasks = SlotTasks.of(slot, JobSlot.ofIteration(service, all));
             var changes = new ChangeSetBuilder(now, name()).require(service);
-            JobSlot.removeOthers(service, all, changes);
+
             if (!global.fits()) {
                 global.evict(tasks, JobSlot::isActive, changes);
             } else if (NodeEligibility.takesTasks(global.node().orElseThrow())

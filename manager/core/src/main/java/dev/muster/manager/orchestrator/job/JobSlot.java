@@ -1,14 +1,13 @@
 package dev.muster.manager.orchestrator.job;
 
+import dev.muster.api.JobRuns;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.orchestrator.slot.Mode;
-import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
-import dev.muster.manager.state.ChangeSetBuilder;
 import java.util.Collection;
 import java.util.List;
 
@@ -44,18 +43,6 @@ enum JobSlot {
     }
 
     static List<Task> ofIteration(Service service, Collection<Task> tasks) {
-        return tasks.stream().filter(task -> isOfIteration(service, task)).toList();
-    }
-
-    static boolean isOfIteration(Service service, Task task) {
-        return task.getJobIteration() == service.getJobStatus().getIteration();
-    }
-
-    /** Removes the tasks of other iterations. */
-    static void removeOthers(Service service, Collection<Task> tasks, ChangeSetBuilder changes) {
-        tasks.stream()
-                .filter(task -> !isOfIteration(service, task))
-                .filter(task -> task.getDesiredState() != TaskState.TASK_REMOVE)
-                .forEach(task -> changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE)));
+        return tasks.stream().filter(task -> !JobRuns.isEarlier(service, task)).toList();
     }
 }

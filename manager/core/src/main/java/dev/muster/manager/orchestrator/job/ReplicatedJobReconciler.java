@@ -4,7 +4,6 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
-import dev.muster.api.TaskState;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;
@@ -47,28 +46,9 @@ public final class ReplicatedJobReconciler implements ControlLoop {
             if (!JobRuns.isIdle(service) && !service.hasStopped()) {
                 create(service, slots, limit, now, random, changeSets);
             }
-            removeOthers(service, slots, limit, now, changeSets);
+            changeSets.addAll(EarlierRuns.retire(state, service, limit, now, name()));
         }
         return limit.decided(Decision.propose(changeSets));
-    }
-
-    /** Removes the tasks of other iterations. */
-    private void removeOthers(
-            Service service, List<SlotTasks> slots, PassLimit limit, Instant now, List<ChangeSet> changeSets) {
-        var others = slots.stream()
-                .flatMap(slot -> slot.tasks().stream())
-                .filter(task -> !JobSlot.isOfIteration(service, task))
-                .filter(task -> task.getDesiredState() != TaskState.TASK_REMOVE)
-                .toList();
-        var changes = new ChangeSetBuilder(now, name()).require(service);
-        for (var task : others.subList(0, limit.changes(others.size()))) {
-            changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE));
-            if (changes.size() == CHUNK) {
-                changeSets.add(changes.build());
-                changes = new ChangeSetBuilder(now, name()).require(service);
-            }
-        }
-        changeSets.add(changes.build());
     }
 
     private void create(

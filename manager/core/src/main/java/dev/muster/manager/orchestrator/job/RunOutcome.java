@@ -68,9 +68,10 @@ record RunOutcome(String failure, String failedTask, Optional<Instant> at) {
         if (failed.isEmpty()) {
             return Optional.of(new RunOutcome(mode.perNode() && done.isEmpty() ? "no node can run it" : "", "", at));
         }
-        var count = bySlot.size() == 1 ? "" : failed.size() + " of " + bySlot.size() + " tasks did not complete; ";
+        var count =
+                bySlot.size() == 1 ? "" : " (" + failed.size() + " of " + bySlot.size() + " tasks did not complete)";
         return Optional.of(new RunOutcome(
-                count + reason(state, failed.getFirst()), failed.getFirst().getId(), at));
+                reason(state, failed.getFirst()) + count, failed.getFirst().getId(), at));
     }
 
     /** A node that has not found a new leader yet is waited for, until it is ready or down. */
@@ -84,11 +85,12 @@ record RunOutcome(String failure, String failedTask, Optional<Instant> at) {
 
     private static String reason(ClusterState state, Task task) {
         var status = task.getStatus();
-        var what = SlotTasks.endedByItself(task)
-                ? Explained.of(status).is(Code.EXITED)
-                        ? "exit code " + Explained.of(status).subject()
-                        : status.getErr().lines().findFirst().orElse(TaskStates.display(status.getState()))
-                : "the task lost its node";
-        return "on " + NodeName.of(state, task.getNodeId()) + ": " + what;
+        var where = "on " + NodeName.of(state, task.getNodeId());
+        if (!SlotTasks.endedByItself(task)) {
+            return where + ": the task lost its node";
+        }
+        return Explained.of(status).is(Code.EXITED)
+                ? where + " with exit code " + Explained.of(status).subject()
+                : where + ": " + status.getErr().lines().findFirst().orElse(TaskStates.display(status.getState()));
     }
 }

@@ -91,7 +91,7 @@ public final class ScheduleReconciler implements ControlLoop {
         }
     }
 
-    /** The tasks stay, with their logs, until the next run. */
+    /** The tasks stay, with their logs. */
     private static void stopTasks(ClusterState state, Service job, ChangeSetBuilder changes) {
         changes.require(job);
         state.tasksByService(job.getId()).stream()

@@ -2,6 +2,7 @@ package dev.muster.manager.orchestrator.reaper;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
+import dev.muster.api.JobRuns;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -26,7 +27,7 @@ import java.util.random.RandomGenerator;
  * Keeps each slot's history short: tasks that ended, and those that will never run, are deleted oldest first until the
  * slot has no more tasks than the limit, including the live one. Tasks that other loops still read stay: the last task
  * of a slot without a live task (it says that the slot is spent), the tasks that an update is watching or may have to
- * bring back, and those that a job has brought to completion.
+ * bring back, and those that a job has brought to completion. The earlier runs of a job have a limit of their own.
  */
 public final class HistoryReconciler implements ControlLoop {
     /** Swarm's history limit, used if the cluster sets none. */
@@ -70,7 +71,10 @@ public final class HistoryReconciler implements ControlLoop {
             var slots = SlotTasks.all(state, service);
             long limit = limit(service, slots.size(), clusterLimit);
             for (var slot : slots) {
-                surplus(service, slot, limit).forEach(changes::delete);
+                var own = slot.tasks().stream()
+                        .filter(task -> !JobRuns.isEarlier(service, task))
+                        .toList();
+                surplus(service, new SlotTasks(slot.slot(), own), limit).forEach(changes::delete);
                 if (changes.size() >= CHUNK) {
                     changeSets.add(changes.build());
                     changes = new ChangeSetBuilder(now, name());

@@ -1,5 +1,6 @@
 package dev.muster.manager.orchestrator.slot;
 
+import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
@@ -64,9 +65,12 @@ public record GlobalSlot(Service service, Slot slot, Optional<Node> node, boolea
         }
     }
 
-    /** For a node that does not fit: stops its active tasks, or removes all if the node is gone or the service is stopped. */
+    /**
+     * For a node that does not fit: stops its active tasks, or removes all if the node is gone or the service is stopped.
+     * A stopped job with a schedule keeps the logs of its runs.
+     */
     public void evict(SlotTasks tasks, Predicate<Task> active, ChangeSetBuilder changes) {
-        boolean all = node.isEmpty() || service.hasStopped();
+        boolean all = node.isEmpty() || (service.hasStopped() && !JobRuns.isScheduled(service));
         for (var task : tasks.tasks()) {
             if (all || active.test(task)) {
                 var stopped = NewTasks.desire(task, all ? TaskState.TASK_REMOVE : TaskState.TASK_SHUTDOWN);

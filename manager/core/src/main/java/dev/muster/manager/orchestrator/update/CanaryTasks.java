@@ -9,10 +9,12 @@ import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.Dirtiness;
+import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The canaries and standby tasks of one service. Pure. */
@@ -44,9 +46,18 @@ record CanaryTasks(ClusterState state, Service service) {
         return NewTasks.desire(task, TaskState.TASK_SHUTDOWN);
     }
 
-    /** Removes the stopped tasks beyond the history. Of one revision, those that have failed stay longest. */
+    /** Removes the stopped tasks beyond the history. Rejected revisions have their own, which no success displaces. */
     void prune(ChangeSetBuilder changes) {
         all().filter(task -> task.getDesiredState() == TaskState.TASK_SHUTDOWN)
+                .collect(Collectors.partitioningBy(
+                        task -> Rejections.of(service, task.getRevision()).isPresent()))
+                .values()
+                .forEach(stopped -> prune(stopped, changes));
+    }
+
+    /** Of one revision, those that have failed stay longest. */
+    private void prune(List<Task> stopped, ChangeSetBuilder changes) {
+        stopped.stream()
                 .sorted(Comparator.comparingLong(Task::getRevision)
                         .thenComparing(SlotTasks::endedByItself)
                         .reversed())

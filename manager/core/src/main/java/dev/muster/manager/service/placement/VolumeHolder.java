@@ -1,6 +1,7 @@
 package dev.muster.manager.service.placement;
 
 import dev.muster.api.Explained;
+import dev.muster.api.JobRuns;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Replicas;
 import dev.muster.api.ServiceRevision;
@@ -61,8 +62,7 @@ public record VolumeHolder(Task task, String volume) {
                 || service.getPendingDelete()
                 || service.hasStopped()
                 || (Replicas.isReplicated(service.getSpec()) && Replicas.of(service.getSpec()) == 0)
-                || (!TaskStates.extra(task)
-                        && task.getJobIteration() != service.getJobStatus().getIteration())
+                || JobRuns.isEarlier(service, task)
                 || !written(
                                 state.revision(service.getId(), service.getRevision())
                                         .orElseThrow(),

@@ -2,6 +2,8 @@ package dev.muster.manager.service.schedule;
 
 import dev.muster.api.AuditText;
 import dev.muster.api.JobRun;
+import dev.muster.api.JobRuns;
+import dev.muster.api.KeptRuns;
 import dev.muster.api.ScheduleStatus;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -10,6 +12,7 @@ import dev.muster.api.label.Label;
 import dev.muster.api.label.ScheduleOptions;
 import dev.muster.api.label.ValueType;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -94,10 +97,17 @@ public final class ScheduledJobs {
         }
     }
 
+    /** The oldest result makes room, unless it keeps its logs or decides the health of the job. */
     public static void addResult(Service.Builder job, JobRun.Builder run, Instant at) {
         var status = status(job).addResults(run.setEndedAt(Timestamps.of(at)));
         if (status.getResultsCount() > MAX_RESULTS) {
-            status.removeResults(0);
+            var kept = new ArrayList<>(KeptRuns.of(status));
+            JobRuns.lastOutcome(job.build()).ifPresent(kept::add);
+            int oldest = 0;
+            while (kept.contains(status.getResults(oldest))) {
+                oldest++;
+            }
+            status(job).removeResults(oldest);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.muster.manager.storage.loop;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
 import dev.muster.api.FeatureLevel;
+import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.NodeState;
 import dev.muster.api.Service;
@@ -206,7 +207,7 @@ final class RecordReconciler implements ControlLoop {
         var revision = state.revision(service.getId(), service.getRevision()).orElseThrow();
         for (var task : state.tasksByService(service.getId())) {
             boolean runs = task.getStatus().getState() == TaskState.TASK_RUNNING && TaskStates.active(task);
-            if (!runs && task.getStatus().getState() != TaskState.TASK_COMPLETE) {
+            if (!runs && (task.getStatus().getState() != TaskState.TASK_COMPLETE || JobRuns.isEarlier(service, task))) {
                 if (TaskStates.active(task)) {
                     adoptRecorded(state, service, task.getSlot(), now, next);
                 }
