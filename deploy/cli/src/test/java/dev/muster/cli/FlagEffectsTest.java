@@ -53,7 +53,7 @@ class FlagEffectsTest {
     /** These commands need a builder: BuildCommandTest tries their flags. */
     private static final Set<String> BUILDS = Set.of("image build", "builder build", "buildx build");
 
-    /** These flags write a file, or need signals, a terminal or their own input: other tests try them. */
+    /** These flags write a file, or need signals, a terminal, or their own input or state: other tests try them. */
     private static final Set<String> TRIED_ELSEWHERE = Set.of(
             "backup target --password-stdin",
             "stack deploy --build",
@@ -65,6 +65,7 @@ class FlagEffectsTest {
             "image share --input",
             "image share --quiet",
             "registry trust --key",
+            "service logs --run",
             "container stats --no-stream",
             "container attach --sig-proxy",
             "container run --sig-proxy",

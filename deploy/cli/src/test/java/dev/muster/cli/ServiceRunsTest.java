@@ -8,6 +8,7 @@ import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListTasksResponse;
 import dev.muster.api.ReleaseCalls;
+import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.UpdateServiceResponse;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,6 +51,26 @@ class ServiceRunsTest {
               current { started_at { seconds: 180 } } } } }""", GetServiceResponse.class));
         assertThat(daemon.run("service history --runs --format {{.Result}} job").out())
                 .isEqualTo("skipped\nrunning\nskipped\ncomplete\n");
+    }
+
+    @Test
+    void theLogsOfARunAreThoseOfItsTasks() {
+        daemon.on(ControlCalls.listTasks(), Messages.message("""
+            tasks { id: "a" node_id: "n" job_iteration: 2 status { state: TASK_COMPLETE } }
+            tasks { id: "b" node_id: "n" job_iteration: 2 status { state: TASK_FAILED } }
+            tasks { id: "gone" node_id: "n" job_iteration: 1 status { state: TASK_ORPHANED } }""", ListTasksResponse.class));
+        daemon.stream(ControlCalls.serviceLogs(), "{}");
+
+        assertThat(daemon.run("service logs --run 2 job")).isEqualTo(new Run(0, "", ""));
+        assertThat(daemon.request(ControlCalls.serviceLogs()).body().substring(5))
+                .isEqualTo(Messages.message(
+                                "selector { task_ids: ['b', 'a'] } options { stdout: true stderr: true }",
+                                ServiceLogsRequest.class)
+                        .toByteString());
+        assertThat(daemon.run("service logs --run 1 job").err()).startsWith("run 1 has no logs: the last 5 runs");
+        assertThat(daemon.run("service logs --run 3 job").err()).startsWith("job job has no run 3");
+        assertThat(daemon.run("service history --runs --format {{.Logs}} job").out())
+                .isEqualTo("2 tasks\nnone\n");
     }
 
     @Test

@@ -16,6 +16,9 @@ public final class KeptRuns {
     /** Of each earlier run. */
     public static final int MAX_TASKS = 10;
 
+    /** How many tasks of the latest run are read at once: each node that is asked gets the ids of all. */
+    public static final int MAX_READ = 100;
+
     /** The limits, for users. */
     public static final String LIMITS = "the last " + MAX_RUNS + " runs and the last " + MAX_RUNS
             + " failed runs keep their logs, of up to " + MAX_TASKS + " tasks each";

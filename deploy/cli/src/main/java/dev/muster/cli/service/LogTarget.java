@@ -30,7 +30,7 @@ record LogTarget(LogSelector selector, boolean tty) {
                         new CommandFailure("no such task or service: " + name + LikelyService.hint(invocation, name)));
     }
 
-    private static LogTarget of(LogSelector.Builder selector, Service service) {
+    static LogTarget of(LogSelector.Builder selector, Service service) {
         return new LogTarget(
                 selector.build(), service.getSpec().getTask().getContainer().getTty());
     }

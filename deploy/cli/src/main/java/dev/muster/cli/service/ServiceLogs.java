@@ -47,6 +47,7 @@ final class ServiceLogs {
                 .bool("no-task-ids", "Do not show task IDs")
                 .bool("no-trunc", "Do not truncate IDs")
                 .bool("raw", "Print the output unchanged, without the names of the tasks")
+                .count("run", "0", "Show only the logs of this run of a job, as `service history` numbers it")
                 .text("since", "Show logs since a timestamp, or a duration such as 42m")
                 .text("tail", 'n', "string", "all", "Number of lines to show from the end of each task's log")
                 .bool("timestamps", 't', "Show timestamps")
@@ -58,7 +59,7 @@ final class ServiceLogs {
     }
 
     private void print() {
-        var target = LogTarget.named(invocation, invocation.first());
+        var target = target();
         if (target.tty() && !invocation.is("raw")) {
             throw new CommandFailure("tty service logs only supported with --raw");
         }
@@ -69,6 +70,17 @@ final class ServiceLogs {
                 .setOptions(options)
                 .build();
         invocation.daemon().stream(ControlCalls.serviceLogs(), request, this::print);
+    }
+
+    private LogTarget target() {
+        if (!invocation.has("run")) {
+            return LogTarget.named(invocation, invocation.first());
+        }
+        if (invocation.is("follow")) {
+            throw new CommandFailure("--follow and --run cannot be combined");
+        }
+        var job = ServiceCommands.named(invocation, invocation.first());
+        return ServiceRuns.logs(invocation, job, Long.parseLong(invocation.text("run")));
     }
 
     private LogOptions options() {

@@ -2,27 +2,33 @@ package dev.muster.cli.service;
 
 import dev.muster.api.JobRun;
 import dev.muster.api.JobRuns;
+import dev.muster.api.KeptRuns;
+import dev.muster.api.LogSelector;
 import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RunJobRequest;
 import dev.muster.api.Service;
 import dev.muster.api.ShownText;
+import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.progress.Progress;
+import dev.muster.cli.task.TaskTable;
 import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /** {@code service run}, and the runs of a scheduled job as other commands show them. */
 final class ServiceRuns {
     private static final Listing LISTING =
-            Listing.columns("Run", "Due", "Started", "Duration", "Revision", "Result", "Message");
+            Listing.columns("Run", "Due", "Started", "Duration", "Revision", "Result", "Logs", "Message");
 
     private ServiceRuns() {}
 
@@ -60,21 +66,68 @@ final class ServiceRuns {
         if (!JobRuns.isScheduled(job)) {
             throw new CommandFailure("only a job with a schedule keeps the results of its runs");
         }
-        LISTING.print(invocation, JobRuns.newestFirst(job), run -> row(run, invocation.now()));
+        var tasks = tasks(invocation, job);
+        LISTING.print(
+                invocation,
+                JobRuns.newestFirst(job),
+                run -> row(run, KeptRuns.tasks(run, tasks).size(), invocation.now()));
     }
 
-    private static Row row(JobRun run, Instant now) {
+    /** The logs of one run. */
+    static LogTarget logs(Invocation invocation, Service job, long number) {
+        String name = job.getSpec().getAnnotations().getName();
+        if (!job.hasJobStatus()) {
+            throw new CommandFailure("--run needs a job, and service " + name + " is not one");
+        }
+        long latest = job.getJobStatus().getIteration();
+        if (number < 1 || number > latest) {
+            throw new CommandFailure(
+                    "job " + name + " has no run " + number + ": see `muster service history " + name + "`");
+        }
+        var tasks = KeptRuns.tasks(JobRun.newBuilder().setIteration(number).build(), tasks(invocation, job));
+        if (tasks.isEmpty()) {
+            throw new CommandFailure("run " + number + " has no logs: "
+                    + (number == latest
+                            ? "none of its tasks is on a node"
+                            : JobRuns.isScheduled(job)
+                                    ? KeptRuns.LIMITS
+                                    : "a job without a schedule keeps only its latest run"));
+        }
+        if (tasks.size() > KeptRuns.MAX_READ || (number < latest && tasks.size() >= KeptRuns.MAX_TASKS)) {
+            invocation.warn("warning: these are the logs of " + Math.min(tasks.size(), KeptRuns.MAX_READ)
+                    + " tasks, failed ones first: "
+                    + (number < latest ? "an earlier run keeps no more" : "leave out --run for all of them"));
+        }
+        var ids = tasks.stream().limit(KeptRuns.MAX_READ).map(Task::getId).toList();
+        return LogTarget.of(LogSelector.newBuilder().addAllTaskIds(ids), job);
+    }
+
+    private static List<Task> tasks(Invocation invocation, Service job) {
+        return TaskTable.fetch(invocation, List.of(Filters.filter("service", job.getId())))
+                .getTasksList();
+    }
+
+    private static Row row(JobRun run, int tasks, Instant now) {
         boolean started = run.hasStartedAt();
         Duration took = Duration.between(
                 Timestamps.instant(run.getStartedAt()), run.hasEndedAt() ? Timestamps.instant(run.getEndedAt()) : now);
         String asked = run.getUser().isEmpty() ? "on request" : "by " + run.getUser();
         return Row.of(
-                "Run", started ? Long.toString(run.getIteration()) : "",
-                "Due", run.hasDueAt() ? Timestamps.instant(run.getDueAt()).toString() : asked,
-                "Started", RelativeTime.ago(run.getStartedAt(), now),
-                "Duration", started ? DurationText.compact(Duration.ofSeconds(Math.max(0, took.toSeconds()))) : "",
-                "Revision", started ? Long.toString(run.getRevision()) : "",
-                "Result", JobRuns.result(run),
-                "Message", ShownText.line(run.getMessage()));
+                "Run",
+                started ? Long.toString(run.getIteration()) : "",
+                "Due",
+                run.hasDueAt() ? Timestamps.instant(run.getDueAt()).toString() : asked,
+                "Started",
+                RelativeTime.ago(run.getStartedAt(), now),
+                "Duration",
+                started ? DurationText.compact(Duration.ofSeconds(Math.max(0, took.toSeconds()))) : "",
+                "Revision",
+                started ? Long.toString(run.getRevision()) : "",
+                "Result",
+                JobRuns.result(run),
+                "Logs",
+                !started ? "" : tasks == 0 ? "none" : tasks + (tasks == 1 ? " task" : " tasks"),
+                "Message",
+                ShownText.line(run.getMessage()));
     }
 }
