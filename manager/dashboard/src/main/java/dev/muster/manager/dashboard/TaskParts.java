@@ -1,11 +1,18 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.ControlCalls;
+import dev.muster.api.LogOptions;
+import dev.muster.api.LogSelector;
+import dev.muster.api.ServiceLogsRequest;
+import dev.muster.api.ServiceLogsResponse;
+import dev.muster.api.ShownText;
 import dev.muster.api.TaskFileRequest;
+import dev.muster.api.log.LogText;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.gate.Calls;
+import dev.muster.manager.dashboard.page.JtelastLineGenerated;
 import dev.muster.manager.dashboard.page.JtetaskFileGenerated;
 import dev.muster.manager.dashboard.page.JtetaskHealthGenerated;
 import dev.muster.rpc.ObjectType;
@@ -19,6 +26,11 @@ import java.util.ArrayList;
 /** The parts of a task's pages that come from its node. The pages load them afterwards. Any thread. */
 record TaskParts(DashboardContext context) {
 
+    /** Output often ends with empty lines. */
+    private static final int LAST_LINES = 5;
+
+    private static final int MAX_LINE_LENGTH = 300;
+
     private interface Part {
         void send(Calls calls, Exchange exchange) throws IOException;
     }
@@ -26,6 +38,7 @@ record TaskParts(DashboardContext context) {
     void addTo(Router router) {
         Rule files = ControlCalls.exec().rule().recording(Recorded.CONTAINER_ACTION);
         add(router, "health", Rule.view(ObjectType.TASK), this::health);
+        add(router, "last-line", ControlCalls.serviceLogs().rule(), TaskParts::lastLine);
         add(router, "file", files.named("ShowFile"), this::file);
         add(router, "download", files.named("DownloadFile"), TaskParts::download);
     }
@@ -47,6 +60,23 @@ record TaskParts(DashboardContext context) {
                         exchange,
                         Pages.write(out -> JtetaskHealthGenerated.render(
                                 out, null, health, context.clock().instant()))));
+    }
+
+    private static void lastLine(Calls calls, Exchange exchange) throws IOException {
+        var request = ServiceLogsRequest.newBuilder()
+                .setSelector(LogSelector.newBuilder().addTaskIds(exchange.pathParameter("task")))
+                .setOptions(
+                        LogOptions.newBuilder().setStdout(true).setStderr(true).setTail(LAST_LINES));
+        var all = ServiceLogsResponse.newBuilder();
+        calls.logs(request.build(), all::mergeFrom);
+        String line = all.getMessagesList().reversed().stream()
+                .map(message -> ShownText.line(
+                        LogText.plain(message.getLine().toStringUtf8()).strip()))
+                .filter(text -> !text.isEmpty())
+                .map(text -> text.length() > MAX_LINE_LENGTH ? text.substring(0, MAX_LINE_LENGTH) + "…" : text)
+                .findFirst()
+                .orElse("");
+        Pages.respond(exchange, Pages.write(out -> JtelastLineGenerated.render(out, null, line, all.getWarning())));
     }
 
     private void file(Calls calls, Exchange exchange) throws IOException {

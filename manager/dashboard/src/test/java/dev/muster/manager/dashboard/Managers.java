@@ -8,6 +8,7 @@ import dev.muster.manager.control.Control;
 import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Views;
+import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dashboard.openid.OpenId;
 import dev.muster.manager.dashboard.session.Identities;
@@ -46,11 +47,13 @@ final class Managers {
         throw new IllegalStateException("nothing runs here");
     };
 
+    LogSource logs = (_, _, _) -> {};
+
     final Control control = TestControl.of(
             log,
             log.states(),
             (_, _) -> new ImageResolver.Unresolved("there is no registry"),
-            (_, _, _) -> {},
+            (selector, options, sink) -> this.logs.read(selector, options, sink),
             start -> this.node.open(start),
             ExternalAuthority.NONE,
             this::now,

@@ -8,6 +8,7 @@ import com.google.protobuf.TextFormat;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.GitSource;
 import dev.muster.api.Ids;
+import dev.muster.api.NodeState;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.RestartPolicy;
@@ -24,6 +25,9 @@ import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.Query;
+import dev.muster.manager.dashboard.view.logs.LogSearch;
+import dev.muster.manager.dashboard.view.logs.LogsView;
 import dev.muster.manager.dashboard.view.service.ServiceHead;
 import dev.muster.manager.node.usage.ClusterUsage;
 import dev.muster.manager.node.usage.NoLeader;
@@ -37,6 +41,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Pages and their forms, on states that the real loops produce. */
@@ -253,11 +258,36 @@ class ReleasePagesTest {
 
         press(web(), "run-job");
         assertThat(page("")).contains("web has failed");
-        assertThat(web()).contains("See the task");
+        assertThat(web()).contains("Run 1 failed on node1");
 
         update("brief");
         press(web(), "run-job");
-        assertThat(web()).contains("web is scheduled.").containsPattern("(?s)run . complete.*run . failed");
+        assertThat(web()).contains("web is scheduled.").containsPattern("(?s)Run . complete.*Run . failed");
+    }
+
+    @Test
+    void eachRunLeadsToItsLogsOrSaysWhyNot() throws IOException {
+        var job = Specs.image(Specs.service("web"), "bad").setReplicatedJob(ReplicatedJobMode.getDefaultInstance());
+        job.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
+        create(job, Map.of("muster.schedule", "30 2 * * *"));
+        press(web(), "run-job");
+        String failed = cluster.tasks("web").getFirst().getId();
+        update("brief");
+        for (int run = 2; run <= 7; run++) {
+            press(web(), "run-job");
+        }
+
+        assertThat(web())
+                .contains("/services/web/logs?task=web.run-1", "/task/" + failed + "/last-line", "web.run-3")
+                .containsOnlyOnce("Not kept")
+                .doesNotContain("web.run-2");
+        var search = LogSearch.of(name -> name.equals("task") ? List.of("web.run-1") : List.of());
+        var model = PageModel.of(cluster.state(), new UsageView(Map.of(), Map.of(), Map.of()), cluster.now());
+        assertThat(LogsView.of(model, "web", search, new Query(new TreeMap<>())).lines())
+                .endsWith("500&task=" + failed);
+
+        cluster.nodeState("node1", NodeState.NODE_DOWN);
+        assertThat(web()).contains("node1 is down").doesNotContain("web.run-", "/last-line");
     }
 
     @Test

@@ -2,11 +2,14 @@ package dev.muster.manager.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.ServiceLogsResponse;
 import dev.muster.api.TaskState;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,6 +60,20 @@ class TaskPageTest {
         assertThat(get("/view/services/web/tasks")).contains("href=\"/tasks/t1\"");
         assertThat(get("/view/tasks/t1/files?path=/etc")).contains("/task/t1/file?path=/etc");
         assertThat(get("/view/tasks/web.2")).contains("There is no task web.2.", "href=\"/services/web\"");
+    }
+
+    @Test
+    void theLastLineIsTheLastOneWithTextOrWhyThereIsNone() {
+        assertThat(get("/task/t1/last-line")).contains("Its log is empty.");
+
+        var response = ServiceLogsResponse.newBuilder().setWarning("node node1 is not available");
+        managers.logs = (_, _, sink) -> sink.send(response.build());
+        assertThat(get("/task/t1/last-line")).contains("cannot be read: node node1 is not available.");
+
+        for (String line : List.of("begun\n", "\u001b[31m<b>\"& is full\n", "\n")) {
+            response.addMessagesBuilder().setLine(ByteString.copyFromUtf8(line));
+        }
+        assertThat(get("/task/t1/last-line")).contains("<code>&lt;b&gt;\"&amp; is full</code>");
     }
 
     @Test

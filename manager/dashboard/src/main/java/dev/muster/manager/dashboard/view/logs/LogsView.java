@@ -1,5 +1,7 @@
 package dev.muster.manager.dashboard.view.logs;
 
+import dev.muster.api.JobRun;
+import dev.muster.api.KeptRuns;
 import dev.muster.api.Task;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
@@ -38,6 +40,9 @@ public record LogsView(
         String words,
         String lines)
         implements PageView {
+    /** As a task's name, {@code report.run-4} stands for the tasks of that run of a job. */
+    public static final String RUN = ".run-";
+
     /** Nobody reads a longer list; users type a name instead. */
     private static final int MAX_CHOICES = 200;
 
@@ -166,6 +171,16 @@ public record LogsView(
             return List.of(name);
         }
         int dot = name.lastIndexOf('.');
+        if (name.startsWith(RUN, dot) && name.substring(dot + RUN.length()).matches("[1-9][0-9]{0,17}")) {
+            var run = JobRun.newBuilder()
+                    .setIteration(Long.parseLong(name.substring(dot + RUN.length())))
+                    .build();
+            return state.serviceNamed(name.substring(0, dot)).stream()
+                    .flatMap(job -> KeptRuns.tasks(run, state.tasksByService(job.getId())).stream())
+                    .limit(KeptRuns.MAX_READ)
+                    .map(Task::getId)
+                    .toList();
+        }
         return dot < 0 || !name.substring(dot + 1).matches("[0-9]{1,18}")
                 ? List.of()
                 : state.serviceNamed(name.substring(0, dot))
