@@ -7,13 +7,14 @@
 @template.frame(
   frame = frame,
   name = view.network().name(),
-  actions = @`
-    <button data-dialog="remove" disabled="${!may || !view.network().removes()}">Remove…</button>
-    @if(!may)
-      <span class="muted">needs the role operator</span>
-    @elseif(!view.network().removes())
-      <span class="muted">can be removed when nothing uses it</span>
-    @endif
+  menu = @`
+    @template.action(
+      frame = frame,
+      role = UserRole.OPERATOR,
+      text = "Remove…",
+      dialog = "remove",
+      css = "danger",
+      blocked = view.inUse())
   `,
   content = @`
     <section class="section">
@@ -40,6 +41,27 @@
         `)
       @endif
     </section>
+    @if(view.containers().found() > 0)
+      <section class="section" id="containers">
+        @template.heading(title = "Stand-alone containers")
+        <div class="stack">
+          @template.table(css = "responsive contents", head = @`
+            <th>Name</th>
+            <th>Address</th>
+            <th>Node</th>
+          `, rows = @`
+            @for(var container : view.containers().rows())
+              <tr>
+                <th scope="row">${container.name()}</th>
+                <td class="mono">${container.address().isEmpty() ? "none yet" : container.address()}</td>
+                <td data-label="Node"><a href="/nodes/${container.nodeId()}">${container.node()}</a></td>
+              </tr>
+            @endfor
+          `)
+          @template.pager(page = view.containers(), what = "containers")
+        </div>
+      </section>
+    @endif
     <section class="section">
       @template.heading(title = "Definition")
       @template.facts(facts = view.facts())
@@ -53,7 +75,7 @@
         button = "Remove",
         fields = view.fields(),
         content = @`
-          <p>No service uses it.</p>
+          <p>No service or container uses it.</p>
           @template.confirmation()
         `)
     @endif

@@ -7,14 +7,12 @@
 @template.frame(
   frame = frame,
   actions = @`
-    <button data-dialog="create" disabled="${!may}">Create a network…</button>
-    @if(!may)
-      <span class="muted">needs the role operator</span>
-    @endif
+    @template.action(
+      frame = frame, role = UserRole.OPERATOR, text = "Create a network…", dialog = "create", css = "primary")
   `,
   content = @`
     <section class="section">
-      @template.heading(title = "Networks", note = "Services in the same network can talk to each other.")
+      @template.heading(title = "Networks of the cluster", note = "Services in one can talk to each other.")
       <div class="stack">
         @template.filter(filter = view.networks().filter(), what = "name, subnet, service")
         @if(!view.networks().rows().isEmpty())
@@ -54,6 +52,22 @@
         @template.pager(page = view.networks(), what = "networks")
       </div>
     </section>
+    !{var host = view.host();}
+    @template.nodeNetworks(node = host.id(), title = "Networks of " + host.name(), choice = @`
+      @if(host.choices().size() > 4)
+        <form class="toolbar end" data-query>
+          <input name="node" value="${host.name()}" list="hosts" aria-label="Node" autocomplete="off" size="14">
+          <datalist id="hosts">@for(var name : host.choices())<option value="${name}"></option>@endfor</datalist>
+          <button>Show</button>
+        </form>
+      @elseif(host.choices().size() > 1)
+        <nav class="switch end" aria-label="Node">
+          @for(var name : host.choices())
+            <a href="/networks?node=${name}" aria-current="${name.equals(host.name()) ? "true" : null}">${name}</a>
+          @endfor
+        </nav>
+      @endif
+    `)
     @if(may)
       @template.dialog(
         id = "create",

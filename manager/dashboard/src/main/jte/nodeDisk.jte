@@ -2,6 +2,7 @@
 @param NodeView view
 @param boolean may
 !{var id = view.actions().fields().get("id");}
+@template.nodeNetworks(node = id)
 <section class="section">
   @template.heading(title = "On its disk", note = "as the node reports it when you open the page")
   <div class="stack">

@@ -28,7 +28,7 @@ class DashboardRolesTest {
 
         operator POST:/terminal/{task} GET:/terminal/{task}
 
-        viewer /tasks GET:/task/{task}/health
+        viewer /tasks GET:/task/{task}/health GET:/task/{task}/last-line
         responder replace-task
         operator GET:/task/{task}/file GET:/task/{task}/download
 
@@ -40,7 +40,7 @@ class DashboardRolesTest {
         operator set-registry-login remove-registry-login unshare-image
         admin set-trust-rule remove-trust-rule
 
-        viewer /nodes /volumes GET:/contents/{node}
+        viewer /nodes /volumes GET:/contents/{node} GET:/contents/{node}/networks
         operator volume-size remove-volume check-volume plan-prune prune-node
         operator backup-volume restore-volume move-volume promote-volume cancel-operation
         admin availability node-label node-unlabel node-role remove-node

@@ -345,7 +345,7 @@ public final class WorkerNode implements AutoCloseable {
     }
 
     NodeContents contents(NodeContentsRequest request) {
-        return contents.read(request.getFresh());
+        return request.getNetworks() ? new NetworksReport(containers).read() : contents.read(request.getFresh());
     }
 
     PruneNodeResponse prune(PruneNodeRequest request) {

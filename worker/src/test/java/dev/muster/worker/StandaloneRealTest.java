@@ -4,6 +4,7 @@ import static dev.muster.worker.RealHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.HostNetwork;
 import dev.muster.api.NodeContents;
 import dev.muster.api.NodeContentsRequest;
 import dev.muster.api.NodeItem;
@@ -111,6 +112,22 @@ class StandaloneRealTest {
         }
         assertThatThrownBy(create(spec.setName("third"))::start)
                 .hasMessageContaining("all host ports 7100-7101/tcp are in use");
+    }
+
+    @Test
+    void managersLearnTheNetworksOfTheHostWithTheirRunningContainers() throws Exception {
+        create(spec("sleep", "1000")).start();
+        create(spec("sleep", "1000").setName("resting"));
+
+        var bridge = worker.contents(
+                        NodeContentsRequest.newBuilder().setNetworks(true).build())
+                .getNetworks(0);
+
+        assertThat(bridge.getName()).isEqualTo("bridge");
+        assertThat(bridge.getMembersList())
+                .extracting(HostNetwork.Member::getName)
+                .containsExactly("one");
+        assertThat(bridge.getMembers(0).getAddressesList()).isNotEmpty();
     }
 
     @Test

@@ -74,7 +74,7 @@ public final class ControlCalls {
         return call("RemoveNode", ADMIN, NODE, RemoveNodeRequest.parser(), RemoveNodeResponse.parser());
     }
 
-    /** Lists the containers, images and volumes on the disk of one node. */
+    /** Lists the containers, images and volumes on the disk of one node, or its own networks. */
     public static Call<NodeContentsRequest, NodeContents> nodeContents() {
         return call("ListNodeContents", VIEWER, NODE, NodeContentsRequest.parser(), NodeContents.parser());
     }

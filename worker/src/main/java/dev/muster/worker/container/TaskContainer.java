@@ -5,6 +5,8 @@ import dev.muster.api.ContainerLimits;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.Mount;
+import dev.muster.api.NetworkAttachment;
+import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.Task;
@@ -12,6 +14,7 @@ import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
+import dev.muster.api.container.SharedNamespaces;
 import dev.muster.worker.health.HealthState;
 import dev.muster.worker.health.ProbeRecord;
 import dev.muster.worker.runtime.ContainerExit;
@@ -90,6 +93,18 @@ public record TaskContainer(
                                 .build()
                         : mount)
                 .toList();
+    }
+
+    /** Its places in networks. A service's container that names no network is in "bridge". */
+    public List<NetworkAttachment> attachments() {
+        return task().getNetworksCount() == 0 && standalone.isEmpty()
+                ? List.of(NetworkAttachment.newBuilder()
+                        .setNetworkId(PredefinedNetwork.BRIDGE.id())
+                        .build())
+                : task().getNetworksList().stream()
+                        .filter(attachment -> SharedNamespaces.container(attachment.getNetworkId())
+                                .isEmpty())
+                        .toList();
     }
 
     public Task task() {

@@ -9,7 +9,6 @@ import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Subnet;
-import dev.muster.api.container.SharedNamespaces;
 import dev.muster.docker.form.EndpointForms;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.http.HttpFailure;
@@ -35,17 +34,6 @@ public record Attachments(NodeServices node) {
                 .orElse(attachment.getNetworkId());
     }
 
-    /** A task without networks is in the network "bridge". A container in the network of another has none. */
-    static List<NetworkAttachment> of(TaskContainer container) {
-        return container.task().getNetworksCount() == 0
-                        && container.standalone().isEmpty()
-                ? List.of(NetworkAttachment.newBuilder().setNetworkId(BRIDGE).build())
-                : container.task().getNetworksList().stream()
-                        .filter(attachment -> SharedNamespaces.container(attachment.getNetworkId())
-                                .isEmpty())
-                        .toList();
-    }
-
     /** The running containers in a network, by id. */
     public ObjectNode members(Containers containers, String networkId) {
         var members = DockerJson.object();
@@ -56,7 +44,7 @@ public record Attachments(NodeServices node) {
             throw new HttpFailure(503, "cannot list the network's containers: " + e.getMessage());
         }
         for (var container : all) {
-            for (var attachment : of(container)) {
+            for (var attachment : container.attachments()) {
                 if (container.runs() && attachment.getNetworkId().equals(networkId)) {
                     var place = addressed(container, attachment);
                     members.putObject(container.id())
@@ -78,7 +66,7 @@ public record Attachments(NodeServices node) {
      */
     ObjectNode json(TaskContainer container, boolean idsAsAliases) {
         var networks = DockerJson.object();
-        for (var attachment : of(container)) {
+        for (var attachment : container.attachments()) {
             var network = network(container, attachment);
             var settings = settings(container, attachment);
             var place = addressed(container, attachment);

@@ -114,7 +114,7 @@ final class ContainerFilter {
             case "isolation" -> value.equals("default") || value.isEmpty();
             case "name" -> found(value, container.name()) || found(value, "/" + container.name());
             case "network" ->
-                Attachments.of(container).stream()
+                container.attachments().stream()
                         .anyMatch(network -> network.getNetworkId().startsWith(value)
                                 || Attachments.name(container, network).equals(value));
             case "status" -> SummaryJson.word(container.state()).equals(value);

@@ -1,18 +1,37 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.ControlCalls;
+import dev.muster.api.NodeContents;
 import dev.muster.api.NodeContentsRequest;
 import dev.muster.http.Exchange;
 import dev.muster.manager.control.gate.Calls;
+import dev.muster.manager.dashboard.page.JtehostNetworksGenerated;
 import dev.muster.manager.dashboard.page.JtenodeContentsGenerated;
 import dev.muster.manager.dashboard.view.node.ContentsView;
+import dev.muster.manager.text.Words;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** The part of a node's page that only the node knows. The browser asks for it after the page. Any thread. */
+/** The parts of pages that only a node knows. The browser asks for them after the page. Any thread. */
 record ContentsRoute(DashboardContext context) {
+
+    void sendNetworks(Exchange exchange) throws IOException {
+        var request = NodeContentsRequest.newBuilder()
+                .setNode(exchange.pathParameter("node"))
+                .setNetworks(true);
+        try {
+            var contents = new Calls(context.control().get(), exchange.caller())
+                    .call(ControlCalls.nodeContents(), request.build());
+            Pages.respond(exchange, Pages.write(out -> JtehostNetworksGenerated.render(out, null, contents, "")));
+        } catch (RpcFailure failure) {
+            Pages.respond(
+                    exchange,
+                    Pages.write(out -> JtehostNetworksGenerated.render(
+                            out, null, NodeContents.getDefaultInstance(), Words.sentence(failure.text()))));
+        }
+    }
 
     void send(Exchange exchange) throws IOException {
         String node = exchange.pathParameter("node");

@@ -81,6 +81,11 @@ public final class Dashboard implements Handler {
         Actions.addTo(router, context.control(), cache::clear)
                 .add("GET", "/lines", ControlCalls.serviceLogs().rule(), new LogLines(context)::send)
                 .add("GET", "/contents/{node}", ControlCalls.nodeContents().rule(), new ContentsRoute(context)::send)
+                .add(
+                        "GET",
+                        "/contents/{node}/networks",
+                        ControlCalls.nodeContents().rule(),
+                        new ContentsRoute(context)::sendNetworks)
                 .add("POST", "/lines", ControlCalls.serviceLogs().rule().recording(Recorded.NOTHING), tickets::issue)
                 .add("POST", "/terminal/{task}", exec, tickets::issue)
                 .add(

@@ -183,7 +183,8 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
     String networks() {
         return isList()
                 ? render(JtenetworksGenerated::render, NetworksView.of(model.state(), request.query()))
-                : render(JtenetworkGenerated::render, "network", NetworkView.of(model, request.name()));
+                : render(
+                        JtenetworkGenerated::render, "network", NetworkView.of(model, request.name(), request.query()));
     }
 
     String payloads(Kind kind) {

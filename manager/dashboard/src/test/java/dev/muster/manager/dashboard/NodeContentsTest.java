@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.MessageLite;
+import dev.muster.api.FeatureLevel;
+import dev.muster.api.HostNetwork;
 import dev.muster.api.ListVolumesResponse;
+import dev.muster.api.Network;
+import dev.muster.api.Node;
 import dev.muster.api.NodeContents;
+import dev.muster.api.NodeContentsRequest;
 import dev.muster.api.NodeItem;
+import dev.muster.api.NodeState;
 import dev.muster.api.NodeVolume;
 import dev.muster.api.PruneNodeRequest;
 import dev.muster.api.PruneNodeResponse;
@@ -17,6 +23,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.rpc.RpcCode;
 import java.io.IOException;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +93,63 @@ class NodeContentsTest {
                 .contains("href=\"/tasks/t1\"", "&lt;b&gt;x", "volume-29", "20 smaller ones")
                 .doesNotContain("volume-49");
         assertThat(get("/contents/node1?q=volume-49")).contains("volume-49").doesNotContain("volume-29");
+    }
+
+    @Test
+    void theNetworksOfAHostAreAskedOnlyOfANodeThatCanTellThem() throws IOException {
+        var network = HostNetwork.newBuilder()
+                .setName("app_default")
+                .setDriver("bridge")
+                .setMoreMembers(7);
+        network.addMembersBuilder().setName("<b>\"&").addAddresses("172.20.0.2");
+        var node = answer(NodeContents.newBuilder().addNetworks(network));
+        change(one -> one.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_1_0));
+        assertThat(get("/view/nodes/node1")).contains("/contents/node1/networks");
+        assertThat(get("/view/networks")).contains("/contents/node1/networks");
+        assertThat(get("/view/networks?node=other"))
+                .contains("No node has this name.")
+                .doesNotContain("/contents/");
+        assertThat(get("/contents/node1/networks")).contains("Node node1 runs an earlier version");
+        assertThat(node.calls).isEmpty();
+
+        change(one -> one.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_2_0));
+        assertThat(get("/contents/node1/networks")).contains("app_default", "&lt;b&gt;", "172.20.0.2", "and 7 more");
+        assertThat(NodeContentsRequest.parseFrom(node.calls.getFirst().getRequest())
+                        .getNetworks())
+                .isTrue();
+
+        change(one -> one.getStatusBuilder().setState(NodeState.NODE_DOWN));
+        assertThat(get("/contents/node1/networks")).contains("Node node1 is down.");
+    }
+
+    @Test
+    void anOverlayNetworkListsItsStandAloneContainersAndCannotBeRemoved() {
+        var network = Network.newBuilder().setId("n1");
+        network.getSpecBuilder().setAttachable(true).getAnnotationsBuilder().setName("shared");
+        cluster.log.propose(new ChangeSetBuilder(cluster.now, "test")
+                .create(network.build())
+                .build());
+        assertThat(get("/view/networks/shared")).contains("/do/remove-network");
+
+        change(one -> one.addAttachmentsBuilder().setNetworkId("n1").setAddress("10.0.1.2/24"));
+        change(one -> one.addContainersBuilder()
+                .getPlaceBuilder()
+                .setNetworkId("n1")
+                .setAddress("10.0.1.7/24")
+                .addAliases("tool"));
+
+        assertThat(get("/view/networks/shared"))
+                .contains("shared connects 1 stand-alone container.", ">tool<", ">10.0.1.7<", "A container uses it")
+                .doesNotContain("/do/remove-network");
+    }
+
+    private void change(Consumer<Node.Builder> change) {
+        var node = cluster.state().node("node1").orElseThrow().toBuilder();
+        change.accept(node);
+        cluster.log.propose(
+                new ChangeSetBuilder(cluster.now, "test").update(node.build()).build());
+        // Pages are cached for a moment.
+        cluster.now = cluster.now.plusSeconds(5);
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
 import dev.muster.api.NodeContents;
@@ -51,7 +52,20 @@ public final class NodeDisks {
 
     /** The node may answer with a recent measurement. */
     public NodeContents contents(NodeContentsRequest request) {
-        return contents(Lookup.node(transactions.read(), request.getNode()), false);
+        var node = Lookup.node(transactions.read(), request.getNode());
+        return request.getNetworks() ? networks(node) : contents(node, false);
+    }
+
+    /** An earlier version would measure its disk instead. */
+    private NodeContents networks(Node node) {
+        if (node.getDescription().getFeatureLevel() < FeatureLevel.V0_2_0) {
+            throw ControlFailure.unimplemented("node " + name(node)
+                    + " runs an earlier version: upgrade it, or run `muster network ls` on the node");
+        }
+        return ask(
+                node,
+                NodeCall.CONTENTS,
+                NodeContentsRequest.newBuilder().setNetworks(true).build());
     }
 
     private NodeContents contents(Node node, boolean fresh) {

@@ -3,9 +3,11 @@ package dev.muster.manager.dashboard.view.network;
 import dev.muster.api.Kind;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkDriver;
+import dev.muster.api.Node;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
 import dev.muster.manager.dashboard.view.Meter;
+import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.Page;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Query;
@@ -13,6 +15,7 @@ import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.service.placement.AddressSpace;
+import dev.muster.manager.state.AttachedContainers;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.text.Words;
@@ -22,7 +25,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The list of networks: which services can reach each other, and whether addresses are running out. Pure. */
-public record NetworksView(Summary summary, Page<Row> networks) implements PageView {
+public record NetworksView(Summary summary, Page<Row> networks, Host host) implements PageView {
+    /**
+     * The node whose own networks the page shows. Only that one is asked.
+     *
+     * @param id empty if no node has the name
+     * @param choices other names to offer, and this one
+     */
+    public record Host(String id, String name, List<String> choices) {
+        /** Nobody reads a longer list; users type a name instead. */
+        private static final int MAX_CHOICES = 200;
+
+        static Host of(ClusterState state, String asked) {
+            var choices = state.nodes().values().stream()
+                    .map(node -> Nodes.reference(state, node))
+                    .sorted()
+                    .limit(MAX_CHOICES)
+                    .toList();
+            String name = asked.isEmpty() && !choices.isEmpty() ? choices.getFirst() : asked;
+            var node = state.node(name)
+                    .or(() -> state.nodesCalled(name).values().stream().findFirst());
+            return new Host(node.map(Node::getId).orElse(""), name, choices);
+        }
+    }
 
     /**
      * A network.
@@ -80,7 +105,8 @@ public record NetworksView(Summary summary, Page<Row> networks) implements PageV
                                 row.subnet(),
                                 row.kind(),
                                 row.users().text()),
-                        query));
+                        query),
+                Host.of(state, query.text("node")));
     }
 
     static Row row(ClusterState state, Network network) {
@@ -91,7 +117,9 @@ public record NetworksView(Summary summary, Page<Row> networks) implements PageV
                 Addresses.of(state, network),
                 kind(network),
                 users,
-                users.isNone() && !network.getSpec().getIngress(),
+                users.isNone()
+                        && !network.getSpec().getIngress()
+                        && AttachedContainers.anyIn(state, network.getId()).isEmpty(),
                 network.getErr());
     }
 
