@@ -22,6 +22,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UnfollowStackRequest;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.User;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.gate.Calls;
@@ -346,6 +347,38 @@ class FollowingTest {
         following.unfollow(UnfollowStackRequest.newBuilder().setName("shop").build());
         assertThat(following.requestCheck(token)).isFalse();
         assertThat(web().getPendingDelete()).isFalse();
+    }
+
+    @Test
+    void anAccountOwnsAStackOnlyWhileItMayDeploy() throws IOException {
+        var ann = User.newBuilder().setId("u1").setName("ann").setRole("operator");
+        cluster.change(changes -> changes.create(ann.build()));
+        follow(source(), new HttpCaller("ann", UserRole.OPERATOR, ""));
+        commit("image: 'web:2'");
+        after(60);
+        assertThat(container().getImage()).isEqualTo("web:2");
+
+        cluster.change(changes -> changes.update(cluster.state().users().get("u1").toBuilder()
+                .setRole("deployer")
+                .build()));
+        commit("image: 'web:3'");
+        after(60);
+        assertThat(status().getFailure().getError()).startsWith("ann has set this up, and may no longer deploy");
+
+        cluster.change(changes -> changes.delete(cluster.state().users().get("u1")));
+        cluster.change(changes -> changes.create(ann.setId("u2").build()));
+        after(60);
+        assertThat(container().getImage())
+                .as("a new account of the name inherits nothing")
+                .isEqualTo("web:2");
+    }
+
+    @Test
+    void ofTheUsersOfAnIdentityProviderOnlyAdminsMayOwnAStack() {
+        assertThatThrownBy(() -> follow(source(), new HttpCaller("oidc:ann", UserRole.OPERATOR, "")))
+                .hasMessageContaining("has no account");
+        follow(source(), new HttpCaller("oidc:ann", UserRole.ADMIN, ""));
+        assertThat(status().getOwner()).isEqualTo("oidc:ann");
     }
 
     @Test
