@@ -2,12 +2,16 @@
 @import java.util.List
 @param List<RouteHealth> routes
 @param boolean withService = true
+@param boolean edits = false
 @template.table(css = "routes responsive", head = @`
   <th>Address</th>
   <th>State</th>
   <th>Target</th>
   <th>Tasks</th>
   <th>Certificate</th>
+  @if(edits)
+    <td></td>
+  @endif
 `, rows = @`
   @for(var row : routes)
     !{var status = row.status();}
@@ -30,11 +34,18 @@
         ${status.getReadyTasks()} of ${status.getDesiredTasks()} ready
       @endif</td>
       <td class="nowrap" data-label="Certificate">${row.certificate()}</td>
+      @if(edits)
+        !{var service = row.route().getServiceId().isEmpty() ? "" : "/services/" + row.route().getServiceName();}
+        <td class="row-action">
+          <a class="btn" href="${service}/settings#${service.isEmpty() ? "certificates" : "routes"}"
+             aria-label="Edit ${row.address()}">Edit</a>
+        </td>
+      @endif
     </tr>
     @if(!row.reason().isEmpty())
       <tr class="former">
         <td></td>
-        <td colspan="4" class="wide"><p>${row.reason()}</p></td>
+        <td colspan="${edits ? 5 : 4}" class="wide"><p>${row.reason()}</p></td>
       </tr>
     @endif
   @endfor

@@ -1,54 +1,52 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.network.RoutesView
+@import dev.muster.rpc.UserRole
 @param Frame frame
 @param RoutesView view
-@template.frame(frame = frame, content = @`
-  @template.problems(frame = frame, problems = view.proxies())
-  <section class="section">
-    @if(view.isEmpty())
-      @template.heading(title = "Add a route")
-      <div class="stack">
-        <p>
-          Point a name at your nodes, and give the service a label. <span class="muted">In a stack file, it goes under
-          <code>deploy.labels</code>. The first route of a service may replace its tasks.</span>
-        </p>
-        @template.command(text = "muster service update --label-add muster.route=shop.example.com,port=80 web")
-      </div>
-    @else
-      @template.heading(title = "Routes", note = "trouble first")
-      <div class="stack">
-        @template.filter(filter = view.routes().filter(), what = "address, service")
-        @if(!view.routes().rows().isEmpty())
-          @template.routeTable(routes = view.routes().rows())
-        @endif
-        @template.pager(page = view.routes(), what = "routes")
-      </div>
+@template.frame(
+  frame = frame,
+  actions = @`
+    <a class="btn" href="/settings#certificates">Certificates and ports</a>
+    @template.addRoute(frame = frame, targets = view.targets(), css = "primary")
+  `,
+  content = @`
+    @template.problems(frame = frame, problems = view.proxies())
+    <section class="section">
+      @if(view.isEmpty())
+        @template.heading(title = "Your first route")
+        <ol class="stack">
+          @if(view.targets().names().isEmpty())
+            <li><a href="/deploy">Deploy a stack</a> or <a href="/create">create a service</a> that answers HTTP.</li>
+          @endif
+          <li>Point a host name at your nodes in DNS.</li>
+          @if(!view.ordersCertificates())
+            <li>For a public name, <a href="/settings#certificates">turn on certificates</a>.</li>
+          @endif
+          <li>Add a route to the service. <span class="muted">Its first route may replace its tasks.</span></li>
+        </ol>
+      @else
+        <header>
+          <h2>Routes</h2>
+          <p>Problems first</p>
+          <div class="end">@template.filter(filter = view.routes().filter(), what = "address, service")</div>
+        </header>
+        <div class="stack">
+          @if(!view.routes().rows().isEmpty())
+            @template.routeTable(routes = view.routes().rows(), edits = frame.may(UserRole.OPERATOR))
+          @endif
+          @template.pager(page = view.routes(), what = "routes")
+        </div>
+      @endif
+    </section>
+    @if(!view.root().isEmpty())
+      <details class="panel group" id="root">
+        <summary>
+          <b>Private root</b>
+          <span>Clients of routes with <code>tls=internal</code> must trust this certificate.</span>
+          @template.icon(name = "down")
+        </summary>
+        <div class="fields">@template.command(text = view.root())</div>
+      </details>
     @endif
-  </section>
-  @if(!view.ordersCertificates())
-    <section class="section">
-      @template.heading(title = "Certificates")
-      <div class="stack">
-        <p>
-          This turns on certificates for public names, and accepts the CA's terms.
-          <span class="muted">For other names, add <code>tls=internal</code> to the route.</span>
-        </p>
-        @template.command(text = "muster swarm update --acme-email admin@example.com")
-      </div>
-    </section>
-  @endif
-  @if(!view.root().isEmpty())
-    <section class="section">
-      @template.heading(title = "Private root")
-      <div class="stack">
-        <p>Clients of routes with <code>tls=internal</code> must trust this certificate.</p>
-        @template.command(text = "muster route root > root.pem")
-        <pre class="well" tabindex="0">${view.root()}</pre>
-      </div>
-    </section>
-  @endif
-  <section class="section">
-    @template.heading(title = "Settings", note = "of muster swarm update")
-    @template.facts(facts = view.settings())
-  </section>
-`)
+    @template.routeTargets(targets = view.targets())
+  `)

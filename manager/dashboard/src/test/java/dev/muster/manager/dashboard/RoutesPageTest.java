@@ -70,12 +70,25 @@ class RoutesPageTest {
 
     @Test
     void theEmptyPageSaysHowToBegin() throws IOException {
-        assertThat(page("routes")).contains("There are no routes yet.", "muster.route=", "--acme-email");
+        assertThat(page("routes"))
+                .contains("There are no routes yet.", "/settings#certificates", "Needs a service")
+                .doesNotContain("muster service", "muster swarm");
+    }
+
+    @Test
+    void aRouteIsAddedAndEditedInTheSettingsOfItsService() throws IOException {
+        deployWeb("a.test");
+        assertThat(page("routes"))
+                .contains("/services/web/settings#routes", "/services/web/settings?add=route#routes")
+                .doesNotContain("<dialog id=\"add-route\"");
+        cluster.create(Specs.replicated("api", 1));
+        assertThat(page("routes")).contains("<dialog id=\"add-route\"", "/services/api/settings?add=route#routes");
     }
 
     @Test
     void textOfUsersNodesAndTheAuthorityStaysText() throws IOException {
         deployWeb("a.test");
+
         acme("<x-user>@a.test", "");
         cluster.put(HostCertificate.newBuilder()
                 .setId("acme:a.test")
@@ -91,7 +104,6 @@ class RoutesPageTest {
                     .contains("&lt;x-authority&gt;", "&lt;x-node&gt;")
                     .doesNotContain("<x-");
         }
-        assertThat(page("routes")).contains("&lt;x-user&gt;");
     }
 
     @Test

@@ -1,13 +1,12 @@
 package dev.muster.manager.dashboard.view.network;
 
-import dev.muster.host.SizeText;
-import dev.muster.manager.dashboard.view.Facts;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.Page;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Problem;
 import dev.muster.manager.dashboard.view.Query;
+import dev.muster.manager.dashboard.view.RouteTargets;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.RouteHealth;
@@ -16,7 +15,6 @@ import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * The list of routes: whether each address answers and, if not, why. Pure.
@@ -28,7 +26,7 @@ public record RoutesView(
         Summary summary,
         Page<RouteHealth> routes,
         List<Problem> proxies,
-        List<Facts.Fact> settings,
+        RouteTargets targets,
         boolean ordersCertificates,
         String root,
         boolean isEmpty)
@@ -57,7 +55,7 @@ public record RoutesView(
                                     Words.sentence(proxy.getProblem()));
                         })
                         .toList(),
-                settings(state),
+                RouteTargets.of(state, model.services()),
                 !RouteNodes.settings(state).getAcme().getEmail().isEmpty(),
                 HostCertificates.issuer(state, HostCertificates.INTERNAL).getRootPem(),
                 model.routes().isEmpty());
@@ -94,35 +92,5 @@ public record RoutesView(
                         ? ""
                         : working + " of " + routes.size() + (working == 1 ? " routes works." : " routes work."),
                 troubled == 0 ? "routes" : Words.count(troubled, "route needs attention", "routes need attention"));
-    }
-
-    private static String versions(ClusterState state) {
-        return RouteNodes.serving(state).stream()
-                .map(node -> node.getDescription().getProxy().getVersion())
-                .filter(version -> !version.isEmpty())
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(", "));
-    }
-
-    private static List<Facts.Fact> settings(ClusterState state) {
-        var settings = RouteNodes.settings(state);
-        var acme = settings.getAcme();
-        String authority = acme.getUrl().isEmpty() ? "Let's Encrypt" : acme.getUrl();
-        return new Facts()
-                .add("ports", settings.getHttpPort() + " for HTTP, " + settings.getHttpsPort() + " for HTTPS")
-                .add(
-                        "nodes",
-                        settings.getConstraintsCount() == 0 ? "all" : String.join(", ", settings.getConstraintsList()))
-                .add("trusted proxies", String.join(", ", settings.getTrustedProxiesList()))
-                .add("PROXY protocol from", String.join(", ", settings.getProxyProtocolList()))
-                .add(
-                        "largest headers",
-                        settings.getMaxHeaderBytes() == 0 ? "" : SizeText.memory(settings.getMaxHeaderBytes()))
-                .add("HAProxy", versions(state))
-                .add("authority", acme.getEmail().isEmpty() ? "none" : authority + ", as " + acme.getEmail())
-                .add("DNS provider", acme.getDnsProvider())
-                .add("dashboard", settings.getDashboard())
-                .list();
     }
 }
