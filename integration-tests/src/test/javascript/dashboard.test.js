@@ -95,10 +95,14 @@ test("a stack file is deployed after a look at what it changes", async () => {
   await page.getByLabel("File", { exact: true }).fill("services:\n  cart:\n    image: busybox\n    command: sleep 1h");
   await page.getByRole("button", { name: "Show the changes" }).click();
   await page.getByText("shop_cart").waitFor();
+  await page.locator("#plan:focus").waitFor();
+  const shown = await page.getByRole("heading", { name: "Changes", exact: true }).boundingBox();
+  assert.ok(shown && shown.y >= 0 && shown.y < (page.viewportSize()?.height ?? 0), "the preview is in sight");
   await page.getByRole("button", { name: "Deploy", exact: true }).click();
   await page.waitForURL(/stacks\/shop$/);
   await page.getByRole("link", { name: "Change and deploy…" }).waitFor();
   await page.getByRole("link", { name: "shop_cart", exact: true }).first().waitFor();
+  await page.getByText("Stack file", { exact: true }).click();
   await page.getByText("command: sleep 1h").first().waitFor();
 });
 

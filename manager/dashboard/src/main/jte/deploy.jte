@@ -15,43 +15,35 @@
   content = @`
     <form id="deploy" data-path="/do/deploy" data-keep="${view.stack()} ${view.version()}" data-stack="${view.stack()}"
           data-version="${view.version()}">
-      <p class="error" role="alert" hidden></p>
       @template.warning(text = view.undone())
       <div id="outdated" hidden>
-        <section class="section">
-          @template.heading(title = "Old draft")
-          @template.notice(text = @`
-            <b>${view.stack()} was deployed or removed after you began this draft.</b> Deploying the draft may undo
-            that. Discard it to see the stack ${view.note().isEmpty() ? "as it is" : view.note()}.
-          `)
-        </section>
+        @template.notice(text = @`
+          <b>${view.stack()} was deployed or removed after you began this draft.</b> Deploying the draft may undo
+          that. Discard it to see the stack ${view.note().isEmpty() ? "as it is" : view.note()}.
+        `)
       </div>
-      <div id="plan" aria-live="polite"></div>
-      <section class="section">
-        <header>
-          <h2>Stack file</h2>
-          <p>${view.note().isEmpty() ? "Paste it, or choose it." : view.note()}</p>
-        </header>
-        <div class="split">
+      <div class="split">
+        <section class="section">
+          <header>
+            <h2>Stack file</h2>
+            <p>${view.note().isEmpty() ? "Paste it, or choose it." : view.note()}</p>
+          </header>
           <div class="stack">
-            <div id="draft" hidden>
-              <div class="actions">
-                <span><b>This is a draft.</b> <span class="muted" data-note></span></span>
-                <button type="button" data-discard>Discard the draft</button>
-              </div>
-            </div>
             @if(!view.missing().isEmpty())
               @template.notice(text = @`<b>${view.missing()}</b>`)
             @endif
+            <div id="files" class="stack"></div>
             @for(var file : view.files())
               <input type="hidden" data-deployed="${file.getName()}" value="${file.getText()}">
             @endfor
             <input type="hidden" name="names">
-            <div id="files" class="stack"></div>
             <div class="actions">
-              <button type="button" class="plain" data-add-file>Add a file that overrides this</button>
+              <button type="button" data-add-file>Add a file that overrides this</button>
             </div>
           </div>
+        </section>
+        <section class="section">
+          @template.heading(title = "Settings")
           <div class="form">
             <label>Name of the stack <input name="stack" value="${view.stack()}" required></label>
             <div id="inputs" class="form"></div>
@@ -59,22 +51,44 @@
               <input type="checkbox" name="prune" value="1"> Remove everything that is no longer in the file,
               except volumes
             </label>
-            <div class="actions">
-              <button type="button" data-preview disabled="${!may}">Show the changes</button>
-              @if(!may)
-                <span class="muted">needs the role operator</span>
-              @endif
+            <div id="draft" hidden>
+              <p><b>This is a draft.</b> <span class="muted" data-note></span></p>
+              <button type="button" data-discard>Discard the draft</button>
             </div>
           </div>
-        </div>
-      </section>
-      <section class="section">
-        @template.heading(title = "Command", note = "in the directory of the files, with the variables set")
-        <div>
+        </section>
+      </div>
+      <%-- Below the file, so that a new preview never moves the line that is being typed. --%>
+      <div id="plan" role="group" aria-label="Preview" tabindex="-1"></div>
+      <details class="panel group" id="command">
+        <summary>
+          <b>Command</b><span>in the directory of the files, with the variables set</span>@template.icon(name = "down")
+        </summary>
+        <div class="fields">
           @template.command(
             text = "muster stack deploy",
             pattern = "muster stack deploy {names?-c $} --resolve-image changed {prune?--prune} {stack}")
         </div>
-      </section>
+      </details>
+      <footer class="actions">
+        <p class="error" role="alert" hidden></p>
+        <p role="status"><i class="mark neutral"></i><span></span></p>
+        @if(!may)
+          <span class="muted">Needs the role operator</span>
+        @endif
+        <button type="button" class="primary" data-preview disabled="${!may}">Show the changes</button>
+      </footer>
     </form>
+    @if(may)
+      @template.dialog(
+        id = "create-secret",
+        path = "/do/create-secret",
+        title = "Create a secret",
+        command = "",
+        button = "Create",
+        content = @`
+          <label>Name <input name="name" readonly></label>
+          @template.contentFields(text = "")
+        `)
+    @endif
   `)

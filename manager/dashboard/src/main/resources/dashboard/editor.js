@@ -62,23 +62,23 @@ function number() {
   }
 }
 
-/** The sentence on top says what the deploy would do. */
+/** The heading and the bar at the bottom say what the deploy would do. */
 function updateSummary() {
   const plan = document.querySelector('#plan [data-summary]');
-  const sentence = document.querySelector('.sentence > .mark + *');
-  const mark = document.querySelector('.sentence > .mark');
-  if (!(plan instanceof HTMLElement) || !sentence || !mark) return;
-  sentence.textContent = plan.dataset.summary || '';
-  mark.className = `mark ${plan.dataset.mark}`;
+  if (!(plan instanceof HTMLElement)) return;
+  for (const mark of document.querySelectorAll('.sentence > .mark, #deploy > footer .mark')) {
+    mark.className = `mark ${plan.dataset.mark}`;
+    const sentence = mark.nextElementSibling;
+    if (sentence && sentence.textContent !== plan.dataset.summary) sentence.textContent = plan.dataset.summary || '';
+  }
 }
 
 /** @param {string} message empty to hide the last one */
 function showError(message) {
-  const place = editor()?.querySelector(':scope > .error');
+  const place = editor()?.querySelector('footer > .error');
   if (!place) return;
   place.textContent = message;
   place.toggleAttribute('hidden', !message);
-  if (message) place.scrollIntoView({ block: 'nearest' });
 }
 
 const texts = () => files().map(area => ({ name: area.dataset.name || '', text: area.value }));
@@ -184,7 +184,7 @@ function outdatePreview() {
 }
 
 /** @param {string} why */
-const noPreview = why => `<section class="section" data-mark="bad" data-summary="There is no preview."><header><h2>Changes</h2></header><p class="error">${escaped(why)}</p></section>`;
+const noPreview = why => `<section class="section" data-mark="bad" data-summary="There is no preview."><header><h2>Changes</h2></header><p>${escaped(why)}</p></section>`;
 
 /** Shows what the stack files would change, and the fields for what they name. */
 async function preview() {
@@ -204,13 +204,38 @@ async function preview() {
     html = noPreview('There was no response. Press “Show the changes” to try again.');
   }
   if (request !== latest || form !== editor()) return;
+  const focused = plan.contains(document.activeElement) && document.activeElement !== plan;
   plan.innerHTML = html;
+  if (focused) plan.focus({ preventScroll: true });
   const fresh = plan.querySelector('[data-inputs]');
   fresh?.remove();
   if (fresh || !complete) morpher.morph(inputs, fresh?.innerHTML || '', { morphStyle: 'innerHTML', ignoreActiveValue: true });
   fillInputs();
   updateSummary();
   number();
+}
+
+/** Previews, and leads to the result: the changes, or else the first thing that the user has yet to give. */
+async function showChanges() {
+  if (!editor()?.reportValidity()) return;
+  await preview();
+  const needed = document.querySelector('#inputs [data-needed]');
+  const shown = document.querySelector('#plan > section:not([hidden])');
+  const target = shown ? document.getElementById('plan') : needed;
+  if (!(target instanceof HTMLElement)) return;
+  target.scrollIntoView({ block: shown ? 'start' : 'center' });
+  target.focus({ preventScroll: true });
+}
+
+/** @param {HTMLElement} note of an error */
+function goToLine(note) {
+  const area = files().find(one => one.dataset.name === note.dataset.file);
+  if (!area) return;
+  const before = area.value.split('\n').slice(0, Number(note.dataset.line) - 1);
+  const start = before.reduce((sum, line) => sum + line.length + 1, 0);
+  area.focus({ preventScroll: true });
+  area.setSelectionRange(start, start);
+  area.parentElement?.querySelector('ol')?.children[before.length]?.scrollIntoView({ block: 'center', inline: 'start' });
 }
 
 /**
@@ -223,6 +248,7 @@ async function chooseStackFile(index, file) {
   if (text === undefined) return showError(`${file.name} is not in UTF-8, UTF-16 or UTF-32. Save it as UTF-8.`);
   showFiles(texts().map((old, i) => (i === index ? { name: file.name, text } : old)));
   edited();
+  files()[index]?.focus({ preventScroll: true });
 }
 
 /**
@@ -287,21 +313,39 @@ document.addEventListener('click', event => {
   const button = /** @type {Element} */ (event.target).closest('#deploy button');
   if (!(button instanceof HTMLButtonElement)) return;
   const action = button.dataset;
-  if ('preview' in action && editor()?.reportValidity()) preview();
+  if ('preview' in action) showChanges();
+  if ('goToLine' in action) goToLine(/** @type {HTMLElement} */ (button.closest('[data-line]')));
+  if (action.secret) document.querySelector('#create-secret [name=name]')?.setAttribute('value', action.secret);
   if (action.forget) upload(action.forget, undefined);
   if ('discard' in action) {
     discardDraft(stack());
     showError('');
     load();
+    files()[0]?.focus({ preventScroll: true });
   }
   if ('addFile' in action || action.removeFile) {
     const all = texts().filter((_, i) => String(i) !== action.removeFile);
     showFiles('addFile' in action ? [...all, { name: `override${all.length}.yml`, text: '' }] : all);
     edited();
+    files().at(-1)?.focus();
   }
 });
 
+// Enter in a field must not deploy a preview that is out of sight.
+document.addEventListener('keydown', event => {
+  if (event.key !== 'Enter' || !/** @type {Element} */ (event.target).matches('#deploy input:not([type=file])')) return;
+  event.preventDefault();
+  showChanges();
+});
+
+// The content of a secret does not stay in the page.
+document.addEventListener('close', event => {
+  const dialog = /** @type {Element} */ (event.target);
+  if (dialog.id === 'create-secret') dialog.querySelector('form')?.reset();
+}, true);
+
 document.addEventListener('answered', event => {
+  if (/** @type {Element} */ (event.target).closest('#create-secret:not([open])')) showChanges();
   if (event.target !== editor()) return;
   if (/** @type {CustomEvent<string>} */ (event).detail) {
     preview();
@@ -309,5 +353,6 @@ document.addEventListener('answered', event => {
     discardDraft(stack());
     history.pushState(null, '', `/stacks/${encodeURIComponent(field('stack').value.trim())}`);
     dispatchEvent(new PopStateEvent('popstate'));
+    scrollTo(0, 0);
   }
 });

@@ -4,8 +4,11 @@ import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.ControlCalls;
+import dev.muster.api.LetterCase;
+import dev.muster.api.ListSecretsRequest;
 import dev.muster.api.Stack;
 import dev.muster.api.StackAction;
+import dev.muster.api.StackSpec;
 import dev.muster.api.StackVariables;
 import dev.muster.host.SizeText;
 import dev.muster.http.HttpFailure;
@@ -14,16 +17,24 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.stack.KeptStack;
 import dev.muster.manager.dashboard.view.deploy.PlanView;
 import dev.muster.manager.dashboard.view.deploy.StackInputsView;
+import dev.muster.manager.text.Words;
 import dev.muster.stack.StackResult;
 import dev.muster.stack.StackTexts;
 import dev.muster.stack.document.Problem;
 import dev.muster.stack.load.StackLoader;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Deploys the editor's stack, after a preview of its changes. Any thread. */
 record Deployment(Calls calls) {
+    private static final int MAX_SECRETS = 100;
 
-    record Preview(PlanView plan, StackInputsView inputs) {}
+    /** @param secrets the external secrets that the user has yet to create */
+    record Preview(PlanView plan, StackInputsView inputs, List<String> secrets) {
+        Preview(PlanView plan, StackInputsView inputs) {
+            this(plan, inputs, List.of());
+        }
+    }
 
     /** The changes that a deployment would make, or what prevents it; and the files and variables that it takes. */
     Preview preview(Form form) {
@@ -37,6 +48,17 @@ record Deployment(Calls calls) {
                     .toList();
             return new Preview(mistakes.isEmpty() ? PlanView.needs(inputs) : PlanView.wrong(mistakes), inputs);
         }
+        List<String> secrets = missingSecrets(parsed.specs());
+        if (!secrets.isEmpty()) {
+            String sentence = (secrets.size() == 1 ? "The stack needs the secret " : "The stack needs the secrets ")
+                    + Words.few(secrets) + ".";
+            return new Preview(
+                    PlanView.waiting(hidden.apply(sentence)),
+                    inputs,
+                    secrets.stream()
+                            .filter(name -> hidden.apply(name).equals(name))
+                            .toList());
+        }
         if (form.text("stack").isBlank()) {
             return new Preview(PlanView.waiting("The stack needs a name."), inputs);
         }
@@ -45,6 +67,25 @@ record Deployment(Calls calls) {
         } catch (ControlFailure refusal) {
             return new Preview(PlanView.refused(List.of(hidden.apply(refusal.text()))), inputs);
         }
+    }
+
+    private List<String> missingSecrets(StackSpec specs) {
+        if (specs.getExternalSecretsCount() == 0) {
+            return List.of();
+        }
+        var present =
+                calls
+                        .call(ControlCalls.listSecrets(), ListSecretsRequest.getDefaultInstance())
+                        .getSecretsList()
+                        .stream()
+                        .map(secret -> LetterCase.lower(
+                                secret.getSpec().getAnnotations().getName()))
+                        .collect(Collectors.toSet());
+        return specs.getExternalSecretsList().stream()
+                .filter(name -> !present.contains(LetterCase.lower(name)))
+                .sorted()
+                .limit(MAX_SECRETS)
+                .toList();
     }
 
     private PlanView plan(Form form, KeptStack kept, EditedStack edited, StackResult.Parsed parsed) {

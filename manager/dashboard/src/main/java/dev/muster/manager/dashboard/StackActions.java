@@ -36,7 +36,7 @@ record StackActions(Calls calls) {
         Deployment.Preview preview = new Deployment(calls).preview(form);
         return new Html(Pages.write(out -> {
             JteplanGenerated.render(out, null, preview.plan());
-            JtestackInputsGenerated.render(out, null, preview.inputs());
+            JtestackInputsGenerated.render(out, null, preview.inputs(), preview.secrets());
         }));
     }
 
