@@ -55,6 +55,7 @@ test("a private image is refused until a login is added", async () => {
   await page.getByText("The cluster has no login to a registry.").first().waitFor();
 
   await open("/stacks/private");
+  await page.getByLabel("More actions").click();
   await page.getByRole("button", { name: "Remove…" }).click();
   await confirmRemoval("private", /remove-stack$/);
 });

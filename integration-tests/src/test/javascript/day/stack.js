@@ -81,6 +81,7 @@ test("a stack gets its files and variables by upload, and keeps them for the nex
   await deploy("got listen 00 ff 0d 0a hello-there second");
 
   await open("/stacks/guide");
+  await page.getByLabel("More actions").click();
   await page.getByRole("button", { name: "Remove…" }).click();
   await page.getByRole("dialog").getByRole("textbox").fill("guide");
   const removal = page.waitForResponse(/remove-stack$/);

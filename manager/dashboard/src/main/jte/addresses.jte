@@ -29,7 +29,11 @@
             @endif
           </h3>
           <small><a href="/services/${address.service()}">${address.service()}</a> · ${address.details()}</small>
-          <p>@template.status(mark = address.mark(), text = address.state())<small>${address.note()}</small></p>
+          <p>
+            @template.status(mark = address.mark(), text = address.state())
+            <small>${address.note()}</small>
+            <small>${address.traffic()}</small>
+          </p>
         </li>
       @endfor
     </ol>

@@ -24,12 +24,12 @@
         </th>
         @if(row.node().isEmpty())
           <td colspan="3">
-            @template.status(mark = Mark.NEUTRAL, text = row.notes().isEmpty() ? "No data yet" : "Not known")
+            @template.status(mark = Mark.NEUTRAL, text = row.notes().isEmpty() ? "No data yet" : "Not being copied")
             <small>${String.join(" ", row.notes())}</small>
           </td>
         @else
           <td data-label="If its node fails">
-            @template.loss(loss = row.nodeFails(), settings = settings, link = "Keep one")
+            @template.loss(loss = row.nodeFails(), settings = settings, link = "Add one")
           </td>
           <td data-label="If the data is deleted or damaged">
             @template.loss(loss = row.damaged(), settings = settings, link = "Back up regularly")

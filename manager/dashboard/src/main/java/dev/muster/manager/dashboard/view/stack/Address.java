@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  *
  * @param link empty if a browser cannot open it
  * @param details such as {@code port 80 · HTTPS · public}
- * @param note its problem, or else its traffic
+ * @param note its problem, or its tasks; may be empty
+ * @param traffic empty if its requests are not counted
  */
 public record Address(
         String title,
@@ -31,6 +32,7 @@ public record Address(
         Mark mark,
         String state,
         String note,
+        String traffic,
         Optional<Route> route) {
     private static final MathContext DIGITS = new MathContext(3);
 
@@ -60,7 +62,8 @@ public record Address(
                         open ? "public" : "restricted"),
                 health.mark(),
                 Words.capitalized(health.predicate().replaceFirst("^is ", "")),
-                health.reason().isEmpty() ? traffic(model, route) : health.reason(),
+                health.reason(),
+                traffic(model, route),
                 Optional.of(route));
     }
 
@@ -99,6 +102,7 @@ public record Address(
                         health.mark(),
                         Words.capitalized(health.status()),
                         health.counts(),
+                        "",
                         Optional.empty()));
     }
 }

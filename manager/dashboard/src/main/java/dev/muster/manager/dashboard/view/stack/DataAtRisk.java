@@ -17,6 +17,7 @@ import dev.muster.manager.storage.VolumePolicies;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -61,6 +62,7 @@ public record DataAtRisk(
         return BackupStatus.of(model.state(), model.now()).getVolumesList().stream()
                 .filter(status -> status.getServicesList().stream().anyMatch(users::contains))
                 .limit(MAX_ROWS)
+                .sorted(Comparator.comparing(status -> status.getNode().isEmpty()))
                 .map(status -> of(model, status, record(model.state(), status, records)))
                 .toList();
     }
@@ -118,6 +120,7 @@ public record DataAtRisk(
                 damaged,
                 Stream.concat(status.getProblemsList().stream(), status.getNotesList().stream())
                         .map(Words::sentence)
+                        .filter(note -> !damaged.copy().contains(note))
                         .toList(),
                 target && !lost && !status.getNode().isEmpty(),
                 !target);

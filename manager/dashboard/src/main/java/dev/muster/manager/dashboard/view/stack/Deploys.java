@@ -19,13 +19,15 @@ import java.util.stream.Collectors;
  * @param previous the one of these that undoes the last deploy; 0 if there is none
  */
 public record Deploys(List<DeployRow> rows, long current, List<Long> targets, long previous) {
-    /** @param changed whether services were changed by hand since the last deploy */
-    static Deploys of(PageModel model, String stack, boolean changed) {
+
+    static Deploys of(PageModel model, String stack) {
         var all = StackDeploys.of(model.state(), stack);
         if (all.isEmpty()) {
             return new Deploys(List.of(), 0, List.of(), 0);
         }
         var newest = all.getFirst();
+        boolean changed = newest.getResult() == Result.SUCCEEDED
+                && newest.getServicesList().stream().anyMatch(part -> hasChanged(model.state(), part));
         var targets = all.stream()
                 .filter(deploy -> deploy.getResult() == Result.SUCCEEDED)
                 .map(DeployRecord::getNumber)
@@ -42,6 +44,13 @@ public record Deploys(List<DeployRow> rows, long current, List<Long> targets, lo
                 changed ? 0 : current(model.state(), all),
                 targets,
                 targets.stream().filter(number -> number < undone).findFirst().orElse(0L));
+    }
+
+    /** Whether the service has been removed, or has got other tasks, by other means than a deploy. */
+    private static boolean hasChanged(ClusterState state, DeployedService part) {
+        return state.service(part.getId())
+                .filter(service -> service.getRevision() == part.getRevision())
+                .isEmpty();
     }
 
     /** The last success, if later deploys have left nothing but canaries. */

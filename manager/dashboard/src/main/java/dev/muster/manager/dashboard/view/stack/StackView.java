@@ -88,9 +88,8 @@ public record StackView(
                 health.stream()
                         .map(one -> state.service(one.id()).orElseThrow())
                         .toList());
-        List<String> changed =
-                record.map(stack -> changed(state, stack, health)).orElse(List.of());
-        var deploys = Deploys.of(model, name, !changed.isEmpty());
+
+        var deploys = Deploys.of(model, name);
         var addresses = Address.of(model, health);
         var isOwn = problems(name, health, addresses, data);
         // The summary of the services covers their own problems, and those of their routes.
@@ -117,7 +116,9 @@ public record StackView(
                         model.age(stack.getMeta().getUpdatedAt()),
                         stack.getActor().getName(),
                         reads ? stack.getFilesList() : List.of())),
-                followed.isEmpty() ? changed : List.of()));
+                record.filter(_ -> followed.isEmpty())
+                        .map(stack -> changed(state, stack, health))
+                        .orElse(List.of())));
     }
 
     /** Selects the problems of the stack and of its parts. */

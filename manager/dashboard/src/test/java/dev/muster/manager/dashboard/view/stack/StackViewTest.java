@@ -1,0 +1,148 @@
+package dev.muster.manager.dashboard.view.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.muster.api.ApplyStackRequest;
+import dev.muster.api.BackupTarget;
+import dev.muster.api.Mount;
+import dev.muster.api.NodeState;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.ServiceTraffic;
+import dev.muster.api.StackSpec;
+import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateConfig;
+import dev.muster.api.Volume;
+import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.simulation.ToyAgents;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class StackViewTest {
+    private final Simulation cluster = new Simulation(1);
+
+    StackViewTest() {
+        cluster.nodes(2);
+        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+    }
+
+    private static ServiceSpec.Builder web(String image) {
+        var spec = Specs.image(Specs.replicated("shop_web", 1), image);
+        spec.getUpdateBuilder().setFailureAction(UpdateConfig.FailureAction.ROLLBACK);
+        return spec;
+    }
+
+    private void deploy(ServiceSpec.Builder spec) {
+        cluster.control()
+                .stacks()
+                .apply(ApplyStackRequest.newBuilder()
+                        .setStack(StackSpec.newBuilder().setNamespace("shop").addServices(spec))
+                        .build());
+        cluster.run(Duration.ofMinutes(1));
+    }
+
+    private PageModel model(Map<String, ServiceTraffic> traffic) {
+        return PageModel.of(cluster.state(), new UsageView(Map.of(), Map.of(), traffic), cluster.now());
+    }
+
+    private StackView view() {
+        return StackView.of(model(Map.of()), "shop", false).orElseThrow();
+    }
+
+    @Test
+    void onlyDeploysThatHaveSucceededAreOfferedForARollback() {
+        deploy(web("v1"));
+        assertThat(view().deploys().targets()).isEmpty();
+        deploy(web("bad"));
+        assertThat(view().deploys().current()).isEqualTo(1);
+        assertThat(view().summary().mark()).isEqualTo(Mark.WARN);
+        deploy(web("v2"));
+
+        var deploys = view().deploys();
+        assertThat(deploys.rows())
+                .extracting(DeployRow::result, DeployRow::failed)
+                .containsExactly(tuple("Succeeded", ""), tuple("Rolled back", "shop_web"), tuple("Succeeded", ""));
+        assertThat(deploys).isEqualTo(new Deploys(deploys.rows(), 3, List.of(1L), 1));
+        assertThat(DeployRow.recent(model(Map.of()))).isEqualTo(deploys.rows());
+    }
+
+    @Test
+    void afterAChangeByHandNoDeployIsCurrentAndTheLastCanBeRestored() {
+        deploy(web("v1"));
+        cluster.update("shop_web", spec -> Specs.image(spec, "v2"));
+        assertThat(view().deploys().current()).isZero();
+        assertThat(view().deploys().targets()).containsExactly(1L);
+    }
+
+    @Test
+    void aDeployOnTrialLeavesTheEarlierOneCurrent() {
+        for (String image : List.of("v1", "v2")) {
+            var spec = web(image);
+            spec.getAnnotationsBuilder().putLabels("muster.canary", "tasks=1");
+            deploy(spec);
+        }
+        assertThat(view().summary().sentence()).isEqualTo("Deploy 2 is on trial.");
+        assertThat(view().deploys().current()).isEqualTo(1);
+    }
+
+    @Test
+    void anAddressHasTheTrafficOfItsService() {
+        var spec = web("v1");
+        spec.getAnnotationsBuilder().putLabels("muster.route", "a.test,port=80,tls=off,allow=192.0.2.0/24");
+        deploy(spec);
+        var traffic = ServiceTraffic.newBuilder()
+                .setRequestsPerSecond(200)
+                .setErrorsPerSecond(1)
+                .build();
+        var model = model(Map.of(cluster.service("shop_web").getId(), traffic));
+        assertThat(StackView.of(model, "shop", false).orElseThrow().addresses())
+                .extracting(Address::title, Address::details, Address::traffic)
+                .containsExactly(tuple("a.test", "port 80 · HTTP · restricted", "200 req/s · 0.5% errors"));
+    }
+
+    private List<String> losses() {
+        var data = view().data().getFirst();
+        return List.of(data.nodeFails().amount(), data.damaged().amount());
+    }
+
+    @Test
+    void whatWouldBeLostIsTheAgeOfTheNewestUsableCopy() {
+        var spec = web("v1");
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setType(Mount.Type.VOLUME)
+                .setSource("data")
+                .setTarget("/data");
+        deploy(spec);
+        assertThat(losses()).containsExactly("Everything", "Everything");
+
+        String home = view().data().getFirst().node();
+        var volume =
+                Volume.newBuilder().setId("data").setName("data").setHome(home).setHomeName(home);
+        String other = home.equals("node1") ? "node2" : "node1";
+        volume.getStandbyBuilder()
+                .setNodeId(other)
+                .setAt(Timestamps.of(cluster.now().minusSeconds(40)));
+        volume.addBackupsBuilder().setAt(Timestamps.of(cluster.now().minusSeconds(1800)));
+        cluster.put(volume.build());
+        assertThat(losses()).as("a backup needs its target").containsExactly("40 s of writes", "Everything");
+
+        cluster.replace(cluster.state().cluster().orElseThrow().toBuilder()
+                .setBackupTarget(BackupTarget.getDefaultInstance())
+                .build());
+        assertThat(losses()).containsExactly("40 s of writes", "30 min of writes");
+
+        cluster.node(other, node -> {
+            node.getStatusBuilder().setState(NodeState.NODE_DOWN);
+            return node;
+        });
+        assertThat(losses()).containsExactly("30 min of writes", "30 min of writes");
+    }
+}
