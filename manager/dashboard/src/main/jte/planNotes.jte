@@ -11,6 +11,10 @@
         <button type="button" class="plain" data-go-to-line>Go to the line</button>
       @elseif(note.text().contains("muster registry login"))
         <a href="/registries" target="_blank">Add a login</a>
+      @elseif(note.text().contains("muster backup target"))
+        <a href="/settings#backups" target="_blank">Set a backup target</a>
+      @elseif(note.text().contains("node.labels."))
+        <a href="/nodes" target="_blank">Label a node</a>
       @elseif(note.text().matches("(?s).*secrets? not found.*"))
         <a href="/secrets" target="_blank">Create a secret</a>
       @endif

@@ -47,7 +47,7 @@ public record StackView(
         RouteTargets targets,
         List<Problem> problems,
         List<ServiceHealth> health,
-        List<ServiceLoad> services,
+        List<StackService> services,
         List<DataAtRisk> data,
         Deploys deploys,
         FollowView following,
@@ -106,7 +106,7 @@ public record StackView(
                 health,
                 health.stream()
                         .limit(MAX_SERVICES)
-                        .map(one -> ServiceLoad.of(model, one))
+                        .map(one -> StackService.of(model, one))
                         .toList(),
                 data,
                 deploys,

@@ -18,18 +18,18 @@ import java.util.List;
  * @param tasks empty if there are too many to draw
  * @param cores empty unless every running task has reported; so is the memory
  */
-public record ServiceLoad(ServicesView.Row row, List<Mark> tasks, String cores, String memory) {
+public record StackService(ServicesView.Row row, List<Mark> tasks, String cores, String memory) {
     private static final int MAX_DRAWN = 8;
 
     /** Keeps a page of a hundred services cheap. */
     private static final int MAX_SUMMED = 200;
 
-    static ServiceLoad of(PageModel model, ServiceHealth health) {
+    static StackService of(PageModel model, ServiceHealth health) {
         var state = model.state();
         Service service = state.service(health.id()).orElseThrow();
         var row = ServicesView.row(model, health, service);
         if (Math.max(health.desired(), health.running()) > MAX_SUMMED) {
-            return new ServiceLoad(row, List.of(), "", "");
+            return new StackService(row, List.of(), "", "");
         }
         var slots = health.desired() > MAX_DRAWN ? List.<SlotHealth>of() : SlotHealth.all(state, service, model.now());
         var running = state.tasksByService(health.id()).stream()
@@ -39,9 +39,9 @@ public record ServiceLoad(ServicesView.Row row, List<Mark> tasks, String cores, 
                 .flatMap(task -> model.usage().task(task).stream())
                 .toList();
         boolean known = !usage.isEmpty() && usage.size() == running.size();
-        return new ServiceLoad(
+        return new StackService(
                 row,
-                slots.stream().limit(MAX_DRAWN).map(ServiceLoad::mark).toList(),
+                slots.stream().limit(MAX_DRAWN).map(StackService::mark).toList(),
                 known
                         ? BigDecimal.valueOf(
                                         usage.stream()
@@ -51,7 +51,7 @@ public record ServiceLoad(ServicesView.Row row, List<Mark> tasks, String cores, 
                                 .toPlainString()
                         : "",
                 known
-                        ? SizeText.memory(
+                        ? SizeText.of(
                                 usage.stream().mapToLong(TaskUsage::memoryBytes).sum())
                         : "");
     }
