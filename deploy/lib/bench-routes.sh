@@ -153,13 +153,13 @@ routes_start_proxy() {
 
 # routes_rate PORT: requests per second.
 routes_rate() {
-    on outside timeout 60 h2load -n 10000 "${load[@]}" --connect-to "${routes_nodes[1]}:$1" "https://$routes_name/" |
-        awk '/^finished in/ { rate = $4 } /^status codes: 10000 2xx/ { all = 1 } END { printf "%d\n", rate; exit !all }' ||
+    on outside timeout 60 h2load -n "$requests" "${load[@]}" --connect-to "${routes_nodes[1]}:$1" "https://$routes_name/" |
+        awk -v n="$requests" '/^finished in/ { rate = $4 } /^status codes:/ && $3 == n { all = 1 } END { printf "%d\n", rate; exit !all }' ||
         die "requests to port $1 have failed"
 }
 
 routes_throughput() {
-    local proxies=(muster:443) proxy rates=$dir/outside/rates turns=$((rounds * 3)) protocol=HTTP/2 load=(-c 16 -m 4)
+    local proxies=(muster:443) proxy rates=$dir/outside/rates turns=$((rounds * 3)) protocol=HTTP/2 load=(-c 16 -m 4) requests=10000
     # With HAProxy before 3.0, Muster offers no HTTP/2. All proxies then get the same load without it.
     if [[ $(on 2 haproxy -v) == *'version 2.'* ]]; then protocol=HTTP/1.1 load=(--h1 -c 64); fi
     routes_other_proxies
@@ -173,6 +173,28 @@ routes_throughput() {
         figure "routes.ratio.$proxy" "$(paste "$rates.$proxy" "$rates.by-hand" | awk '{ printf "%.2f\n", $1 / $2 }' | middle -)" ratio \
             "to HAProxy configured by hand, median of the rounds' ratios"
     done
+    routes_sample_cost
+}
+
+# What the sample of latencies costs: node 2's proxy, which its daemon reads, against a copy of it without the sample.
+routes_sample_cost() {
+    local copy=$dir/outside/unsampled rates=$dir/outside/sample turns=$((rounds * 5)) ports=(443 7443) port proxies=() requests=50000
+    # shellcheck disable=SC2016 # expanded on the host
+    on 2 sh -ec 'from=$(ps -C haproxy -o args= | sed -n "s/.* -D -C \([^ ]*\) .*/\1/p" | head -1)
+        mkdir -p "$0/jail"
+        find "$from" -maxdepth 1 -type f -exec cp -t "$0" {} +
+        grep -q ring@latencies "$0/haproxy.cfg"
+        sed -i -E "/ring@latencies|log-format|set-log-level|txn[.]rate/d; /^ *bind /{s/:80 /:7080 /; s/:443 /:7443 /}" "$0/haproxy.cfg"' "$copy" ||
+        die "could not copy the configuration of the proxy"
+    rm -f "$dir/outside/proxies.pid"
+    routes_start_proxy unsampled 7443 haproxy -C "$copy" -f haproxy.cfg
+    for _ in $(seq "$turns"); do
+        for port in "${ports[@]}"; do routes_rate "$port" >>"$rates.$port"; done
+        ports=("${ports[1]}" "${ports[0]}")
+    done
+    on 2 xargs kill <"$dir/outside/proxies.pid"
+    figure routes.ratio.sample "$(paste "$rates.443" "$rates.7443" | awk '{ printf "%.3f\n", $1 / $2 }' | middle -)" ratio \
+        "to the same proxy without the sample of latencies, median of $turns rounds' ratios"
 }
 
 routes_create_thousand() {

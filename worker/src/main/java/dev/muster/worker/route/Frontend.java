@@ -107,6 +107,7 @@ final class Frontend {
                 .mapToLong(Backend::timeoutMillis)
                 .reduce(KEEP_ALIVE_MILLIS, Math::max);
         var rules = listeners(settings, machine, http2)
+                + LatencySample.FRONTEND_RULES
                 + Handover.rules(machine.user())
                 + LENGTH
                 + HEALTH
@@ -123,7 +124,7 @@ final class Frontend {
         files.put(
                 ProxyPlan.CONFIG,
                 sections(machine.user(), clientMillis, settings.getMaxHeaderBytes()) + Handover.backends(clientMillis)
-                        + "frontend routes\n" + rules.indent(2));
+                        + LatencySample.RING + "frontend routes\n" + rules.indent(2));
         files.put(HOSTS, identityMap(routes.hosts().keySet().stream()));
         files.put("routes.map", identityMap(shares.keySet().stream()));
         files.put("lower-case.map", identityMap(shares.keySet().stream().map(LetterCase::lower)));

@@ -101,7 +101,7 @@ final class ProxySupervisor implements AutoCloseable {
                 if (counts) {
                     session.count();
                     long now = nanos.getAsLong();
-                    metrics.counted(now - lastCount);
+                    metrics.counted(lastCount, now);
                     lastCount = now;
                     session.sweep();
                 }

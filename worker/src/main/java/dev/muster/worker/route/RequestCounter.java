@@ -2,16 +2,19 @@ package dev.muster.worker.route;
 
 import dev.muster.api.Canaries;
 import dev.muster.api.CanaryCounts;
+import dev.muster.api.LatencyHistogram;
 import dev.muster.api.RouteTraffic;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Passes on what the counters of one HAProxy process have gained. Requests for previews are left out. One thread. */
 final class RequestCounter {
     private final AdminSocket socket;
     private final RouteMetrics metrics;
+    private final LatencySample sample = new LatencySample();
 
     /** By BACKEND/ADDRESS. */
     private final Map<String, ServerCounts> servers = new HashMap<>();
@@ -27,6 +30,7 @@ final class RequestCounter {
     void skip() throws IOException {
         backends = BackendCounts.parse(socket.ask(BackendCounts.COMMAND));
         servers.putAll(ServerCounts.parse(socket.ask(ServerCounts.command(ServerCounts.ALL_BACKENDS))));
+        sample.read(socket.ask(LatencySample.COMMAND));
     }
 
     /** For a deleted server: the next one with its address begins at 0. */
@@ -38,21 +42,39 @@ final class RequestCounter {
     void count(Collection<Backend> all, ReadyTasks tasks) throws IOException {
         var now = BackendCounts.parse(socket.ask(BackendCounts.COMMAND));
         var byService = new HashMap<String, BackendCounts>();
+        var sampled = sample.read(now.equals(backends) ? "" : socket.ask(LatencySample.COMMAND));
         for (var backend : all) {
             var added = now.getOrDefault(backend.name(), BackendCounts.NONE)
                     .since(backends.getOrDefault(backend.name(), BackendCounts.NONE));
             // The rows of all servers would be megabytes in a large cluster.
             if (!backend.preview() && (added.requests() > 0 || tasks.runs().containsKey(backend.serviceId()))) {
                 byService.merge(backend.serviceId(), added, BackendCounts::plus);
-                metrics.report(traffic(backend, added, tasks));
+                metrics.report(withLatencies(
+                        traffic(backend, added, tasks), sampled.getOrDefault(backend.name(), List.of()), tasks));
             }
         }
         byService.forEach(metrics::count);
         backends = now;
     }
 
+    /** Backends and nodes sample at different rates, so each request of the sample stands for its share of all. */
+    private static RouteTraffic withLatencies(
+            RouteTraffic.Builder traffic, List<LatencySample.Request> sampled, ReadyTasks tasks) {
+        if (sampled.isEmpty()) {
+            return traffic.build();
+        }
+        var canaries = tasks.canariesOf(traffic.getServiceId());
+        var stable = new LatencyHistogram();
+        var canary = new LatencyHistogram();
+        double weight = Math.max(1, (double) traffic.getRequests() / sampled.size());
+        sampled.forEach(one -> (canaries.containsKey(one.address()) ? canary : stable).add(one.millis(), weight));
+        return traffic.setLatencies(stable.toMessage())
+                .setCanaryLatencies(canary.toMessage())
+                .build();
+    }
+
     /** A backend's 3xx and 4xx include the proxy's own, so those of its servers take their place. */
-    private RouteTraffic traffic(Backend backend, BackendCounts answers, ReadyTasks tasks) throws IOException {
+    private RouteTraffic.Builder traffic(Backend backend, BackendCounts answers, ReadyTasks tasks) throws IOException {
         var service = backend.serviceId();
         var run = tasks.runs().get(service);
         long requests = answers.requests() - answers.redirectsAndRefusals();
@@ -77,6 +99,6 @@ final class RequestCounter {
         if (run != null && trial.getRequests() + trial.getStableRequests() > 0) {
             traffic.getCanaryBuilder().setRun(run).setCounts(trial);
         }
-        return traffic.build();
+        return traffic;
     }
 }

@@ -1,6 +1,8 @@
 package dev.muster.worker.route;
 
 import dev.muster.api.Canaries;
+import dev.muster.api.Latencies;
+import dev.muster.api.LatencyHistogram;
 import dev.muster.api.Route;
 import dev.muster.api.RouteTraffic;
 import dev.muster.metrics.Families;
@@ -14,6 +16,7 @@ final class RouteMetrics {
     private final Map<String, RouteTraffic> unreported = new HashMap<>();
     private Map<String, Route> services = Map.of();
     private long unreportedNanos;
+    private long countedNanos;
 
     /** Sets the services, and forgets all others. */
     synchronized void services(Map<String, Route> routed) {
@@ -46,7 +49,9 @@ final class RouteMetrics {
         var sum = one.toBuilder()
                 .setRequests(requests)
                 .setErrors(one.getErrors() + other.getErrors())
-                .setLatencyMs((int) Math.round(millis / Math.max(1, requests)));
+                .setLatencyMs((int) Math.round(millis / Math.max(1, requests)))
+                .setLatencies(sum(one.getLatencies(), other.getLatencies()))
+                .setCanaryLatencies(sum(one.getCanaryLatencies(), other.getCanaryLatencies()));
         if (other.getCanary().getRun() > one.getCanary().getRun()) {
             sum.setCanary(other.getCanary());
         } else if (other.hasCanary()
@@ -58,15 +63,21 @@ final class RouteMetrics {
         return sum.build();
     }
 
-    /** The reports cover that much more time. Counts and heartbeats each have their own pace. */
-    synchronized void counted(long nanos) {
-        unreportedNanos += nanos;
+    private static Latencies sum(Latencies one, Latencies other) {
+        return LatencyHistogram.of(one).add(other, 1).toMessage();
     }
 
-    synchronized List<RouteTraffic> take() {
+    /** The reports also cover the time between these two. Counts and heartbeats each have their own pace. */
+    synchronized void counted(long fromNanos, long toNanos) {
+        unreportedNanos += toNanos - fromNanos;
+        countedNanos = toNanos;
+    }
+
+    synchronized List<RouteTraffic> take(long nowNanos) {
         int millis = Math.clamp(unreportedNanos / 1_000_000, 0, Integer.MAX_VALUE);
+        int age = millis == 0 ? 0 : Math.clamp((nowNanos - countedNanos) / 1_000_000, 0, Integer.MAX_VALUE);
         var traffic = unreported.values().stream()
-                .map(one -> one.toBuilder().setSpanMs(millis).build())
+                .map(one -> one.toBuilder().setSpanMs(millis).setAgeMs(age).build())
                 .toList();
         unreportedNanos = 0;
         unreported.clear();

@@ -210,7 +210,7 @@ public final class RouteProxy {
 
     /** The requests since the last call. */
     public List<RouteTraffic> takeTraffic() {
-        return metrics.take();
+        return metrics.take(nanos.getAsLong());
     }
 
     public void addMetrics(Families to) {

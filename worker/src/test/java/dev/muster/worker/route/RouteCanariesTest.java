@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.CanaryCounts;
 import dev.muster.api.CanaryEndpoint;
+import dev.muster.api.Latencies;
 import dev.muster.api.Route;
 import dev.muster.api.RouteTraffic;
 import java.io.IOException;
@@ -99,6 +100,27 @@ class RouteCanariesTest {
         lab.assign();
         assertThat(ofHundred("task 4")).isBetween(29, 38);
         assertThat(lab.get("next.test/").status()).isEqualTo(503);
+    }
+
+    @Test
+    void eachRequestsLatencyIsReportedOnceWithTheCanaryApart() throws Exception {
+        lab.task(4, "web");
+        canary(4, 2, 50);
+        for (int round = 0; round < 2; round++) {
+            var outcomes = lab.outcomes(20, "a.test/");
+            lab.outcomes(3, "next.test/");
+            lab.get("unknown.test/");
+            var traffic = traffic().getFirst();
+            double canary = Collections.frequency(outcomes, "task 4");
+            assertThat(requests(traffic.getCanaryLatencies())).isPositive().isEqualTo(canary);
+            assertThat(requests(traffic.getLatencies())).isEqualTo(20 - canary);
+        }
+    }
+
+    private static double requests(Latencies latencies) {
+        return latencies.getRequestsList().stream()
+                .mapToDouble(Float::doubleValue)
+                .sum();
     }
 
     @Test
