@@ -2,6 +2,9 @@ package dev.muster.api;
 
 /** What all parts read from the canary status of a service. Pure. */
 public final class Canaries {
+    /** Canaries are judged from this many requests on. With fewer, one error is more than a percent. */
+    public static final int MIN_REQUESTS = 100;
+
     private Canaries() {}
 
     public static CanaryCounts sum(CanaryCounts one, CanaryCounts other) {

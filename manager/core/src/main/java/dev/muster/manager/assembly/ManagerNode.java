@@ -99,6 +99,7 @@ public final class ManagerNode implements AutoCloseable {
     private final ClusterUsage usage;
     private final HealthCache health;
     private final UsageCopier usageCopier;
+    private final Runnable recordUsage;
     private final ManagerMetrics metrics;
     private final ManagerServer server;
     private volatile Runnable stateSender = () -> {
@@ -137,6 +138,7 @@ public final class ManagerNode implements AutoCloseable {
                 raft, states, terms, tasks, new ServiceMetrics(), health, dispatcher::sessions, clock);
 
         this.usageCopier = new UsageCopier(usages, new UsageLink(link));
+        this.recordUsage = () -> usages.recordServices(states.current(), clock.instant(), dispatcher.serves());
         var log = new PeerLog(raft, stored.epoch());
         this.reads = new LinearizableReads(log, states, link, known::address);
         this.readiness = new Readiness(peers, known::all, raftConfig.member().nodeId(), raft, reads, clock);
@@ -182,7 +184,7 @@ public final class ManagerNode implements AutoCloseable {
         raft.start(terms);
         readiness.start();
         lockWatch.start();
-        usageCopier.start();
+        usageCopier.start(recordUsage);
         images.start();
         try {
             server.start();

@@ -2,6 +2,8 @@ package dev.muster.manager.consensus.peer;
 
 import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
+import dev.muster.api.ServiceUsageRequest;
+import dev.muster.api.ServiceUsageResponse;
 import dev.muster.api.TaskUsageHistoryRequest;
 import dev.muster.api.TaskUsageHistoryResponse;
 import dev.muster.api.UsageHistoryRequest;
@@ -27,6 +29,11 @@ public record UsageLink(LeaderLink link) implements LeaderUsage {
     public Optional<UsageHistoryResponse> history(String nodeId) {
         return ask(calls -> calls.usageHistory(
                 UsageHistoryRequest.newBuilder().setNodeId(nodeId).build()));
+    }
+
+    @Override
+    public Optional<ServiceUsageResponse> history(ServiceUsageRequest request) {
+        return ask(calls -> calls.serviceUsage(request));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.muster.manager.control.gate;
 import dev.muster.api.Task;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.node.usage.ClusterUsage;
+import dev.muster.manager.node.usage.ServiceUsage;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
@@ -69,6 +70,11 @@ public final class Views {
         /** The last 24 hours of a node of {@link #state}. */
         public List<ClusterUsage.Point> nodeHistory(String nodeId) {
             return usage.history(nodeId);
+        }
+
+        /** The last 24 hours of services of {@link #state}, or of {@link ServiceUsage#ALL_ROUTES}. Each id has an entry. */
+        public Map<String, ServiceUsage> serviceHistory(List<String> ids) {
+            return usage.services(ids);
         }
 
         /** The recent usage of tasks of {@link #state}, by task id. */

@@ -4,6 +4,8 @@ import dev.muster.api.Ids;
 import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
 import dev.muster.api.NodeUsage;
+import dev.muster.api.ServiceUsageRequest;
+import dev.muster.api.ServiceUsageResponse;
 import dev.muster.api.Task;
 import dev.muster.api.TaskUsageHistoryRequest;
 import dev.muster.api.TaskUsageHistoryRequest.OnNode;
@@ -65,6 +67,8 @@ public final class ClusterUsage {
     private final Map<String, Kept<List<Point>>> histories = new LinkedHashMap<>();
     private final Map<TaskUsageHistoryRequest, Kept<TaskUsageHistoryResponse>> taskHistories = new LinkedHashMap<>();
 
+    private final Map<List<String>, Kept<ServiceUsageResponse>> serviceHistories = new LinkedHashMap<>();
+
     public ClusterUsage(UsageStore own, LeaderUsage leader, InstantSource clock, LongSupplier nanoTime) {
         this.own = own;
         this.leader = leader;
@@ -124,6 +128,27 @@ public final class ClusterUsage {
             }
         }
         return histories;
+    }
+
+    /** The last 24 hours of some services, or of {@link ServiceUsage#ALL_ROUTES}. Each id has an entry. */
+    public synchronized Map<String, ServiceUsage> services(List<String> ids) {
+        if (ids.isEmpty()) {
+            return Map.of();
+        }
+        var request = ServiceUsageRequest.newBuilder().addAllServiceIds(ids).build();
+        var response = cached(
+                serviceHistories,
+                ids,
+                () -> leader.history(request).orElseGet(() -> own.services().read(request)));
+        var usages = new HashMap<String, ServiceUsage>();
+        for (String id : ids) {
+            usages.put(
+                    id,
+                    new ServiceUsage(
+                            response.getServicesOrDefault(id, ServiceUsage.NONE.steps()),
+                            response.getFull() && !response.containsServices(id)));
+        }
+        return usages;
     }
 
     private <K, V> V cached(Map<K, Kept<V>> cache, K key, Supplier<V> load) {

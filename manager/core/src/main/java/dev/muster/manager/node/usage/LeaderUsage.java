@@ -2,6 +2,8 @@ package dev.muster.manager.node.usage;
 
 import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
+import dev.muster.api.ServiceUsageRequest;
+import dev.muster.api.ServiceUsageResponse;
 import dev.muster.api.TaskUsageHistoryRequest;
 import dev.muster.api.TaskUsageHistoryResponse;
 import dev.muster.api.UsageHistoryResponse;
@@ -21,4 +23,7 @@ public interface LeaderUsage {
 
     /** The history of some tasks; empty in the same cases. */
     Optional<TaskUsageHistoryResponse> history(TaskUsageHistoryRequest request);
+
+    /** The history of services; empty in the same cases, and if the leader is of an earlier version. */
+    Optional<ServiceUsageResponse> history(ServiceUsageRequest request);
 }

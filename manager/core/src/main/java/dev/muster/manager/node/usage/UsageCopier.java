@@ -3,6 +3,7 @@ package dev.muster.manager.node.usage;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.muster.api.LatestUsageRequest;
+import dev.muster.api.ServiceUsageRequest;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,7 @@ public final class UsageCopier implements AutoCloseable {
     static final int TASKS_PER_CALL = 20_000;
 
     private static final int FIRST_SECONDS = 3;
+    private static final int RECORDING_SECONDS = 5;
 
     /** After a start, the last 24 hours of each node are fetched, of so many nodes in a round. */
     static final int HISTORIES_PER_ROUND = 200;
@@ -30,20 +32,28 @@ public final class UsageCopier implements AutoCloseable {
     /** A round that fails is continued by the next one, so that the last nodes get their turn. */
     private String copiedUpTo = "";
 
+    /** Likewise: the next page of the services' histories. */
+    private ServiceUsageRequest nextServices = ServiceUsageRequest.getDefaultInstance();
+
+    /** How far the leader's histories reached when the first page was read. */
+    private long servicesUntil;
+
     public UsageCopier(UsageStore own, LeaderUsage leader) {
         this.own = own;
         this.leader = leader;
     }
 
-    public void start() {
-        var _ = timer.scheduleWithFixedDelay(this::copySafely, FIRST_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
+    /** @param recording adds to the store's own histories; it is called every few seconds */
+    public void start(Runnable recording) {
+        var _ = timer.scheduleWithFixedDelay(() -> safely(recording), 0, RECORDING_SECONDS, TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(() -> safely(this::copy), FIRST_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
     }
 
-    private void copySafely() {
+    private static void safely(Runnable work) {
         try {
-            copy();
+            work.run();
         } catch (RuntimeException e) {
-            LOG.log(WARNING, "the leader''s history of usage was not copied: {0}", e.toString());
+            LOG.log(WARNING, "the history of usage was not updated: {0}", e.toString());
         }
     }
 
@@ -58,6 +68,7 @@ public final class UsageCopier implements AutoCloseable {
             part.get().getNodesMap().forEach(own::copy);
             copiedUpTo = part.get().getLastWholeNodeId();
         } while (!copiedUpTo.isEmpty());
+        copyServices();
         for (String nodeId : own.notFilled(HISTORIES_PER_ROUND)) {
             var history = leader.history(nodeId);
             if (history.isEmpty()) {
@@ -65,6 +76,23 @@ public final class UsageCopier implements AutoCloseable {
             }
             own.fill(nodeId, history.get());
         }
+    }
+
+    /** All of each history at first, and then the steps since the last round. */
+    private void copyServices() {
+        do {
+            var page = leader.history(nextServices);
+            if (page.isEmpty()) {
+                return;
+            }
+            own.services().fill(page.get());
+            if (nextServices.getAfterId().isEmpty()) {
+                servicesUntil = page.get().getUntil();
+            }
+            nextServices =
+                    nextServices.toBuilder().setAfterId(page.get().getLastId()).build();
+        } while (!nextServices.getAfterId().isEmpty());
+        nextServices = nextServices.toBuilder().setSince(servicesUntil).build();
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.muster.manager.node.usage;
 
 import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
+import dev.muster.api.ServiceUsageRequest;
+import dev.muster.api.ServiceUsageResponse;
 import dev.muster.api.TaskUsageHistoryRequest;
 import dev.muster.api.TaskUsageHistoryResponse;
 import dev.muster.api.UsageHistoryRequest;
@@ -36,6 +38,11 @@ public final class UsageEndpoint extends UsagesGrpc.UsagesImplBase {
     @Override
     public void taskUsageHistory(TaskUsageHistoryRequest request, StreamObserver<TaskUsageHistoryResponse> observer) {
         answer(observer, () -> store.history(request));
+    }
+
+    @Override
+    public void serviceUsage(ServiceUsageRequest request, StreamObserver<ServiceUsageResponse> observer) {
+        answer(observer, () -> store.services().read(request));
     }
 
     private <T> void answer(StreamObserver<T> observer, Supplier<T> answer) {

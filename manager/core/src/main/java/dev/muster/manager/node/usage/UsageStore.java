@@ -30,6 +30,7 @@ public final class UsageStore {
 
     private final NavigableMap<String, NodeRecord> nodes = new ConcurrentSkipListMap<>();
     private final TrafficWindow traffic = new TrafficWindow();
+    private final ServiceRecords services = new ServiceRecords();
     private final LongSupplier nanoTime;
     private final long beginNanos;
     private final AtomicInteger cleared = new AtomicInteger();
@@ -53,6 +54,16 @@ public final class UsageStore {
         node.report(now, freshUntil, heartbeat.getUsage(), heartbeat.getWholeUsage());
         traffic.report(now, freshUntil, heartbeat.getTrafficList());
         canaries.report(heartbeat.getTrafficList());
+        services.report(millis(), period, heartbeat.getTrafficList());
+    }
+
+    /** Adds the steps that have ended to the histories of services. One thread, every few seconds, on every manager. */
+    public void recordServices(ClusterState state, Instant now, boolean leads) {
+        services.tick(state, now, millis(), leads, () -> TaskSums.of(state, latest().getNodesMap()));
+    }
+
+    ServiceRecords services() {
+        return services;
     }
 
     /** Begins the counts of a new term: before it, the nodes have reported to another leader. */
@@ -170,6 +181,10 @@ public final class UsageStore {
     /** The number of nodes in the store. */
     int size() {
         return nodes.size();
+    }
+
+    private long millis() {
+        return Duration.ofNanos(nanoTime.getAsLong() - beginNanos).toMillis();
     }
 
     private int second() {

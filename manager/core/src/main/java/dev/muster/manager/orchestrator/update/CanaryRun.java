@@ -39,8 +39,6 @@ import java.util.random.RandomGenerator;
  * loses its node is replaced, and the time without faults begins again. Used once, one thread.
  */
 final class CanaryRun {
-    /** With fewer requests, one error is more than a percent. */
-    private static final int MIN_REQUESTS = 100;
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
@@ -147,7 +145,7 @@ final class CanaryRun {
     private Optional<Explained> tooManyErrors() {
         double excess = percent(counts.getErrors(), counts.getRequests())
                 - percent(counts.getStableErrors(), counts.getStableRequests());
-        return counts.getRequests() >= MIN_REQUESTS && excess > settings.errorsPercent()
+        return counts.getRequests() >= Canaries.MIN_REQUESTS && excess > settings.errorsPercent()
                 ? Optional.of(Explained.of(Code.CANARY_ERRORS, "errors: " + comparison()))
                 : Optional.empty();
     }
@@ -194,9 +192,9 @@ final class CanaryRun {
             status.setPromotesAt(Timestamps.of(due));
             return report("canaries run until their promotion").orWakeAt(due);
         }
-        if (routed && counts.getRequests() < MIN_REQUESTS) {
+        if (routed && counts.getRequests() < Canaries.MIN_REQUESTS) {
             status.setWaitsForPerson(true);
-            return report("canaries wait for promotion: they have had fewer than " + MIN_REQUESTS
+            return report("canaries wait for promotion: they have had fewer than " + Canaries.MIN_REQUESTS
                     + " requests, too few to evaluate them");
         }
         var reason = "no failures for "

@@ -76,6 +76,7 @@ public final class AccessRules {
                 Rule.MANAGERS,
                 UsagesGrpc.getLatestUsageMethod(),
                 UsagesGrpc.getUsageHistoryMethod(),
+                UsagesGrpc.getServiceUsageMethod(),
                 UsagesGrpc.getTaskUsageHistoryMethod());
         put(rules, Rule.MANAGERS, NodeChannelGrpc.getOpenMethod(), ExecGrpc.getAskMethod());
         put(rules, Rule.ANY_NODE, NodeChannelGrpc.getListenMethod(), NodeChannelGrpc.getAcceptMethod());

@@ -5,6 +5,8 @@ import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
 import dev.muster.api.NodeUsage;
+import dev.muster.api.ServiceUsageRequest;
+import dev.muster.api.ServiceUsageResponse;
 import dev.muster.api.TaskUsageHistoryRequest;
 import dev.muster.api.TaskUsageHistoryResponse;
 import dev.muster.api.UsageHistoryResponse;
@@ -90,6 +92,11 @@ public final class LargeUsageMain implements LeaderUsage {
     @Override
     public Optional<UsageHistoryResponse> history(String nodeId) {
         return Optional.of(leader.history(nodeId));
+    }
+
+    @Override
+    public Optional<ServiceUsageResponse> history(ServiceUsageRequest request) {
+        return Optional.of(leader.services().read(request));
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.muster.manager.node.usage;
 
 import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
+import dev.muster.api.ServiceUsageRequest;
+import dev.muster.api.ServiceUsageResponse;
 import dev.muster.api.TaskUsageHistoryRequest;
 import dev.muster.api.TaskUsageHistoryResponse;
 import dev.muster.api.UsageHistoryResponse;
@@ -16,6 +18,11 @@ public final class NoLeader implements LeaderUsage {
 
     @Override
     public Optional<UsageHistoryResponse> history(String nodeId) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<ServiceUsageResponse> history(ServiceUsageRequest request) {
         return Optional.empty();
     }
 

@@ -8,6 +8,8 @@ import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.RouteTraffic;
+import dev.muster.api.ServiceUsageRequest;
+import dev.muster.api.ServiceUsageResponse;
 import dev.muster.api.Task;
 import dev.muster.api.TaskUsageHistoryRequest;
 import dev.muster.api.TaskUsageHistoryResponse;
@@ -82,6 +84,11 @@ class UsageStoreTest {
         }
 
         @Override
+        public Optional<ServiceUsageResponse> history(ServiceUsageRequest request) {
+            return Optional.empty();
+        }
+
+        @Override
         public Optional<TaskUsageHistoryResponse> history(TaskUsageHistoryRequest request) {
             return Optional.empty();
         }
@@ -152,7 +159,7 @@ class UsageStoreTest {
     }
 
     /** The leader's store, as a follower reaches it. */
-    private record Reached(UsageStore store) implements LeaderUsage {
+    record Reached(UsageStore store) implements LeaderUsage {
         @Override
         public Optional<LatestUsageResponse> latest(LatestUsageRequest request) {
             var answer = store.latest(request);
@@ -163,6 +170,11 @@ class UsageStoreTest {
         @Override
         public Optional<UsageHistoryResponse> history(String nodeId) {
             return Optional.of(store.history(nodeId));
+        }
+
+        @Override
+        public Optional<ServiceUsageResponse> history(ServiceUsageRequest request) {
+            return Optional.of(store.services().read(request));
         }
 
         @Override
