@@ -5,6 +5,7 @@
 @param String text
 @param String dialog = null
 @param String href = null
+@param String form = null
 @param String css = null
 @param String blocked = ""
 <%-- Opens a dialog, follows a link, or else submits its form. If it cannot be used, it is disabled and says why. --%>
@@ -14,5 +15,6 @@
 @elseif(href != null)
   <a class="btn ${css}" href="${href}">${text}</a>
 @else
-  <button type="${dialog == null ? "submit" : "button"}" class="${css}" data-dialog="${dialog}">${text}</button>
+  <button type="${dialog == null ? "submit" : "button"}" class="${css}" data-dialog="${dialog}"
+          form="${form}">${text}</button>
 @endif

@@ -1,8 +1,11 @@
 @import dev.muster.manager.dashboard.view.Frame
+@import dev.muster.manager.dashboard.view.chart.ChartPanel
 @import dev.muster.manager.dashboard.view.node.NodeView
 @import dev.muster.rpc.UserRole
+@import java.util.Optional
 @param Frame frame
 @param NodeView view
+@param Optional<ChartPanel> charts
 !{var may = frame.may(UserRole.ADMIN);}
 @template.frame(
   frame = frame,
@@ -80,15 +83,8 @@
         @endfor
       `)
     </section>
-    @if(!view.charts().isEmpty())
-      <section class="section">
-        @template.heading(title = "Usage", note = "up to 24 hours, in steps of 5 minutes; CPU is the average")
-        <div class="charts">
-          @for(var chart : view.charts())
-            @template.chart(chart = chart)
-          @endfor
-        </div>
-      </section>
+    @if(charts.isPresent())
+      @template.charts(title = "Usage", panel = charts.get(), note = @`in steps of 5 minutes`)
     @endif
     @template.nodeDisk(view = view, may = frame.may(UserRole.OPERATOR))
     <section class="section">

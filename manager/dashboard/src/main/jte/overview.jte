@@ -1,8 +1,11 @@
 @import dev.muster.manager.dashboard.view.Frame
+@import dev.muster.manager.dashboard.view.chart.ChartPanel
 @import dev.muster.manager.dashboard.view.cluster.Overview
 @import dev.muster.rpc.UserRole
+@import java.util.Optional
 @param Frame frame
 @param Overview view
+@param Optional<ChartPanel> traffic
 @template.frame(frame = frame, content = @`
   @template.unknownParameters(unknown = view.unknown())
   @if(!frame.hasAccounts() && frame.may(UserRole.ADMIN))
@@ -17,6 +20,9 @@
       <header></header>
       <p>And ${view.moreProblems()} more. <a href="/services?state=failing">See all services with problems</a></p>
     </section>
+  @endif
+  @if(traffic.isPresent())
+    @template.charts(title = "Traffic", panel = traffic.get(), note = @`All routes`)
   @endif
   @if(!view.updates().isEmpty())
     <section class="section">

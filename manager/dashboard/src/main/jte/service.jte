@@ -1,14 +1,19 @@
 @import dev.muster.manager.dashboard.view.Frame
+@import dev.muster.manager.dashboard.view.chart.ChartPanel
+@import dev.muster.manager.dashboard.view.service.CanaryComparison
 @import dev.muster.manager.dashboard.view.service.ServiceView
+@import java.util.Optional
 @param Frame frame
 @param ServiceView view
+@param ChartPanel charts
+@param Optional<CanaryComparison> canary
 @template.serviceHead(frame = frame, head = view.head(), tab = "Overview", content = @`
   @template.problems(frame = frame, problems = view.head().problems())
   @if(view.why().isPresent())
     @template.why(frame = frame, why = view.why().get())
   @endif
-  @if(view.head().canary().isPresent())
-    @template.canary(canary = view.head().canary().get(), since = view.head().update().map(one -> one.since()).orElse(""))
+  @if(canary.isPresent())
+    @template.canary(frame = frame, head = view.head(), canary = canary.get())
   @elseif(view.head().update().isPresent())
     !{var update = view.head().update().get();}
     <section class="section">
@@ -29,6 +34,9 @@
       </div>
     </section>
   @endif
+  @template.charts(title = "Metrics", panel = charts, note = !view.routes().isEmpty() ? null : @`
+    Requests are counted on routes. <a href="/services/${view.head().name()}/settings#routes">Add a route</a>
+  `)
   @if(view.sharedImage().isPresent())
     !{var image = view.sharedImage().get();}
     <section class="section">
@@ -50,31 +58,10 @@
   @if(!view.runs().isEmpty())
     @template.runs(runs = view.runs())
   @endif
-  @if(!view.routes().routes().isEmpty())
+  @if(!view.routes().isEmpty())
     <section class="section">
       @template.heading(title = "Routes")
-      @template.routeTable(routes = view.routes().routes(), withService = false)
-    </section>
-    <section class="section">
-      @template.heading(title = "Traffic", note = "of all its routes in the last minute")
-      @if(view.routes().traffic().isEmpty())
-        <p class="muted">No requests were reported.</p>
-      @else
-        @template.facts(facts = view.routes().traffic())
-      @endif
-    </section>
-  @endif
-  @if(!view.use().charts().isEmpty())
-    <section class="section">
-      <header>
-        <h2>Usage</h2>
-        <p>of each task in the last 15 minutes@if(view.use().left() > 0), of those that use most@endif</p>
-      </header>
-      <div class="charts">
-        @for(var chart : view.use().charts())
-          @template.chart(chart = chart)
-        @endfor
-      </div>
+      @template.routeTable(routes = view.routes(), withService = false)
     </section>
   @endif
 `)

@@ -95,15 +95,8 @@
             data-lines="/lines?${view.runs() ? "follow=1&" : ""}tail=20&amp;task=${view.id()}"></ol>
       </section>
     @endif
-    @if(!view.use().charts().isEmpty())
-      <section class="section">
-        @template.heading(title = "Usage", note = "in the last 15 minutes")
-        <div class="charts">
-          @for(var chart : view.use().charts())
-            @template.chart(chart = chart)
-          @endfor
-        </div>
-      </section>
+    @if(view.charts().isPresent())
+      @template.charts(title = "Usage", panel = view.charts().get(), note = @`in the last 15 minutes`)
     @endif
     @if(!view.addresses().isEmpty() || !view.ports().isEmpty())
       <section class="section">

@@ -7,6 +7,7 @@ import './service-form.js';
 import './columns.js';
 import './contents.js';
 import './task.js';
+import './charts.js';
 import './frame.js';
 import './search.js';
 import { reveal, values } from './forms.js';

@@ -29,6 +29,7 @@ final class Assets {
             "columns.js",
             "contents.js",
             "task.js",
+            "charts.js",
             "logs.js",
             "forms.js",
             "frame.js",
@@ -39,6 +40,8 @@ final class Assets {
             "vendor/idiomorph.min.js",
             "vendor/xterm.mjs",
             "vendor/xterm.css",
+            "vendor/uplot.mjs",
+            "vendor/uplot.css",
             "vendor/addon-fit.mjs");
 
     private final Map<String, byte[]> files = new TreeMap<>();

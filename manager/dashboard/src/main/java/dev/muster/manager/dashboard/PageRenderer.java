@@ -43,6 +43,9 @@ import dev.muster.manager.dashboard.view.NotFoundView;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Query;
+import dev.muster.manager.dashboard.view.chart.ChartPanel;
+import dev.muster.manager.dashboard.view.chart.ServiceCharts;
+import dev.muster.manager.dashboard.view.chart.UsageCharts;
 import dev.muster.manager.dashboard.view.cluster.HealthView;
 import dev.muster.manager.dashboard.view.cluster.Overview;
 import dev.muster.manager.dashboard.view.deploy.DeployView;
@@ -57,6 +60,7 @@ import dev.muster.manager.dashboard.view.node.NodeView;
 import dev.muster.manager.dashboard.view.node.NodesView;
 import dev.muster.manager.dashboard.view.payload.PayloadView;
 import dev.muster.manager.dashboard.view.payload.PayloadsView;
+import dev.muster.manager.dashboard.view.service.CanaryComparison;
 import dev.muster.manager.dashboard.view.service.ReleasesView;
 import dev.muster.manager.dashboard.view.service.ServiceFormView;
 import dev.muster.manager.dashboard.view.service.ServiceLogsView;
@@ -75,10 +79,12 @@ import dev.muster.manager.dashboard.view.user.UserView;
 import dev.muster.manager.dashboard.view.user.UsersView;
 import dev.muster.manager.dashboard.view.volume.VolumeView;
 import dev.muster.manager.dashboard.view.volume.VolumesView;
+import dev.muster.manager.node.usage.ServiceUsage;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.rpc.UserRole;
 import gg.jte.html.HtmlInterceptor;
 import gg.jte.html.HtmlTemplateOutput;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -99,13 +105,29 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
     }
 
     String overview() {
-        return render(JteoverviewGenerated::render, Overview.of(model, request.query()));
+        var traffic = ServiceCharts.ofAllRoutes(model, request.query(), this::history);
+        return render(
+                (out, html, frame, view) -> JteoverviewGenerated.render(out, html, frame, view, traffic),
+                Overview.of(model, request.query()));
     }
 
     String services() {
         return isList()
                 ? render(JteservicesGenerated::render, ServicesView.of(model, request.query()))
-                : render(JteserviceGenerated::render, ServiceView.of(model, service(), cluster::usageHistory));
+                : serviceOverview(service());
+    }
+
+    private String serviceOverview(Service service) {
+        var usage = history(service.getId());
+        var charts = ServiceCharts.of(model, service, request.query(), usage);
+        var canary = CanaryComparison.of(model, service, usage);
+        return render(
+                (out, html, frame, view) -> JteserviceGenerated.render(out, html, frame, view, charts, canary),
+                ServiceView.of(model, service));
+    }
+
+    private ServiceUsage history(String id) {
+        return cluster.serviceHistory(List.of(id)).getOrDefault(id, ServiceUsage.NONE);
     }
 
     String serviceTasks() {
@@ -156,9 +178,13 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
         return isList()
                 ? render(JtenodesGenerated::render, NodesView.of(model, request.query()))
                 : render(
-                        JtenodeGenerated::render,
+                        (out, html, frame, view) -> JtenodeGenerated.render(out, html, frame, view, nodeCharts(view)),
                         "node",
-                        NodeView.of(model, request.name(), seesAudit, cluster::nodeHistory));
+                        NodeView.of(model, request.name(), seesAudit));
+    }
+
+    private Optional<ChartPanel> nodeCharts(NodeView node) {
+        return UsageCharts.ofNode(model, node.id(), request.query(), cluster.nodeHistory(node.id()));
     }
 
     String health() {

@@ -132,8 +132,7 @@ class ReleasePagesTest {
                         "v3, revision 3",
                         "v1, revision 1",
                         ">95%<",
-                        ">3 (1.5%)<",
-                        ">3800<");
+                        "the service has no route");
         assertThat(tasks()).contains("canary, slot 2");
         assertThat(page("")).contains("2 of 2 canaries running");
         assertThatThrownBy(() -> press(outdated, "promote-service")).hasMessageContaining("updated again");

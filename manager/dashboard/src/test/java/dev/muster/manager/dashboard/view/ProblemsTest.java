@@ -16,7 +16,6 @@ import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents.Behaviour;
 import java.time.Duration;
-import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +47,7 @@ class ProblemsTest {
     }
 
     private ServiceView page(String name) {
-        return ServiceView.of(model(), cluster.service(name), _ -> Map.of());
+        return ServiceView.of(model(), cluster.service(name));
     }
 
     private void failedWith(String service, String error) {

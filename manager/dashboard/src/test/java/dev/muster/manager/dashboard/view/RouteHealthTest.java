@@ -73,7 +73,7 @@ class RouteHealthTest {
     }
 
     private ServiceView service() {
-        return ServiceView.of(model(), cluster.service("web"), _ -> Map.of());
+        return ServiceView.of(model(), cluster.service("web"));
     }
 
     private List<Mark> marks() {
@@ -172,17 +172,5 @@ class RouteHealthTest {
         assertThat(Overview.of(model(), ALL).problems())
                 .map(Problem::name)
                 .containsExactlyInAnyOrder("b.test", "c.test");
-    }
-
-    @Test
-    void aServiceShowsItsTraffic() {
-        var traffic = ServiceTraffic.newBuilder()
-                .setRequestsPerSecond(1234)
-                .setErrorsPerSecond(6.17)
-                .setLatencyMs(12.34);
-        usage = new UsageView(Map.of(), Map.of(), Map.of(cluster.service("web").getId(), traffic.build()));
-        assertThat(service().routes().traffic())
-                .map(Facts.Fact::value)
-                .containsExactly("1230 per second", "0.5% with a status of 500 or more", "12.3 ms on average");
     }
 }

@@ -12,7 +12,6 @@ import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +53,7 @@ class SentencesTest {
         assertThat(Overview.of(model(), NO_QUERY).problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.reason()).contains("node.labels.type==ssd"));
-        assertThat(ServiceView.of(model(), cluster.service("database"), _ -> Map.of())
+        assertThat(ServiceView.of(model(), cluster.service("database"))
                         .summary()
                         .sentence())
                 .contains("1 task waits", "node.labels.type==ssd");

@@ -12,6 +12,7 @@ import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Problem;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.Summary;
+import dev.muster.manager.dashboard.view.chart.TimeAxis;
 import dev.muster.manager.dashboard.view.node.FailureTolerance;
 import dev.muster.manager.dashboard.view.service.ServiceSummaries;
 import dev.muster.manager.dashboard.view.service.UpdateView;
@@ -53,7 +54,7 @@ public record Overview(
         boolean isEmpty)
         implements PageView {
 
-    private static final Set<String> KNOWN = Set.of("service", "group", "all");
+    private static final Set<String> KNOWN = Set.of("service", "group", "all", TimeAxis.PARAMETER);
 
     private static final int MAX_UPDATES = 20;
 

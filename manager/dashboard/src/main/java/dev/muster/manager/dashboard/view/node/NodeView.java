@@ -17,10 +17,8 @@ import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.task.TaskMark;
-import dev.muster.manager.dashboard.view.task.UsageCharts;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.NodeHealth;
-import dev.muster.manager.node.usage.ClusterUsage.Point;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
@@ -30,7 +28,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * A node's page: its state, its tasks, and whether it can be taken out of service. Pure.
@@ -42,12 +39,13 @@ public record NodeView(
         Summary summary,
         String name,
         String reference,
+        String id,
         Actions actions,
         Drain drain,
         List<Task> tasks,
         int more,
         List<Resource> resources,
-        List<UsageCharts.Chart> charts,
+
         List<Label> labels,
         List<NodeEvents.Event> events,
         List<Fact> facts)
@@ -83,18 +81,17 @@ public record NodeView(
      * Empty if there is no such node, or more than one of that name.
      *
      * @param audit whether to show who has changed it
-     * @param history gives the usage of a node, by its id
+     *
      */
-    public static Optional<NodeView> of(
-            PageModel model, String nameOrId, boolean audit, Function<String, List<Point>> history) {
+    public static Optional<NodeView> of(PageModel model, String nameOrId, boolean audit) {
         var called = model.state().nodesCalled(nameOrId);
         return model.state()
                 .node(nameOrId)
                 .or(() -> called.size() == 1 ? called.values().stream().findFirst() : Optional.empty())
-                .map(node -> of(model, node, audit, history.apply(node.getId())));
+                .map(node -> of(model, node, audit));
     }
 
-    private static NodeView of(PageModel model, Node node, boolean audit, List<Point> history) {
+    private static NodeView of(PageModel model, Node node, boolean audit) {
         ClusterState state = model.state();
         List<Task> tasks = state.tasksByNode(node.getId()).values().stream()
                 .filter(TaskStates::active)
@@ -113,12 +110,12 @@ public record NodeView(
                 summary(model, node, tasks.size()).with(model.problems(node.getId(), Topic.DISK)),
                 Nodes.name(node),
                 Nodes.reference(state, node),
+                node.getId(),
                 actions,
                 Drain.of(state, node),
                 tasks.stream().limit(MAX_TASKS).toList(),
                 Math.max(0, tasks.size() - MAX_TASKS),
                 resources(model, node),
-                NodeCharts.of(model, node, history),
                 node.getSpec().getAnnotations().getLabelsMap().keySet().stream()
                         .sorted()
                         .map(key -> new Label(

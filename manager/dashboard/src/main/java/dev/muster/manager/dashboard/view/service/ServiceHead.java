@@ -57,7 +57,7 @@ public record ServiceHead(
                 .toList();
         var health = ServiceHealth.of(model.state(), service, model.now()).with(routes);
         var update = UpdateView.of(model, service);
-        var canary = CanaryView.of(model, service);
+        var canary = CanaryView.of(service);
         var automation = Automation.of(model, service);
         var problems = problems(model, service);
         return new ServiceHead(

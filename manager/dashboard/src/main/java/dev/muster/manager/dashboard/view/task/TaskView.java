@@ -16,6 +16,8 @@ import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Summary;
+import dev.muster.manager.dashboard.view.chart.ChartPanel;
+import dev.muster.manager.dashboard.view.chart.UsageCharts;
 import dev.muster.manager.monitoring.health.Cause;
 import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.monitoring.health.Mark;
@@ -55,7 +57,7 @@ public record TaskView(
         TaskSteps steps,
         List<Address> addresses,
         List<String> ports,
-        UsageCharts use,
+        Optional<ChartPanel> charts,
         String refusal,
         String order)
         implements PageView {
@@ -109,7 +111,10 @@ public record TaskView(
                         .map(attachment -> address(state, attachment))
                         .toList(),
                 task.getStatus().getHostPortsList().stream().map(TaskView::port).toList(),
-                UsageCharts.of(model, List.of(task), placed ? history.apply(List.of(task)) : Map.of()),
+                UsageCharts.ofTask(
+                        model,
+                        task,
+                        placed ? history.apply(List.of(task)).getOrDefault(task.getId(), List.of()) : List.of()),
                 ReplaceRule.refusal(state, task)
                         .map(why -> "This task " + why + ".")
                         .orElse(""),

@@ -16,7 +16,6 @@ import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.text.Age;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -66,10 +65,7 @@ class OverviewTest {
 
         assertThat(overview.summary().sentence()).isEqualTo("node2 cannot apply its configuration.");
         assertThat(overview.problems()).extracting(Problem::reason).containsExactly("Network back: no tunnel.");
-        assertThat(NodeView.of(model(), "node2", false, _ -> List.of())
-                        .orElseThrow()
-                        .summary()
-                        .more())
+        assertThat(NodeView.of(model(), "node2", false).orElseThrow().summary().more())
                 .startsWith("Network back: no tunnel.");
     }
 

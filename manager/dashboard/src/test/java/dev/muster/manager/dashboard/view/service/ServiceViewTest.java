@@ -6,8 +6,6 @@ import dev.muster.api.FieldChange;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.deploy.PlanView;
-import dev.muster.manager.dashboard.view.task.UsageCharts;
-import dev.muster.manager.node.usage.ClusterUsage.TaskPoint;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -26,15 +24,7 @@ class ServiceViewTest {
     }
 
     private ServiceView web() {
-        return ServiceView.of(
-                model(),
-                cluster.service("web"),
-                tasks -> Map.of(
-                        tasks.getFirst().getId(),
-                        List.of(
-                                new TaskPoint(cluster.now().minusSeconds(900), 10, 50L << 20),
-                                new TaskPoint(cluster.now().minusSeconds(870), 20, 100L << 20),
-                                new TaskPoint(cluster.now(), 20, 100L << 20))));
+        return ServiceView.of(model(), cluster.service("web"));
     }
 
     @Test
@@ -81,19 +71,6 @@ class ServiceViewTest {
                 .isEqualTo("added");
         assertThat(PlanView.field(network.toBuilder().setBefore("").build()).after())
                 .isEqualTo("removed");
-    }
-
-    @Test
-    void aChartHasALineForEachTaskThatFitsIt() {
-        cluster.nodes(1);
-        cluster.create(Specs.replicated("web", 1));
-        cluster.run(Duration.ofMinutes(20));
-        UsageCharts.Chart memory = web().use().charts().getLast();
-        assertThat(memory.top()).isEqualTo("150 MB");
-        assertThat(memory.lines())
-                .extracting(UsageCharts.Line::points)
-                .as("interrupted where the task was not heard of")
-                .containsExactly("0,53 15,28", "450,28 450,28");
     }
 
     @Test

@@ -61,7 +61,7 @@ class HeadlineTest {
     }
 
     private ServiceView web() {
-        return ServiceView.of(model(), cluster.service("web"), _ -> Map.of());
+        return ServiceView.of(model(), cluster.service("web"));
     }
 
     private static ServiceSpec.Builder inStack(ServiceSpec.Builder spec) {
