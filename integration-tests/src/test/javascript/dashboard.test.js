@@ -65,7 +65,7 @@ test("the overview says what is wrong, and why", async () => {
   await page.getByRole("button", { name: "Label a node…" }).click();
   await page.getByRole("dialog", { name: "label disk=ssd" }).getByRole("button", { name: "node-1" }).waitFor();
   await page.keyboard.press("Escape");
-  assert.match(await page.locator("h1").innerText(), /^(lost|crash) has 0 of 1 running/);
+  assert.match(await page.locator("h1").innerText(), /^(lost|crash) is down: /);
 });
 
 test("a failing service shows the last lines of its task", async () => {

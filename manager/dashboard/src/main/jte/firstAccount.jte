@@ -1,11 +1,4 @@
 @import java.util.Map
-<section class="section" id="first-account">
-  @template.heading(title = "Your account")
-  <div class="actions">
-    <p>Nobody has an account yet. With one, you sign in on every manager without a link.</p>
-    <button data-dialog="account">Create an account…</button>
-  </div>
-</section>
 @template.dialog(
   id = "account",
   path = "/do/add-user",

@@ -3,15 +3,10 @@
 @import java.util.List
 @param Frame frame
 @param List<Fix> fixes
-!{var offered = fixes.stream().filter(fix -> frame.may(fix.role())).toList();}
-@if(!offered.isEmpty())
+@if(!fixes.isEmpty())
   <div class="actions">
-    @for(var fix : offered)
-      @if(fix.dialog().isEmpty())
-        <a class="btn" href="${fix.address()}">${fix.label()}</a>
-      @else
-        <button data-remote-dialog="${fix.dialog()}" data-from="${fix.address()}">${fix.label()}</button>
-      @endif
+    @for(var fix : fixes)
+      @template.fix(frame = frame, fix = fix)
     @endfor
   </div>
 @endif

@@ -1,20 +1,44 @@
-<section class="section">
-  @template.heading(title = "Deploy a stack")
-  <div class="steps">
-    <div>
-      <p>A Compose file is enough. <span class="muted">Or <a href="/deploy">write one here</a>.</span></p>
-      @template.command(text = "muster stack deploy -c compose.yml shop")
-    </div>
-  </div>
-</section>
-<section class="section">
-  @template.heading(title = "Add a node")
-  <div class="steps">
-    <div>
-      <p>
-        This prints the command for the new host. <span class="muted">For a manager, ask for the manager's token.</span>
-      </p>
-      @template.command(text = "muster swarm join-token worker")
-    </div>
-  </div>
-</section>
+@import dev.muster.manager.dashboard.view.Frame
+@import dev.muster.manager.dashboard.view.cluster.SetupStep
+@import dev.muster.rpc.UserRole
+@import java.util.List
+@param Frame frame
+@param List<SetupStep> steps
+@param boolean primary
+!{var account = !frame.hasAccounts() && frame.may(UserRole.ADMIN);}
+@if(account || !steps.isEmpty())
+  <section class="section" id="next-steps">
+    @template.heading(title = "Next steps")
+    <ol class="problems flush">
+      @if(account)
+        <li id="first-account">
+          <i class="mark off"></i>
+          <div>
+            <h3>Your account</h3>
+            <p>Nobody has an account yet. With one, you sign in on every manager without a link.</p>
+          </div>
+          <div class="actions">
+            <button class="fix ${primary ? "primary" : ""}" data-dialog="account">Create an account…</button>
+          </div>
+        </li>
+      @endif
+      @for(var step : steps)
+        <li>
+          <i class="mark ${step.done() ? "ok" : "off"}"></i>
+          <div><h3>${step.title()}</h3><p>${step.text()}</p></div>
+          <div class="actions">
+            @if(step.done())
+              <p>Done</p>
+            @else
+              !{var first = primary && !account && step.equals(steps.getFirst());}
+              @template.fix(frame = frame, fix = step.button(), css = first ? "fix primary" : "fix")
+            @endif
+          </div>
+        </li>
+      @endfor
+    </ol>
+  </section>
+@endif
+@if(account)
+  @template.firstAccount()
+@endif

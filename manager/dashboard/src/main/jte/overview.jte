@@ -6,21 +6,24 @@
 @param Frame frame
 @param Overview view
 @param Optional<ChartPanel> traffic
-@template.frame(frame = frame, content = @`
+!{var calm = view.problems().isEmpty();}
+@template.frame(frame = frame, actions = view.isEmpty() ? null : @`
+  @if(frame.freshness().readOnly())
+    <a class="btn" href="/health">See which managers respond</a>
+  @else
+    @template.action(
+      frame = frame, role = UserRole.OPERATOR, text = "Deploy a stack", href = "/deploy", css = calm ? "primary" : "")
+  @endif
+`, content = @`
   @template.unknownParameters(unknown = view.unknown())
-  @if(!frame.hasAccounts() && frame.may(UserRole.ADMIN))
-    @template.firstAccount()
-  @endif
-  @if(view.isEmpty())
-    @template.gettingStarted()
-  @endif
-  @template.problems(frame = frame, problems = view.problems())
-  @if(view.moreProblems() > 0)
-    <section class="section">
-      <header></header>
-      <p>And ${view.moreProblems()} more. <a href="/services?state=failing">See all services with problems</a></p>
-    </section>
-  @endif
+  @template.problems(frame = frame, problems = view.problems(), note = view.severities(), primary = true, footer = @`
+    @if(view.moreProblems() > 0)
+      <footer>
+        ${view.moreProblems()} more are not shown. <a href="/services?state=failing">All services with problems</a>
+      </footer>
+    @endif
+  `)
+  @template.gettingStarted(frame = frame, steps = view.steps(), primary = calm && view.isEmpty())
   @if(traffic.isPresent())
     @template.charts(title = "Traffic", panel = traffic.get(), note = @`All routes`)
   @endif
@@ -44,51 +47,9 @@
       </div>
     </section>
   @endif
-  @if(view.taskGrid().isPresent() && !view.isEmpty())
-    <section class="section">
-      <header>
-        <h2>Tasks by node</h2>
-        <p>${view.tasks()}. Bars: used, with a tick at what is reserved.</p>
-      </header>
-      <div>
-        @template.taskGrid(grid = view.taskGrid().get())
-      </div>
-    </section>
-  @endif
-  @if(view.nodeColumns().isPresent())
-    !{var nodeColumns = view.nodeColumns().get();}
-    <section class="section">
-      <header>
-        <h2>Tasks by node</h2>
-        <p>${view.tasks()}.</p>
-        <p>
-          Each column is a node, and each dot is
-          @if(nodeColumns.tasksPerDot() > 1)
-            ${nodeColumns.tasksPerDot()} of its tasks, or one task with a problem.
-          @else
-            one of its tasks.
-          @endif
-          Problems are on the left.
-        </p>
-        @if(!view.groups().isEmpty())
-          <p>
-            By
-            @for(var group : view.groups())
-              <a href="${view.query().with("group", group)}">${group.substring(12)}</a>
-            @endfor
-          </p>
-        @endif
-        <p><b id="highlighted">${nodeColumns.highlighted()}</b></p>
-      </header>
-      @template.nodeColumns(nodeColumns = nodeColumns)
-    </section>
-  @endif
-  <section class="section">
-    @template.heading(title = "Managers")
-    @if(frame.freshness().readOnly())
-      <p>There is no majority, and no leader. <a href="/health">See which managers respond</a></p>
-    @else
-      <p>${view.managers()} <span class="muted">${view.tolerance()}</span></p>
+  <div class="duo">
+    @if(!view.isEmpty())
+      @template.tasksByNode(view = view)
     @endif
-  </section>
+  </div>
 `)

@@ -1,34 +1,36 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.Problem
-@import dev.muster.rpc.UserRole
+@import gg.jte.Content
 @import java.util.List
 @param Frame frame
 @param List<Problem> problems
+@param String note = ""
+@param boolean primary = false
+@param String here = ""
+@param Content footer = null
+<%-- With `primary`, the first fix is the page's filled button. Links to the page `here` are left out. --%>
 @if(!problems.isEmpty())
-  <section class="section">
-    @template.heading(title = "Problems", note = "worst first")
-    <ol class="problems">
-      @for(var problem : problems)
-        <li>
-          @template.age(age = problem.since())
-          <i class="mark ${problem.mark().css()}"></i>
-          <div>
-            <h3><a href="${problem.link()}">${problem.name()}</a> ${problem.text()}</h3>
-            <p>${problem.reason()}</p>
-            @if(!problem.task().isEmpty())
-              <ol class="last-line" id="line-${problem.name()}" data-lines="/lines?tail=1&amp;task=${problem.task()}"
-                  aria-label="Last line of the task that failed"></ol>
-            @endif
-            @if(!problem.dismissal().isEmpty() && frame.may(UserRole.RESPONDER))
-              <form data-path="/do/dismiss">
-                <input type="hidden" name="name" value="${problem.dismissal()}">
-                <button class="plain">Dismiss</button>
-              </form>
-            @endif
-          </div>
-          @template.fixes(frame = frame, fixes = problem.fixes())
-        </li>
-      @endfor
-    </ol>
+  !{var urgent = primary ? problems.getFirst().mostUrgent() : null;}
+  !{var open = problems.size() > 8 ? 6 : problems.size();}
+  <section class="section" id="problems">
+    @template.heading(title = "Problems", note = note)
+    <div class="flush">
+      <ol class="problems">
+        @for(var problem : problems.subList(0, open))
+          @template.problem(frame = frame, problem = problem, urgent = urgent, here = here)
+        @endfor
+      </ol>
+      @if(open < problems.size())
+        <details id="more-problems">
+          <summary>Show ${problems.size() - open} more</summary>
+          <ol class="problems">
+            @for(var problem : problems.subList(open, problems.size()))
+              @template.problem(frame = frame, problem = problem, urgent = urgent, here = here)
+            @endfor
+          </ol>
+        </details>
+      @endif
+      ${footer}
+    </div>
   </section>
 @endif

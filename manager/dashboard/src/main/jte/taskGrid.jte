@@ -12,7 +12,7 @@
       <td></td>
       @for(var node : grid.columns())
         <th scope="col">
-          <a href="/nodes/${node.id()}">${node.name()}</a>
+          <a href="/nodes/${node.id()}" title="${node.name()}">${node.name()}</a>
           <small>
             @if(node.status().equals("ready"))
               ${node.role()}
@@ -23,7 +23,7 @@
         </th>
       @endfor
       <th scope="col">
-        <span class="vertical">no node</span>
+        <span class="vertical">No node</span>
         <small>waiting</small>
       </th>
     </tr>
@@ -32,7 +32,8 @@
     @for(int r = 0; r < grid.rows().size(); r++)
       !{var row = grid.rows().get(r);}
       <tr class="${row.highlighted() ? "highlighted" : null}">
-        <th scope="row"><a href="/services/${row.service().name()}">${row.service().name()}</a></th>
+        !{var name = row.service().name();}
+        <th scope="row"><a href="/services/${name}" title="${name}">${name}</a></th>
         <td class="num ${row.service().mark().isTrouble() ? "" : "muted"}">
           ${row.service().running()} / ${row.service().desired()}
         </td>
@@ -56,5 +57,5 @@
   </tfoot>
 </table>
 @if(grid.more() > 0)
-  <p class="muted"><a href="/services">${grid.more()} more services</a></p>
+  <footer><a href="/services">${grid.more()} more services</a></footer>
 @endif

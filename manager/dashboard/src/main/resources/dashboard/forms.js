@@ -149,7 +149,19 @@ document.addEventListener('submit', event => {
 });
 
 /**
- * Opens a dialog of another page here.
+ * Sends a form of another page. Its result appears as a toast.
+ * @param {HTMLFormElement} form
+ */
+function send(form) {
+  form.hidden = true;
+  form.querySelector('.error')?.remove();
+  document.body.append(form);
+  form.requestSubmit();
+  form.remove();
+}
+
+/**
+ * Opens a dialog of another page here, or sends one of its forms.
  * @param {string} address
  * @param {string} name
  */
@@ -157,8 +169,9 @@ async function openRemoteDialog(address, name) {
   const answer = await fetch('/view' + address, { headers: sessionHeader() });
   const dialog = new DOMParser().parseFromString(await answer.text(), 'text/html').getElementById(name);
   if (dialog instanceof HTMLDialogElement) open(dialog);
-  else if (dialog instanceof HTMLFormElement) openPlan(dialog);
-  else location.assign(address);
+  else if (!(dialog instanceof HTMLFormElement)) location.assign(address);
+  else if (dialog.dataset.path) send(dialog);
+  else openPlan(dialog);
 }
 
 document.addEventListener('click', event => {

@@ -1,8 +1,10 @@
 package dev.muster.manager.route;
 
+import dev.muster.api.Explained;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Names;
 import dev.muster.api.Node;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.ShownText;
 import dev.muster.api.label.IngressLabel;
@@ -24,17 +26,19 @@ final class ProxyProblems {
 
     private static final String TASK_TLS = "(TLS to tasks)";
 
-    /** The names of the nodes, by virtual host and problem. */
-    private final Map<String, SortedMap<String, List<String>>> nodes = new HashMap<>();
+    /** The nodes, by virtual host and problem. */
+    private final Map<String, SortedMap<String, List<Node>>> nodes = new HashMap<>();
 
     /** What keeps all nodes from serving. */
-    private final Optional<String> ofCluster;
+    private final Optional<Explained> ofCluster;
 
     ProxyProblems(ClusterState state) {
         var chosen = RouteNodes.chosen(state);
         ofCluster = chosen.isEmpty()
-                ? Optional.of("no node serves routes: check --route-constraint and the nodes' label "
-                        + IngressLabel.LABEL.key())
+                ? Optional.of(Explained.of(
+                        Code.NO_PROXY,
+                        "no node serves routes: check --route-constraint and the nodes' label "
+                                + IngressLabel.LABEL.key()))
                 : takenPort(state);
         for (var node : chosen) {
             var proxy = node.getDescription().getProxy();
@@ -60,13 +64,16 @@ final class ProxyProblems {
     }
 
     /** An automatic rollback can bring such a port back. */
-    private static Optional<String> takenPort(ClusterState state) {
+    private static Optional<Explained> takenPort(ClusterState state) {
         var settings = RouteNodes.settings(state);
         return state.services().values().stream()
                 .filter(service -> !service.getPendingDelete())
                 .map(Service::getSpec)
                 .flatMap(spec -> RouteConflicts.publishedPort(settings, spec)
-                        .map(port -> "service " + Names.of(spec) + " publishes port " + port + " and gets its requests")
+                        .map(port -> Explained.of(
+                                Code.PORT_IN_USE,
+                                Names.of(spec),
+                                "service " + Names.of(spec) + " publishes port " + port + " and gets its requests"))
                         .stream())
                 .findFirst();
     }
@@ -74,27 +81,34 @@ final class ProxyProblems {
     private void add(String host, String problem, Node node) {
         nodes.computeIfAbsent(host, _ -> new TreeMap<>())
                 .computeIfAbsent(problem, _ -> new ArrayList<>())
-                .add(node.getDescription().getHostname());
+                .add(node);
     }
 
-    List<String> of(String host) {
+    List<Explained> of(String host) {
         return ofCluster.map(List::of).orElseGet(() -> joined(ALL_HOSTS, host));
     }
 
-    List<String> ofTaskTls() {
+    List<Explained> ofTaskTls() {
         return joined(TASK_TLS);
     }
 
-    private List<String> joined(String... keys) {
+    private List<Explained> joined(String... keys) {
         return Stream.of(keys)
                 .flatMap(key -> Stream.ofNullable(nodes.get(key)))
                 .flatMap(problems -> problems.entrySet().stream().limit(MAX_SHOWN))
-                .map(problem -> ShownText.line(names(problem.getValue()) + ": " + problem.getKey()))
+                .map(problem -> Explained.of(
+                        Code.PROXY_FAILED,
+                        problem.getValue().getFirst().getId(),
+                        ShownText.line(names(problem.getValue()) + ": " + problem.getKey())))
                 .toList();
     }
 
-    private static String names(List<String> all) {
-        return all.stream().limit(MAX_SHOWN).sorted().collect(Collectors.joining(", "))
+    private static String names(List<Node> all) {
+        return all.stream()
+                        .limit(MAX_SHOWN)
+                        .map(node -> node.getDescription().getHostname())
+                        .sorted()
+                        .collect(Collectors.joining(", "))
                 + (all.size() > MAX_SHOWN ? " and " + (all.size() - MAX_SHOWN) + " more" : "");
     }
 }

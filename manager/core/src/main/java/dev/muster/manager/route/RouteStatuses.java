@@ -1,9 +1,12 @@
 package dev.muster.manager.route;
 
 import dev.muster.api.Canaries;
+import dev.muster.api.Explained;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Listening;
 import dev.muster.api.NodeState;
+import dev.muster.api.Reason;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSettings;
 import dev.muster.api.RouteStatus;
@@ -90,6 +93,7 @@ public final class RouteStatuses {
                         .addProblems(
                                 "most requests to its service failed in the last minute: check its logs, and the route's protocol")
                         .addAllProblems(status.getProblemsList())
+                        .setReason(Reason.newBuilder().setCode(Code.REQUESTS_FAIL))
                         .build()
                 : status;
     }
@@ -122,17 +126,25 @@ public final class RouteStatuses {
 
     private RouteStatus status(RouteStatus.Builder status, VirtualHosts.Claim claim, List<VirtualHosts.Claim> ofHost) {
         var route = claim.route();
+        if (claim.conflict().isPresent() && status.getWorks() && !(claim.inForce() && status.hasReason())) {
+            status.setReason(Reason.newBuilder().setCode(Code.ROUTE_CONFLICT));
+        }
         status.setRoute(route).setUrl(url(route)).setWorks(status.getWorks() && claim.inForce());
         claim.conflict().ifPresent(status::addProblems);
         if (RouteConflicts.isDashboard(route)
                 && state.managers().values().stream()
                         .noneMatch(node -> RouteNodes.serves(node, RouteNodes.constraints(state)))) {
-            fail(status, "the name must point to a manager, and none serves routes: check --route-constraint");
+            fail(
+                    status,
+                    Explained.of(
+                            Code.NO_PROXY,
+                            "the name must point to a manager, and none serves routes: check --route-constraint"));
         }
         if (route.getTaskTls()) {
             proxies.ofTaskTls().forEach(problem -> fail(status, problem));
         }
-        RouteSecrets.usersProblem(route, state::secretNamed).ifPresent(problem -> fail(status, problem));
+        RouteSecrets.usersProblem(route, state::secretNamed)
+                .ifPresent(problem -> fail(status, Explained.of(Code.ROUTE_SECRET, route.getUsersSecret(), problem)));
         state.service(route.getServiceId())
                 .filter(_ -> route.getRedirect().isEmpty())
                 .ifPresent(service -> addTasks(status, service));
@@ -141,7 +153,7 @@ public final class RouteStatuses {
                         .noneMatch(other -> other.inForce()
                                 && other.route().getPath().equals(route.getPath())
                                 && !isIdle(other.route()))) {
-            fail(status, "no service of this route has a weight above 0");
+            fail(status, Explained.of(Code.ROUTE_CONFLICT, "no service of this route has a weight above 0"));
         }
         return status.build();
     }
@@ -186,7 +198,11 @@ public final class RouteStatuses {
                 .max(Comparator.comparingInt(String::length))
                 .map(error -> ": " + (error.isEmpty() ? "nothing listens yet" : ShownText.line(error))
                         + " (the route has port=" + port + ")");
-        fail(status, "no ready task" + reason.orElse(service.hasStopped() ? ": the service is stopped" : ""));
+        fail(
+                status,
+                Explained.of(
+                        Code.PORT_CLOSED,
+                        "no ready task" + reason.orElse(service.hasStopped() ? ": the service is stopped" : "")));
     }
 
     private List<Task> running(String serviceId) {
@@ -208,13 +224,16 @@ public final class RouteStatuses {
         boolean off = route.getTls() == Route.Tls.AUTO
                 && settings.getAcme().getEmail().isEmpty();
         var problem = off ? NO_ACME : certificate.getProblem();
+        boolean own = route.getTls() == Route.Tls.SECRET;
+        var cause = own
+                ? Explained.of(Code.ROUTE_SECRET, route.getTlsSecret(), "")
+                : Explained.of(off ? Code.CERTIFICATES_OFF : Code.CERTIFICATE_FAILED, "");
         if (certificate.getChainPem().isEmpty()) {
             var reason = problem.isEmpty() ? "it is being issued" : problem;
-            fail(status.setCertificate("waiting: " + reason), "no certificate: " + reason);
+            fail(status.setCertificate("waiting: " + reason), cause.withText("no certificate: " + reason));
             return;
         }
         var left = Duration.between(now, Timestamps.instant(certificate.getExpiresAt()));
-        boolean own = route.getTls() == Route.Tls.SECRET;
         if (own && left.compareTo(EXPIRY_WARNING) < 0) {
             problem = "put a new one into secret " + route.getTlsSecret();
         }
@@ -222,10 +241,11 @@ public final class RouteStatuses {
         if (left.isNegative()) {
             fail(
                     status.setCertificate("expired"),
-                    "the certificate has expired" + (problem.isEmpty() ? "" : ": " + problem));
+                    cause.withText("the certificate has expired" + (problem.isEmpty() ? "" : ": " + problem)));
         } else if (!problem.isEmpty()) {
             status.setCertificate("valid, expires " + in(left))
-                    .addProblems("the certificate expires " + in(left) + " and is not renewed: " + problem);
+                    .addProblems("the certificate expires " + in(left) + " and is not renewed: " + problem)
+                    .setReason(cause.reason());
         } else {
             status.setCertificate(
                     own
@@ -243,9 +263,12 @@ public final class RouteStatuses {
     }
 
     /** The first reason why it does not work comes before any warnings. */
-    private static void fail(RouteStatus.Builder status, String problem) {
+    private static void fail(RouteStatus.Builder status, Explained problem) {
+        if (status.getWorks()) {
+            status.setReason(problem.reason());
+        }
         var problems = new ArrayList<>(status.getProblemsList());
-        problems.add(status.getWorks() ? 0 : problems.size(), problem);
+        problems.add(status.getWorks() ? 0 : problems.size(), problem.text());
         status.setWorks(false).clearProblems().addAllProblems(problems);
     }
 }

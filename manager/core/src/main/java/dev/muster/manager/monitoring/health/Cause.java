@@ -91,6 +91,13 @@ public record Cause(Explained stored, String text, String brief) {
             case WAITS_FOR_SERVICE, SERVICE_FAILED, SERVICE_UNAVAILABLE ->
                 "waits for " + (subject.isEmpty() ? "a missing service" : subject);
             case PRE_START_FAILED -> "pre_start failed";
+            case REQUESTS_FAIL -> "most requests fail";
+            case CERTIFICATES_OFF -> "certificates are off";
+            case CERTIFICATE_FAILED -> "no new certificate was issued";
+            case ROUTE_SECRET -> "the secret " + subject + " must be replaced";
+            case NO_PROXY -> "no node serves it";
+            case PROXY_FAILED -> "the proxy fails on a node";
+            case NO_BACKUP_TARGET -> "there is no backup target";
             default -> stored.length() <= MAX_BRIEF ? stored : stored.substring(0, MAX_BRIEF - 1) + "…";
         };
     }

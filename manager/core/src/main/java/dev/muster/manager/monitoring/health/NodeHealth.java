@@ -24,6 +24,8 @@ import java.util.Optional;
 public final class NodeHealth {
     public static final String FAILING = "cannot apply its configuration";
 
+    public static final String CHECK_HOST = "Check the host, its network and musterd.";
+
     private NodeHealth() {}
 
     public static boolean isConnected(Node node) {
@@ -75,8 +77,7 @@ public final class NodeHealth {
                         name,
                         down ? "is down" : "is not connected")
                 .setWhy(why(node, now))
-                .setFix("Check the host, its network and musterd."
-                        + (down ? " If it is lost permanently, " + removal : ""))
+                .setFix(CHECK_HOST + (down ? " If it is lost permanently, " + removal : ""))
                 .build();
     }
 

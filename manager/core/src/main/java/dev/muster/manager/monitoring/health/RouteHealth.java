@@ -6,8 +6,6 @@ import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Meta;
 import dev.muster.api.Node;
-import dev.muster.api.Reason;
-import dev.muster.api.Reason.Code;
 import dev.muster.api.Route;
 import dev.muster.api.RouteStatus;
 import dev.muster.api.Service;
@@ -131,7 +129,7 @@ public record RouteHealth(RouteStatus status, Mark mark, Instant since, boolean 
                                         ? "Read the log: muster service logs "
                                                 + route.route().getServiceName()
                                         : "See all routes: muster route ls")
-                        .setReason(Reason.newBuilder().setCode(route.erring ? Code.REQUESTS_FAIL : Code.OTHER))
+                        .setReason(route.status.getReason())
                         .build());
     }
 

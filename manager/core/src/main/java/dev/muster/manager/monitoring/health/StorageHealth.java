@@ -4,6 +4,8 @@ import com.google.protobuf.Timestamp;
 import dev.muster.api.Cluster;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Reason;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.StorageFailure;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
@@ -53,6 +55,7 @@ public final class StorageHealth {
         if (volume.hasBackupDueAt() && !hasTarget(state)) {
             return Optional.of(problem(Topic.BACKUP, volume, volume.getPolicy().getSince(), "is not backed up")
                     .setWhy("The cluster has no backup target.")
+                    .setReason(Reason.newBuilder().setCode(Code.NO_BACKUP_TARGET))
                     .setFix("Set one: muster backup target ADDRESS")
                     .build());
         }

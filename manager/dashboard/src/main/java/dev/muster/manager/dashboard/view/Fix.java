@@ -1,61 +1,105 @@
 package dev.muster.manager.dashboard.view;
 
-import dev.muster.api.Availability;
 import dev.muster.api.ImageReference;
-import dev.muster.api.Node;
-import dev.muster.api.NodeState;
+import dev.muster.api.JobRuns;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
+import dev.muster.api.Volume;
 import dev.muster.manager.monitoring.health.Cause;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.monitoring.health.SlotHealth;
 import dev.muster.manager.service.placement.NewestCopy;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
 import dev.muster.rpc.UserRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A button that mends a problem, or leads to its explanation. Pure.
+ * A button that fixes a problem, or leads to its explanation. Pure.
  *
- * @param dialog the dialog of the page at {@code address} that it opens; empty if it is a link to that page
- * @param role the least role that is offered it
+ * @param dialog the id of the dialog or form of the page at {@code address} that it opens or sends; empty if it is a
+ *     link to that page
+ * @param role the least role that may use it
  */
 public record Fix(String label, String address, String dialog, UserRole role) {
+    public static final Fix ADD_NODE = new Fix("Add a node…", "/nodes", "add-node", UserRole.ADMIN);
+    public static final Fix SET_TARGET = setting("Set a backup target…", "backups");
+
+    static Fix link(String label, String address) {
+        return new Fix(label, address, "", UserRole.VIEWER);
+    }
+
+    /** A section of the cluster's settings. */
+    public static Fix setting(String label, String section) {
+        return new Fix(label, "/settings#" + section, "", UserRole.ADMIN);
+    }
+
+    /** A section of a service's settings. */
+    static Fix change(String service, String label, String section) {
+        return new Fix(label, "/services/" + service + "/settings#" + section, "", UserRole.OPERATOR);
+    }
+
+    static Fix logs(String service) {
+        return link("Logs", "/services/" + service + "/logs");
+    }
+
+    /** The changes that address a cause, and a restart if the slot gets no further task by itself. */
+    public static List<Fix> of(ClusterState state, Service service, Optional<SlotHealth> failing, Cause cause) {
+        String name = service.getSpec().getAnnotations().getName();
+        List<Fix> fixes = new ArrayList<>(of(state, service, name, cause));
+        if (cause.is(Code.PRE_START_FAILED)
+                || failing.filter(slot -> slot.isGivenUp(state, service)).isPresent()) {
+            fixes.addFirst(
+                    JobRuns.isScheduled(service)
+                            ? run(name)
+                            : new Fix("Restart…", "/services/" + name, "restart", UserRole.RESPONDER));
+        }
+        return fixes;
+    }
+
+    static Fix run(String job) {
+        return new Fix("Run now…", "/services/" + job, "run", UserRole.RESPONDER);
+    }
+
+    static Fix image(String service) {
+        return new Fix("Change the image…", "/services/" + service + "/settings#image", "", UserRole.DEPLOYER);
+    }
 
     /** The most likely one is first. */
-    private static List<Fix> of(ClusterState state, Service service, Cause cause) {
-        var name = service.getSpec().getAnnotations().getName();
+    private static List<Fix> of(ClusterState state, Service service, String name, Cause cause) {
         var subject = cause.stored().subject();
-        Fix image = new Fix("Change the image…", "/services/" + name + "/change#image", "", UserRole.DEPLOYER);
-        Fix placement = change(name, "Change the placement…", "placement");
-        Fix ports = change(name, "Change the ports…", "ports");
+        var placement = change(name, "Change the placement…", "placement");
+        var ports = change(name, "Change the ports…", "ports");
         return switch (cause.stored().code()) {
             case UNHEALTHY -> List.of(change(name, "Change the health check…", "health"));
             case OUT_OF_MEMORY -> List.of(change(name, "Raise the limit…", "resources"));
-            case RESOURCES, RESOURCES_NO_LONGER_FREE -> List.of(change(name, "Reserve less…", "resources"));
-            case IMAGE_REFUSED, LOGIN_REFUSED, PULL_LIMIT -> List.of(login(state, subject), image);
-            case IMAGE_NOT_FOUND, IMAGE_FAILED, REGISTRY_FAILED, WRONG_PLATFORM -> List.of(image);
+            case RESOURCES, RESOURCES_NO_LONGER_FREE -> List.of(change(name, "Reserve less…", "resources"), ADD_NODE);
+            case IMAGE_REFUSED, LOGIN_REFUSED, PULL_LIMIT -> List.of(login(state, subject), image(name));
+            case IMAGE_NOT_FOUND, IMAGE_FAILED, REGISTRY_FAILED, WRONG_PLATFORM -> List.of(image(name));
             case COMMAND_NOT_FOUND, COMMAND_NOT_EXECUTABLE -> List.of(change(name, "Change the command…", "image"));
             case MOUNT_FAILED -> List.of(change(name, "Change the mounts…", "mounts"));
             case PORT_CLOSED ->
                 state.routes().ofService(service.getId()).isEmpty()
                         ? List.of(ports)
-                        : List.of(change(name, "Change the route…", "labels"), ports);
-            case PORT_IN_USE, NO_INGRESS -> List.of(ports);
-            case NETWORK_FAILED, NO_ADDRESS -> List.of(new Fix("Networks", "/networks", "", UserRole.VIEWER));
+                        : List.of(change(name, "Change the route…", "routes"), ports);
+            case PORT_IN_USE -> List.of(ports);
+            case NO_INGRESS -> List.of(ports, link("See the networks", "/networks"));
+            case NETWORK_FAILED, NO_ADDRESS -> List.of(link("See the networks", "/networks"));
             case CONSTRAINTS ->
                 MissingLabel.of(state, service).isEmpty()
                         ? List.of(placement)
                         : List.of(
                                 new Fix("Label a node…", "/services/" + name, "label-node", UserRole.ADMIN), placement);
-            case MAX_REPLICAS, NODES_UNSUITABLE, CONSTRAINTS_NO_LONGER_MET -> List.of(placement);
+            case MAX_REPLICAS -> List.of(placement, ADD_NODE);
+            case NODES_UNSUITABLE, CONSTRAINTS_NO_LONGER_MET -> List.of(placement);
+            case NO_NODE_AVAILABLE, NODE_DOWN, DISK_FULL -> List.of(link("See the nodes", "/nodes"));
+            case PRE_START_FAILED -> List.of(change(name, "Change the hook…", "release"));
             case WAITS_FOR_SERVICE, SERVICE_FAILED, SERVICE_UNAVAILABLE ->
-                subject.isEmpty()
+                state.serviceNamed(subject).isEmpty()
                         ? List.of()
-                        : List.of(new Fix(
-                                "See what it waits for", "/services/" + Query.encoded(subject), "", UserRole.VIEWER));
+                        : List.of(link("See what it waits for", "/services/" + subject));
             case VOLUME_HELD, VOLUME_ELSEWHERE ->
                 subject.isEmpty() ? List.of() : List.of(volume(state, subject, cause.is(Code.VOLUME_HELD)));
             default -> List.of();
@@ -70,60 +114,46 @@ public record Fix(String label, String address, String dialog, UserRole role) {
     }
 
     private static Fix volume(ClusterState state, String name, boolean held) {
-        String page = "/volumes/" + Query.encoded(name);
-        var copies = Optional.ofNullable(state.volumes().get(name))
-                .map(volume -> NewestCopy.of(state, volume))
-                .filter(lost ->
-                        !held && lost.advice().isPresent() && lost.rejoined().isEmpty());
-        if (copies.filter(NewestCopy::isUsableStandby).isPresent()) {
-            return new Fix("Promote the copy…", page, "promote", UserRole.OPERATOR);
-        }
-        if (copies.flatMap(NewestCopy::backup).isPresent()) {
-            return new Fix("Restore…", page, "restore", UserRole.OPERATOR);
-        }
-        boolean movable = !held
-                && copies.isEmpty()
-                && state.nodesWithVolume(name).stream()
+        var page = "/volumes/" + Query.encoded(name);
+        var recovery = Optional.ofNullable(state.volumes().get(name)).flatMap(volume -> recovery(state, volume));
+        boolean movable = state.nodesWithVolume(name).stream()
                         .flatMap(id -> state.node(id).stream())
-                        .anyMatch(NodeHealth::isConnected);
-        return movable
-                ? new Fix("Move the volume…", page, "move", UserRole.OPERATOR)
-                : new Fix("See the volume", page, "", UserRole.VIEWER);
+                        .map(NodeHealth::isConnected)
+                        .toList()
+                        .equals(List.of(true))
+                && state.nodes().size() > 1;
+        return recovery.or(() -> Optional.of(onVolume("Move the volume…", name, name, "move"))
+                        .filter(_ -> movable))
+                .filter(_ -> !held)
+                .orElse(link("See the volume", page));
     }
 
-    /** For a node that is down. A manager cannot be removed before it is demoted. */
-    static List<Fix> of(Node node) {
-        String page = "/nodes/" + node.getId();
-        if (node.getStatus().getState() != NodeState.NODE_DOWN) {
-            return List.of();
+    /** The best way to go on without the volume's node. Empty unless that node is lost, and there is one. */
+    public static Optional<Fix> recovery(ClusterState state, Volume volume) {
+        var copies = NewestCopy.of(state, volume);
+        if (copies.advice().isEmpty()) {
+            return Optional.empty();
         }
-        var last = node.hasManagerStatus()
-                ? new Fix("Demote…", page, "role", UserRole.ADMIN)
-                : new Fix("Remove…", page, "remove", UserRole.ADMIN);
-        return node.getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN
-                ? List.of(last)
-                : List.of(new Fix("Drain…", page, "drain", UserRole.ADMIN), last);
-    }
-
-    /** The changes that address a cause, and a restart if the slot gets no further task by itself. */
-    public static List<Fix> of(ClusterState state, Service service, Optional<SlotHealth> failing, Cause cause) {
-        String name = service.getSpec().getAnnotations().getName();
-        List<Fix> fixes = new ArrayList<>(of(state, service, cause));
-        if (failing.filter(slot -> slot.isGivenUp(state, service)).isPresent()) {
-            fixes.addFirst(new Fix("Restart…", "/services/" + name, "restart", UserRole.RESPONDER));
+        if (copies.rejoined().isPresent()) {
+            return Optional.of(onVolume("Use the data on " + volume.getHomeName() + "…", volume, "forget"));
         }
-        return fixes;
+        if (copies.isUsableStandby()) {
+            return Optional.of(
+                    onVolume("Fail over to " + NodeName.of(state, copies.standbyNode()) + "…", volume, "promote"));
+        }
+        return copies.backup()
+                .map(_ -> onVolume("Restore…", volume, "restore"))
+                .or(() -> Optional.of(onVolume("Start without its data…", volume, "forget"))
+                        .filter(_ -> copies.standby().isEmpty()));
     }
 
-    static Fix rollBack(String service) {
-        return new Fix("Roll back…", "/services/" + service, "back", UserRole.RESPONDER);
+    public static Fix onVolume(String label, Volume volume, String dialog) {
+        return onVolume(label, volume.getName(), volume.getId(), dialog);
     }
 
-    static Fix logs(String service) {
-        return new Fix("Logs", "/logs?service=" + service, "", UserRole.VIEWER);
-    }
-
-    private static Fix change(String service, String label, String section) {
-        return new Fix(label, "/services/" + service + "/change#" + section, "", UserRole.OPERATOR);
+    /** Volumes of one name on several nodes share a page. Their dialogs end as their ids do. */
+    private static Fix onVolume(String label, String name, String id, String dialog) {
+        return new Fix(
+                label, "/volumes/" + Query.encoded(name), dialog + id.substring(name.length()), UserRole.OPERATOR);
     }
 }

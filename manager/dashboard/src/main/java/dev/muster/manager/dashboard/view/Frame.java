@@ -4,7 +4,6 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterName;
 import dev.muster.manager.control.user.MetricsTokens;
 import dev.muster.manager.monitoring.health.Mark;
-import dev.muster.manager.monitoring.health.Problems;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Age;
 import dev.muster.rpc.UserRole;
@@ -74,19 +73,21 @@ public record Frame(
                         .summary()
                         .map(outage ->
                                 page.isEmpty() || page.equals("health") ? outage : dated(summary, freshness, now))
-                        .orElse(summary),
+                        .orElse(new Summary(
+                                summary.mark(),
+                                PageText.of(summary.sentence()),
+                                PageText.of(summary.more()),
+                                summary.title())),
                 freshness);
     }
 
     /** The overview counts all problems, which come worst first. */
     private static Map<NavItem, Counter> counters(PageModel model) {
         var counters = new EnumMap<NavItem, Counter>(NavItem.class);
-        for (var problem : model.health().problems()) {
-            for (var item : List.of(NavItem.OVERVIEW, NavItem.of(problem))) {
+        for (var group : model.groups()) {
+            for (var item : List.of(NavItem.OVERVIEW, NavItem.of(group.cause()))) {
                 counters.merge(
-                        item,
-                        new Counter(1, Problems.mark(problem)),
-                        (all, _) -> new Counter(all.problems() + 1, all.mark()));
+                        item, new Counter(1, group.mark()), (all, _) -> new Counter(all.problems() + 1, all.mark()));
             }
         }
         return counters;

@@ -42,9 +42,7 @@ public enum NavItem {
 
     /** Each problem counts once, under its cause. */
     static NavItem of(HealthProblem problem) {
-        if (!problem.getLostNode().isEmpty()) {
-            return NODES;
-        }
+
         return switch (problem.getTopic()) {
             case NODE, DISK -> NODES;
             case SERVICE, UPDATE -> SERVICES;

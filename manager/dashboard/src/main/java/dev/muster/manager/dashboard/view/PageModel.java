@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /**
  * The data that all pages share at one moment. Pure.
  *
+ * @param groups all problems, worst first
  * @param services the health of each service: those with problems first, then by name
  * @param routes the health of each route, the worst first
  * @param failures task failures of the last hour, by service id
@@ -28,10 +29,11 @@ import java.util.stream.Stream;
 public record PageModel(
         Health health,
         UsageView usage,
+        List<ProblemGroup> groups,
         List<ServiceHealth> services,
         List<RouteHealth> routes,
         Map<String, Failures> failures) {
-    private static final int MAX_PROBLEMS = 50;
+    public static final int MAX_PROBLEMS = 50;
     private static final Comparator<ServiceHealth> TROUBLE_FIRST =
             Comparator.comparingInt(PageModel::rank).thenComparing(ServiceHealth::name);
 
@@ -41,7 +43,12 @@ public record PageModel(
 
     private static PageModel of(Health health, UsageView usage, Map<String, Failures> failures) {
         return new PageModel(
-                health, usage, health.services().sorted(TROUBLE_FIRST).toList(), health.routes(), failures);
+                health,
+                usage,
+                ProblemGroup.all(health),
+                health.services().sorted(TROUBLE_FIRST).toList(),
+                health.routes(),
+                failures);
     }
 
     /** A later moment. Unchanged objects are not judged again. */

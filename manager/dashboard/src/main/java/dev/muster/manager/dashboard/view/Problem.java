@@ -7,14 +7,12 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.monitoring.health.Problems;
 import dev.muster.manager.monitoring.health.SlotHealth;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
-import dev.muster.rpc.UserRole;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * A {@link HealthProblem} as pages show it, with its link and its buttons. Pure.
@@ -22,8 +20,11 @@ import java.util.Set;
  * @param name the affected object, with its page
  * @param text the text that follows the name: {@code is down}
  * @param reason a sentence or two
+ * @param fixes the most likely one first
  * @param task the task whose last log line is shown; empty if none is
  * @param dismissal the name by which it is dismissed; empty if it cannot be
+ * @param effects the worst of the problems that it has caused
+ * @param moreEffects the number of the others
  */
 public record Problem(
         Age since,
@@ -34,74 +35,103 @@ public record Problem(
         String reason,
         List<Fix> fixes,
         String task,
-        String dismissal) {
+        String dismissal,
+        List<Problem> effects,
+        int moreEffects) {
+    private static final int MAX_EFFECTS = 5;
+
+    /** One that is not a {@link HealthProblem}. Its button leads to its object. */
     public Problem(Age since, Mark mark, String name, String link, String text, String reason) {
-        this(since, mark, name, link, text, reason, List.of(), "", "");
+        this(
+                since,
+                mark,
+                name,
+                link,
+                text,
+                PageText.of(reason),
+                List.of(Fix.link("See the details", link)),
+                "",
+                "",
+                List.of(),
+                0);
     }
 
     static Problem of(PageModel model, HealthProblem problem) {
-        var state = model.state();
-        var link = link(problem);
-        var task = "";
-        var fixes = new ArrayList<Fix>();
-        switch (problem.getTopic()) {
-            case NODE -> state.node(problem.getId()).ifPresent(node -> fixes.addAll(Fix.of(node)));
-            case SERVICE -> task = service(model, problem.getId(), fixes);
-            case DEPLOY -> fixes.add(new Fix("Roll back the stack…", link, "roll-back", UserRole.OPERATOR));
-            case BACKUP, STANDBY -> fixes.add(new Fix("See the volume", link, "", UserRole.VIEWER));
-            default -> {}
-        }
-        var dismissal = switch (problem.getTopic()) {
-            case DEPLOY, UPDATE -> problem.getName();
-            case MANAGERS -> state.managers().size() < 3 ? "managers" : "";
-            default -> "";
-        };
-        // Buttons take the place of the advice, which names commands.
-        boolean advise = dismissal.isEmpty()
-                && !Set.of(Topic.NODE, Topic.SERVICE, Topic.ROUTE).contains(problem.getTopic());
-        return new Problem(
-                model.age(problem.getSince()),
-                Problems.mark(problem),
-                problem.getName(),
-                link,
-                problem.getText(),
-                problem.getWhy() + (advise ? " " + problem.getFix() : ""),
-                fixes,
-                task,
-                dismissal);
+        return of(model, problem, problem.getWhy(), Problems.mark(problem));
     }
 
-    private static String link(HealthProblem problem) {
+    /** The reason of a lost node leaves out the services, which are listed under it. */
+    public static Problem of(PageModel model, ProblemGroup group) {
+        var cause = group.cause();
+        var why = model.state()
+                .node(cause.getId())
+                .filter(node -> !NodeHealth.isConnected(node))
+                .filter(_ -> group.effects().stream().anyMatch(effect -> effect.getTopic() == Topic.SERVICE))
+                .map(node -> NodeHealth.why(node, model.now()))
+                .orElse(cause.getWhy());
+        return of(model, cause, why, group.mark()).withEffects(model, group.effects());
+    }
+
+    private static Problem of(PageModel model, HealthProblem problem, String why, Mark mark) {
+        var dismissal = switch (problem.getTopic()) {
+            case DEPLOY, UPDATE -> problem.getName();
+            case MANAGERS -> model.state().managers().size() < 3 ? "managers" : "";
+            default -> "";
+        };
+        return new Problem(
+                model.age(problem.getSince()),
+                mark,
+                problem.getName(),
+                link(problem),
+                problem.getText(),
+                (PageText.of(why) + " " + advice(model, problem)).strip(),
+                new Fixes(model, problem).list(),
+                problem.getTopic() == Topic.SERVICE ? exitedTask(model, problem.getId()) : "",
+                dismissal,
+                List.of(),
+                0);
+    }
+
+    /** What must happen on a host. Buttons take the place of all other advice. */
+    private static String advice(PageModel model, HealthProblem problem) {
+        return switch (problem.getTopic()) {
+            case NODE ->
+                model.state()
+                                .node(problem.getId())
+                                .filter(NodeHealth::isConnected)
+                                .isPresent()
+                        ? problem.getFix()
+                        : NodeHealth.CHECK_HOST;
+            case SAVED_STATE, SHARED_IMAGE -> problem.getFix();
+            default -> "";
+        };
+    }
+
+    static String link(HealthProblem problem) {
         return switch (problem.getTopic()) {
             case NODE, DISK -> "/nodes/" + problem.getId();
             case SERVICE, UPDATE -> "/services/" + problem.getName();
             case ROUTE -> "/routes?q=" + problem.getId();
             case DEPLOY, STACK -> "/stacks/" + problem.getId();
-            case BACKUP, STANDBY -> "/volumes/" + problem.getName();
+            case BACKUP, STANDBY -> "/volumes/" + Query.encoded(problem.getName());
             case SHARED_IMAGE -> "/images?q=" + Words.shortDigests(problem.getId());
-            case MANAGERS, SAVED_STATE, SENT_STATE, PRUNING, NOTIFICATIONS, UNRECOGNIZED -> "/health";
+            case SENT_STATE, PRUNING -> "/settings#backups";
+            case NOTIFICATIONS -> "/settings#notifications";
+            case MANAGERS, SAVED_STATE, UNRECOGNIZED -> "/health";
         };
     }
 
-    /** Adds the fixes of a service, and returns the task whose last line explains its failure. */
-    private static String service(PageModel model, String id, List<Fix> fixes) {
+    /** The task whose last line explains the failure of a service; empty if there is none. */
+    private static String exitedTask(PageModel model, String id) {
         var state = model.state();
-        var service = state.service(id).orElseThrow();
-        var health = model.health().service(id).orElseThrow();
-        var slot = SlotHealth.failing(SlotHealth.all(state, service, model.now()));
-        var failed = health.failedTask(state, slot);
-        var cause = failed.map(task -> ExitTexts.cause(state, task)).orElse(health.cause());
-        // A rollback that only changes the number of tasks fixes no failure.
-        if (service.hasPreviousSpec()
-                && service.getPreviousRevision() != service.getRevision()
-                && failed.filter(task -> task.getRevision() == service.getRevision())
-                        .isPresent()) {
-            fixes.add(Fix.rollBack(health.name()));
-        }
-        fixes.addAll(Fix.of(state, service, slot, cause));
-        var logged = failed.filter(Problem::hasRun);
-        logged.ifPresent(_ -> fixes.add(Fix.logs(health.name())));
-        return logged.filter(_ -> cause.is(Code.EXITED)).map(Task::getId).orElse("");
+        var slot = SlotHealth.failing(SlotHealth.all(state, state.service(id).orElseThrow(), model.now()));
+        return model.health()
+                .service(id)
+                .orElseThrow()
+                .failedTask(state, slot)
+                .filter(task -> hasRun(task) && ExitTexts.cause(state, task).is(Code.EXITED))
+                .map(Task::getId)
+                .orElse("");
     }
 
     /** A rejected task had no container, and so has no log. */
@@ -110,6 +140,24 @@ public record Problem(
     }
 
     public Problem withoutLine() {
-        return new Problem(since, mark, name, link, text, reason, fixes, "", dismissal);
+        return new Problem(since, mark, name, link, text, reason, fixes, "", dismissal, effects, moreEffects);
+    }
+
+    /** @param all worst first */
+    public Problem withEffects(PageModel model, List<HealthProblem> all) {
+        var shown = all.stream()
+                .limit(MAX_EFFECTS)
+                .map(effect -> of(model, effect).withoutLine())
+                .toList();
+        return new Problem(
+                since, mark, name, link, text, reason, fixes, task, dismissal, shown, all.size() - shown.size());
+    }
+
+    /** This one or an effect: what has stopped is brought back before the lost node is dealt with. */
+    public Problem mostUrgent() {
+        return effects.stream()
+                .filter(effect -> effect.mark == Mark.BAD)
+                .findFirst()
+                .orElse(this);
     }
 }

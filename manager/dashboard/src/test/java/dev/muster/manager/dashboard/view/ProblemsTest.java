@@ -68,7 +68,7 @@ class ProblemsTest {
 
         assertThat(problem("web").fixes())
                 .extracting(Fix::address)
-                .containsExactly("/registries?registry=r.example%3A5000", "/services/web/change#image");
+                .containsExactly("/registries?registry=r.example%3A5000", "/services/web/settings#image");
         assertThat(problem("web").task()).isEmpty();
         ServiceView web = page("web");
         assertThat(web.why().orElseThrow().original()).isEqualTo(error);
@@ -114,7 +114,7 @@ class ProblemsTest {
         failedWith("web", "task: non-zero exit (3)");
 
         assertThat(problem("web").reason()).startsWith("Slot 1 fails with exit code 3");
-        assertThat(problem("web").fixes()).extracting(Fix::label).containsExactly("Roll back…", "Logs");
+        assertThat(problem("web").fixes()).extracting(Fix::label).containsExactly("Roll back…", "Resume…", "Logs");
         assertThat(problem("web").task())
                 .isEqualTo(page("web").why().orElseThrow().task())
                 .isNotEmpty();
@@ -177,13 +177,17 @@ class ProblemsTest {
         cluster.run(MINUTE);
         cluster.nodeState("node2", NodeState.NODE_DOWN);
         cluster.run(MINUTE);
-        assertThat(problem("node2").reason())
-                .startsWith("No heartbeat since ")
-                .contains(". db is missing tasks because of this node.");
+        assertThat(overview().summary().sentence()).isEqualTo("db is down because node2 stopped responding.");
+        assertThat(overview().summary().more())
+                .startsWith("3 of 4 tasks are running.")
+                .doesNotContain("fails");
+        assertThat(overview().problems()).extracting(Problem::name).containsExactly("node2");
+        assertThat(problem("node2").effects()).extracting(Problem::name).containsExactly("db");
+        assertThat(problem("node2").reason()).startsWith("No heartbeat since ").doesNotContain("db");
         assertThat(problem("node2").fixes()).extracting(Fix::label).containsExactly("Drain…", "Remove…");
 
         cluster.remove("db");
         cluster.run(MINUTE);
-        assertThat(problem("node2").reason()).endsWith(". Its tasks run on other nodes.");
+        assertThat(problem("node2").reason()).contains(". Its tasks run on other nodes.");
     }
 }

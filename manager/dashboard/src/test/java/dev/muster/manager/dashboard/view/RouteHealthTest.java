@@ -94,7 +94,7 @@ class RouteHealthTest {
         proxy("install haproxy");
         assertThat(marks()).containsOnly(Mark.BAD);
         var overview = Overview.of(model(), ALL);
-        assertThat(overview.summary().sentence()).isEqualTo("a.test does not work.");
+        assertThat(overview.summary().sentence()).isEqualTo("a.test does not work: the proxy fails on a node.");
         assertThat(overview.problems()).map(Problem::reason).containsExactly("Reason: node1: install haproxy.");
         assertThat(RoutesView.of(model(), ALL).proxies()).map(Problem::name).containsExactly("node1");
         var health = HealthView.of(model(), Freshness.of(cluster.state(), Contacts.withLeader("node1"), cluster.now()));
@@ -104,12 +104,12 @@ class RouteHealthTest {
     }
 
     @Test
-    void aClosedPortLeadsToTheRoutesLabel() {
+    void aClosedPortLeadsToTheRoute() {
         var web = cluster.state().serviceNamed("web").orElseThrow();
 
         var fixes = Fix.of(cluster.state(), web, Optional.empty(), Cause.of(Explained.of(Code.PORT_CLOSED, "closed")));
 
-        assertThat(fixes.getFirst().address()).isEqualTo("/services/web/change#labels");
+        assertThat(fixes.getFirst().address()).isEqualTo("/services/web/settings#routes");
     }
 
     @Test
@@ -119,7 +119,8 @@ class RouteHealthTest {
                 .build());
         assertThat(marks()).containsOnly(Mark.WARN);
         assertThat(service().summary().more()).contains("a.test", "refused");
-        assertThat(Overview.of(model(), ALL).summary().sentence()).isEqualTo("a.test needs attention.");
+        assertThat(Overview.of(model(), ALL).summary().sentence())
+                .isEqualTo("a.test needs attention: no new certificate was issued.");
     }
 
     @Test
@@ -136,7 +137,8 @@ class RouteHealthTest {
         var changed = cluster.state().cluster().orElseThrow().toBuilder();
         changed.getSpecBuilder().getRoutesBuilder().setDashboard("admin.test");
         cluster.replace(changed.build());
-        assertThat(Overview.of(model(), ALL).summary().sentence()).isEqualTo("admin.test does not work.");
+        assertThat(Overview.of(model(), ALL).summary().sentence())
+                .isEqualTo("admin.test does not work: certificates are off.");
     }
 
     @Test

@@ -10,14 +10,12 @@ import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Problem;
+import dev.muster.manager.dashboard.view.ProblemGroup;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.chart.TimeAxis;
-import dev.muster.manager.dashboard.view.node.FailureTolerance;
-import dev.muster.manager.dashboard.view.service.ServiceSummaries;
 import dev.muster.manager.dashboard.view.service.UpdateView;
 import dev.muster.manager.monitoring.health.Mark;
-import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.monitoring.health.Problems;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
@@ -29,29 +27,31 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The overview page: whether everything is in the desired state and, if not, where the problems are. Pure.
  *
+ * @param severities how many failures and warnings there are
  * @param moreProblems the number of problems that are not listed
  * @param groups the keys by which nodes can be grouped
  * @param unknown query parameters that this page does not know
- * @param isEmpty whether there are no services yet
+ * @param steps empty once there is a service
  */
 public record Overview(
         Summary summary,
         List<Problem> problems,
+        String severities,
         long moreProblems,
         List<Update> updates,
         Optional<TaskGrid> taskGrid,
         Optional<NodeColumns> nodeColumns,
         List<String> groups,
-        String tasks,
-        String managers,
-        String tolerance,
+        String nodes,
         Query query,
         List<String> unknown,
-        boolean isEmpty)
+        List<SetupStep> steps)
         implements PageView {
 
     private static final Set<String> KNOWN = Set.of("service", "group", "all", TimeAxis.PARAMETER);
@@ -69,14 +69,11 @@ public record Overview(
 
     public static Overview of(PageModel model, Query query) {
         ClusterState state = model.state();
-        var problems = problems(model);
+        var down = down(model);
+        var problems = problems(model, down);
         var grouping = new Grouping(query.text("group"));
         boolean small =
                 state.nodes().size() <= TaskGrid.MAX_NODES && grouping.by().isEmpty();
-        long running =
-                model.services().stream().mapToLong(ServiceHealth::running).sum();
-        long desired =
-                model.services().stream().mapToLong(ServiceHealth::desired).sum();
         long ready = state.nodes().values().stream()
                 .filter(node -> Nodes.mark(node) == Mark.OK)
                 .count();
@@ -85,12 +82,12 @@ public record Overview(
             unknown.add("group=" + grouping.by());
         }
         String highlighted = query.text("service");
-        int down = down(model).size();
-        int more = model.health().problems().size() - problems.size() - (down > MAX_NODES_APART ? down - 1 : 0);
+        int merged = down.size() > MAX_NODES_APART ? down.size() - 1 : 0;
         return new Overview(
-                summary(model, problems, more),
+                new Headline(model).summary(down),
                 problems,
-                more,
+                severities(model.groups()),
+                model.groups().size() - problems.size() - merged,
                 updates(model),
                 small
                         ? Optional.of(TaskGrid.of(
@@ -98,52 +95,26 @@ public record Overview(
                         : Optional.empty(),
                 small ? Optional.empty() : Optional.of(NodeColumns.of(model, grouping, highlighted)),
                 small ? List.of() : Grouping.useful(state.nodes().values()),
-                running + " of " + desired + " running, " + ready + " of "
-                        + Words.count(state.nodes().size(), "node ready", "nodes ready"),
-                managers(state),
-                tolerance(state),
+                ready + " of " + Words.count(state.nodes().size(), "node ready", "nodes ready"),
                 query,
                 unknown,
-                model.services().isEmpty());
+                model.services().isEmpty() ? SetupStep.all(state) : List.of());
     }
 
-    private static Summary summary(PageModel model, List<Problem> problems, long more) {
-        var state = model.state();
-        if (!problems.isEmpty()) {
-            var worst = problems.getFirst();
-            var down = down(model);
-            long covered = down.size() > 1 && down.size() <= MAX_NODES_APART ? down.size() : 1;
-            var where = SharedLabel.of(down, state.nodes().values())
-                    .map(label -> ", all of them " + label.where())
-                    .orElse("");
-            return new Summary(
-                    worst.mark(),
-                    down.size() > 1
-                            ? down.size() + " of " + state.nodes().size() + " nodes are down" + where + "."
-                            : worst.name() + " " + worst.text() + ".",
-                    (Summary.further(problems.size() - covered + more) + " "
-                                    + (down.isEmpty()
-                                            ? ""
-                                            : FailureTolerance.of(state).text(true)))
-                            .strip(),
-                    Words.count(problems.size() + more, "problem", "problems"));
-        }
-        if (model.services().isEmpty()) {
-            return new Summary(
-                    Mark.OK,
-                    "The cluster is ready. Nothing runs on it yet.",
-                    "It has " + Words.count(state.nodes().size(), "node", "nodes") + ".",
-                    "ready");
-        }
-        var summary = ServiceSummaries.unsettled(model.services())
-                .orElse(new Summary(Mark.OK, "All services are healthy.", "", "healthy"));
-        return summary.mark() == Mark.OK
-                ? new Summary(
-                        Mark.OK,
-                        summary.sentence(),
-                        (summary.more() + " " + FailureTolerance.of(state).text(false)).strip(),
-                        summary.title())
-                : summary;
+    public boolean isEmpty() {
+        return !steps.isEmpty();
+    }
+
+    private static String severities(List<ProblemGroup> groups) {
+        long failures =
+                groups.stream().filter(group -> group.mark() == Mark.BAD).count();
+        long warnings = groups.size() - failures;
+        return Words.list(Stream.of(
+                                failures == 0 ? "" : Words.count(failures, "failure", "failures"),
+                                warnings == 0 ? "" : Words.count(warnings, "warning", "warnings"))
+                        .filter(part -> !part.isEmpty())
+                        .toList())
+                + (groups.size() > 1 ? ", worst first" : "");
     }
 
     private static boolean isDown(HealthProblem problem) {
@@ -158,12 +129,22 @@ public record Overview(
                 .toList();
     }
 
-    private static List<Problem> problems(PageModel model) {
-        var down = down(model);
+    private static List<Problem> problems(PageModel model, List<Node> down) {
         boolean merges = down.size() > MAX_NODES_APART;
-        var problems = new ArrayList<>(model.problems(problem -> !merges || !isDown(problem)));
+        var problems = model.groups().stream()
+                .filter(group -> !merges || !isDown(group.cause()))
+                .limit(PageModel.MAX_PROBLEMS)
+                .map(group -> Problem.of(model, group))
+                .collect(Collectors.toCollection(ArrayList::new));
         if (merges) {
-            problems.addFirst(merged(model, down));
+            problems.addFirst(merged(model, down)
+                    .withEffects(
+                            model,
+                            model.groups().stream()
+                                    .filter(group -> isDown(group.cause()))
+                                    .flatMap(group -> group.effects().stream())
+                                    .sorted(Comparator.comparing(effect -> !Problems.isFailing(effect)))
+                                    .toList()));
         }
         int lines = 0;
         for (int i = 0; i < problems.size(); i++) {
@@ -211,24 +192,5 @@ public record Overview(
                 service.getPreviousSpec().getTask().getContainer().getImage());
         String after = Images.version(service.getSpec().getTask().getContainer().getImage());
         return before.isEmpty() || before.equals(after) ? "" : before + " → " + after;
-    }
-
-    private static String managers(ClusterState state) {
-        int all = state.managers().size();
-        long answering = NodeHealth.answeringManagers(state);
-        int majority = all / 2 + 1;
-        String answers = answering + " of " + all + (all == 1 ? " answers" : " answer");
-        long mayFail = answering - majority;
-        return mayFail > 0
-                ? answers + ", so " + (mayFail == 1 ? "one may fail." : mayFail + " may fail.")
-                : answers + ". If one more fails, nothing can be changed until it is back.";
-    }
-
-    private static String tolerance(ClusterState state) {
-        return state.managers().values().stream()
-                .filter(node -> node.getManagerStatus().getLeader())
-                .map(node -> Nodes.name(node) + " leads.")
-                .findFirst()
-                .orElse("");
     }
 }

@@ -32,7 +32,7 @@ public record TaskGrid(List<Column> columns, List<Row> rows, Meter.Host total, i
     /** With more nodes, {@link NodeColumns} are more useful. */
     static final int MAX_NODES = 12;
 
-    private static final int MAX_ROWS = 60;
+    private static final int MAX_ROWS = 25;
 
     /**
      * A node.

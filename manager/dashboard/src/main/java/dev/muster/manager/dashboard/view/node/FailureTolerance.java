@@ -172,16 +172,15 @@ public record FailureTolerance(Kind kind, String node, String service) {
         return Math.max(0, node.getDescription().getResources().getMemoryBytes() - load.memoryBytes());
     }
 
-    /** The finding as a sentence. With {@code again}, something has failed already. */
-    public String text(boolean again) {
+    /** The finding as a sentence. It is true only while no node is lost. */
+    public String text() {
         return switch (kind) {
-            case NOTHING -> again ? "One more node may fail." : "If one node fails, its tasks can run on the others.";
+            case NOTHING -> "If one node fails, its tasks can run on the others.";
             case PINNED -> "If " + node + " fails, " + service + " cannot run on another node.";
             case VOLUME -> "If " + node + " fails, " + service + " stops: its volume is there.";
             case NO_RESTART -> "If " + node + " fails, " + service + " stops: its restart policy is none.";
             case FULL -> "If " + node + " fails, the others do not have enough resources for its tasks.";
-            case MAJORITY -> again ? "If one more manager fails, nothing can be changed until it is back." : "";
-            case ALONE, UNKNOWN -> "";
+            case MAJORITY, ALONE, UNKNOWN -> "";
         };
     }
 }

@@ -64,7 +64,9 @@ class OverviewTest {
         var overview = Overview.of(model(), NO_QUERY);
 
         assertThat(overview.summary().sentence()).isEqualTo("node2 cannot apply its configuration.");
-        assertThat(overview.problems()).extracting(Problem::reason).containsExactly("Network back: no tunnel.");
+        assertThat(overview.problems())
+                .extracting(Problem::reason)
+                .containsExactly("Network back: no tunnel. Read the log of musterd on node2.");
         assertThat(NodeView.of(model(), "node2", false).orElseThrow().summary().more())
                 .startsWith("Network back: no tunnel.");
     }
@@ -79,7 +81,7 @@ class OverviewTest {
         assertThat(Overview.of(model(), NO_QUERY).summary().mark()).isEqualTo(Mark.WARN);
         closePort(1);
         assertThat(Overview.of(model(), NO_QUERY).summary())
-                .isEqualTo(new Summary(Mark.BAD, "wp has a closed port.", "", "1 problem"));
+                .isEqualTo(new Summary(Mark.BAD, "wp has a closed port.", "All 2 tasks are running.", "1 problem"));
     }
 
     private void closePort(int index) {

@@ -237,7 +237,7 @@ class HeadlineTest {
             node.getDescriptionBuilder().setTellsVolumes(true).addVolumes("data-2");
             return node;
         });
-        assertThat(overview().summary().more()).isEqualTo("If " + home + " fails, web stops: its volume is there.");
+        assertThat(overview().summary().more()).endsWith("If " + home + " fails, web stops: its volume is there.");
         assertThat(Drain.of(cluster.state(), cluster.state().node(home).orElseThrow())
                         .button())
                 .isEqualTo("Drain and stop web");

@@ -1,0 +1,198 @@
+package dev.muster.manager.dashboard.view;
+
+import dev.muster.api.Availability;
+import dev.muster.api.Explained;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.JobRuns;
+import dev.muster.api.Node;
+import dev.muster.api.NodeRole;
+import dev.muster.api.NodeState;
+import dev.muster.api.Reason.Code;
+import dev.muster.api.Service;
+import dev.muster.api.UpdateMessages;
+import dev.muster.api.Volume;
+import dev.muster.manager.monitoring.health.ExitTexts;
+import dev.muster.manager.monitoring.health.NodeHealth;
+import dev.muster.manager.monitoring.health.SlotHealth;
+import dev.muster.manager.monitoring.health.StorageHealth;
+import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.storage.Operations;
+import dev.muster.rpc.UserRole;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Chooses the buttons of a problem, by its topic, its code and the state. Pure. */
+record Fixes(PageModel model, HealthProblem problem) {
+    private static final Fix TARGET = Fix.setting("Check the target…", "backups");
+
+    /** At least one. The most likely one is first. */
+    List<Fix> list() {
+        var id = problem.getId();
+        return switch (problem.getTopic()) {
+            case NODE -> node(model.state().node(id).orElseThrow());
+            case DISK, SAVED_STATE ->
+                List.of(
+                        new Fix("Clean up…", "/nodes/" + id, "prune", UserRole.OPERATOR),
+                        Fix.link("See the disk", "/nodes/" + id + "#disk"));
+            case MANAGERS -> List.of(managers());
+            case SERVICE -> service(model.state().service(id).orElseThrow());
+            case ROUTE -> route();
+            case DEPLOY -> deploy(id);
+            case UPDATE ->
+                List.of(
+                        Fix.change(problem.getName(), "Change the service…", "image"),
+                        Fix.link("See the releases", "/services/" + problem.getName() + "/releases"));
+            case BACKUP -> backup(Objects.requireNonNull(model.state().volumes().get(id)));
+            case STANDBY -> standby();
+            case SENT_STATE -> List.of(new Fix("Send it now", "/settings", "back-up-state", UserRole.ADMIN), TARGET);
+            case PRUNING -> List.of(TARGET);
+            case SHARED_IMAGE -> List.of(Fix.link("See the image", Problem.link(problem)));
+            case STACK ->
+                List.of(
+                        onStack("Check now", "check-now"),
+                        onStack("Change the source…", "follow"),
+                        onStack("Stop following…", "unfollow"));
+            case NOTIFICATIONS ->
+                List.of(
+                        Fix.setting("Change the receiver…", "notifications"),
+                        new Fix("Send a test", "/settings", "test-notification", UserRole.ADMIN));
+            case UNRECOGNIZED -> List.of(Fix.link("See the cluster's health", "/health"));
+        };
+    }
+
+    /** A manager cannot be removed before it is demoted. */
+    private static List<Fix> node(Node node) {
+        var page = "/nodes/" + node.getId();
+        if (node.getStatus().getState() != NodeState.NODE_DOWN) {
+            return List.of(Fix.link("See the node", page));
+        }
+        var last = node.getSpec().getRole() == NodeRole.ROLE_MANAGER
+                ? new Fix("Demote…", page, "role", UserRole.ADMIN)
+                : new Fix("Remove…", page, "remove", UserRole.ADMIN);
+        return node.getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN
+                ? List.of(last)
+                : List.of(new Fix("Drain…", page, "drain", UserRole.ADMIN), last);
+    }
+
+    private Fix managers() {
+        var state = model.state();
+        if (NodeHealth.answeringManagers(state) < state.managers().size()) {
+            return Fix.link("See the managers", "/health");
+        }
+        return state.nodes().size() > state.managers().size()
+                ? new Fix("Promote a worker…", "/nodes?q=worker", "", UserRole.ADMIN)
+                : Fix.ADD_NODE;
+    }
+
+    private List<Fix> service(Service service) {
+        var state = model.state();
+        var name = problem.getName();
+        var page = "/services/" + name;
+        var health = model.health().service(service.getId()).orElseThrow();
+        var slot = SlotHealth.failing(SlotHealth.all(state, service, model.now()));
+        var failed = health.failedTask(state, slot);
+        var cause = failed.map(task -> ExitTexts.cause(state, task)).orElse(health.cause());
+        boolean paused = UpdateMessages.isPaused(service.getUpdateStatus());
+        var fixes = new ArrayList<Fix>();
+        // A rollback that only changes the number of tasks fixes no failure.
+        if (service.hasPreviousSpec()
+                && service.getPreviousRevision() != service.getRevision()
+                && (paused
+                        || health.updating()
+                        || failed.filter(task -> task.getRevision() == service.getRevision())
+                                .isPresent())) {
+            fixes.add(new Fix("Roll back…", page, "back", UserRole.RESPONDER));
+        }
+        if (paused) {
+            fixes.add(
+                    cause.is(Code.ON_REQUEST) ? 0 : fixes.size(),
+                    new Fix("Resume…", page, "resume", UserRole.RESPONDER));
+        }
+        fixes.addAll(Fix.of(state, service, slot, cause));
+        if (JobRuns.isIdle(service)) {
+            fixes.add(Fix.run(name));
+        }
+        if (!service.getFollow().getError().isEmpty()) {
+            fixes.add(Fix.image(name));
+        }
+        if (JobRuns.isIdle(service)
+                || cause.is(Code.PRE_START_FAILED)
+                || failed.filter(Problem::hasRun).isPresent()) {
+            fixes.add(Fix.logs(name));
+        }
+        return fixes.isEmpty()
+                ? List.of(Fix.link("See the tasks", page + "/tasks"))
+                : fixes.stream().distinct().toList();
+    }
+
+    private List<Fix> route() {
+        var route = model.health().routes(problem.getId()).stream()
+                .filter(one -> one.address().equals(problem.getName())
+                        && one.status().getReason().equals(problem.getReason()))
+                .findFirst()
+                .orElseThrow()
+                .route();
+        var service = route.getServiceName();
+        // The route of the dashboard has no service.
+        var change = model.state().service(route.getServiceId()).isEmpty()
+                ? Fix.setting("Change the name…", "certificates")
+                : Fix.change(service, "Change the route…", "routes");
+        var reason = new Explained(problem.getReason(), "");
+        return switch (reason.code()) {
+            case CERTIFICATES_OFF -> List.of(Fix.setting("Turn on certificates…", "certificates"), change);
+            case CERTIFICATE_FAILED -> List.of(Fix.setting("Check the settings…", "certificates"), change);
+            case ROUTE_SECRET ->
+                List.of(
+                        model.state().secretNamed(reason.subject()).isPresent()
+                                ? new Fix(
+                                        "Replace the secret…",
+                                        "/secrets/" + reason.subject(),
+                                        "replace",
+                                        UserRole.OPERATOR)
+                                : new Fix("Create the secret…", "/secrets", "create", UserRole.OPERATOR),
+                        change);
+            case NO_PROXY ->
+                List.of(Fix.setting("Choose the nodes…", "certificates"), Fix.link("See the nodes", "/nodes"));
+            case PROXY_FAILED -> List.of(Fix.link("See the node", "/nodes/" + reason.subject()));
+            case PORT_IN_USE -> List.of(Fix.change(reason.subject(), "Change its ports…", "ports"));
+            case REQUESTS_FAIL -> List.of(Fix.logs(service), change);
+            default -> List.of(change);
+        };
+    }
+
+    /** The next commit would undo an edit of a stack that follows a repository. */
+    private List<Fix> deploy(String stack) {
+        var page = "/stacks/" + stack;
+        var first = FollowedStacks.named(model.state(), stack).isPresent()
+                ? onStack("Check for a fix", "check-now")
+                : new Fix("Edit the stack…", page + "/deploy", "", UserRole.OPERATOR);
+        return StackDeploys.of(model.state(), stack).size() > 1
+                ? List.of(first, onStack("Roll back the stack…", "roll-back"))
+                : List.of(first);
+    }
+
+    private Fix onStack(String label, String dialog) {
+        return new Fix(label, "/stacks/" + problem.getId(), dialog, UserRole.OPERATOR);
+    }
+
+    private List<Fix> backup(Volume volume) {
+        if (problem.getReason().getCode() == Code.NO_BACKUP_TARGET) {
+            return List.of(Fix.SET_TARGET);
+        }
+        if (!StorageHealth.hasTarget(model.state())
+                || Operations.obstacle(model.state(), volume.getHome()).isPresent()) {
+            return List.of(
+                    Fix.recovery(model.state(), volume).orElse(Fix.link("See the volume", Problem.link(problem))));
+        }
+        return List.of(Fix.onVolume("Back up now…", volume, "backup"), TARGET);
+    }
+
+    private List<Fix> standby() {
+        var page = Problem.link(problem);
+        return List.of(
+                model.state().nodes().size() > 1 ? Fix.link("See the copies", page) : Fix.ADD_NODE,
+                new Fix("Change the standby…", page + "/settings", "", UserRole.OPERATOR));
+    }
+}
