@@ -7,32 +7,26 @@
 @param NodeView view
 @param Optional<ChartPanel> charts
 !{var may = frame.may(UserRole.ADMIN);}
+!{var actions = view.actions();}
 @template.frame(
   frame = frame,
   name = view.name(),
   actions = @`
-    @if(!view.actions().availability().equals("drain"))
-      <button id="open-drain" data-dialog="drain" disabled="${!may}">Drain…</button>
-    @endif
-    @if(!view.actions().availability().equals("pause"))
-      <button id="open-pause" data-dialog="pause" disabled="${!may}">Pause…</button>
-    @endif
-    @if(!view.actions().availability().equals("active"))
-      <button id="open-active" data-dialog="active" disabled="${!may}">Activate…</button>
-    @endif
-    <button id="open-role" data-dialog="role" disabled="${!may}">
-      @if(view.actions().manager())
-        Demote…
-      @else
-        Promote…
-      @endif
-    </button>
-    <button id="open-remove" data-dialog="remove" disabled="${!may}">Remove…</button>
-    @if(!may)
-      <span class="muted">needs the role admin</span>
-    @endif
+    @template.action(
+      frame = frame, role = UserRole.ADMIN,
+      text = actions.label(actions.next()), dialog = actions.next(), css = "primary")
+  `,
+  menu = @`
+    @for(var dialog : actions.others())
+      !{var removes = dialog.equals("remove");}
+      @if(removes || dialog.equals("role"))<hr>@endif
+      @template.action(
+        frame = frame, role = UserRole.ADMIN,
+        text = actions.label(dialog), dialog = dialog, css = removes ? "danger" : "")
+    @endfor
   `,
   content = @`
+    @template.problems(frame = frame, problems = view.problems())
     <section class="section">
       <header>
         <h2>Tasks</h2>
@@ -43,7 +37,7 @@
       @if(view.tasks().isEmpty())
         <p class="muted">Nothing runs there.</p>
       @else
-        <div class="stack">
+        <div class="flush">
           @template.table(css = "responsive node-tasks", head = @`
             <th>Service</th>
             <th>Slot</th>
@@ -60,7 +54,7 @@
             @endfor
           `)
           @if(view.more() > 0)
-            <p class="muted">${view.more()} more are not shown</p>
+            <footer>${view.more()} more are not shown</footer>
           @endif
         </div>
       @endif
@@ -86,7 +80,7 @@
     @if(charts.isPresent())
       @template.charts(title = "Usage", panel = charts.get(), note = @`in steps of 5 minutes`)
     @endif
-    @template.nodeDisk(view = view, may = frame.may(UserRole.OPERATOR))
+    @template.nodeDisk(frame = frame, view = view)
     <section class="section">
       @template.heading(title = "Labels", note = "Placement constraints use them to select nodes.")
       <div class="stack">

@@ -1,7 +1,6 @@
-@param boolean may
 <dialog id="add-node" aria-labelledby="add-node-h">
   <h2 id="add-node-h">Add a node</h2>
-  <p>The new node appears in this list automatically. Both methods need the role admin.</p>
+  <p>The new node appears in the list of nodes automatically.</p>
   <h3>Over ssh</h3>
   <form>
     <p>Run this on a manager. It installs Muster on the host, checks the ports, and lets the host join.</p>
@@ -12,7 +11,7 @@
   <h3>On the host itself</h3>
   <form data-path="/do/join-commands">
     <p>Install Muster there, and run a join command. The audit log records that you have seen its token.</p>
-    <button disabled="${!may}">Show the join commands…</button>
+    <button>Show the join commands…</button>
     <p class="error" role="alert" hidden></p>
   </form>
   <h3>Ports to open, unless you have chosen others</h3>

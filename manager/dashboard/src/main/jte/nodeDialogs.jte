@@ -29,8 +29,8 @@
     @endif
     @if(view.drain().hasVolumes())
       <p>
-        A drain moves no data. To keep these tasks running, first move each volume on <a href="/volumes">its page</a>,
-        or add <code>--move-volumes</code> to the command.
+        A drain moves no data. To keep these tasks running, first
+        <a href="/volumes?q=${view.name()}" data-close>move its volumes</a>.
       </p>
     @endif
   `)

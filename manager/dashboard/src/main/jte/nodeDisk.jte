@@ -1,26 +1,30 @@
+@import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.node.NodeView
+@import dev.muster.rpc.UserRole
+@param Frame frame
 @param NodeView view
-@param boolean may
 !{var id = view.actions().fields().get("id");}
-@template.nodeNetworks(node = id)
-<section class="section">
-  @template.heading(title = "On its disk", note = "as the node reports it when you open the page")
-  <div class="stack">
-    <div class="toolbar">
-      <form class="toolbar" id="contents-filter" data-keep="${id}">
+@if(!view.actions().down())
+  @template.nodeNetworks(node = id)
+@endif
+<section class="section" id="disk">
+  <header>
+    <h2>On its disk</h2>
+    @if(!view.actions().down())
+      <form class="toolbar end" id="contents-filter" data-keep="${id}">
         <input name="q" aria-label="Filter containers, images and volumes" placeholder="name" autocomplete="off">
         <button>Refresh</button>
       </form>
-      <button id="open-prune" data-dialog="prune" disabled="${!may}">Clean up…</button>
-      @if(!may)
-        <span class="muted">needs the role operator</span>
-      @endif
-    </div>
+      @template.action(frame = frame, role = UserRole.OPERATOR, text = "Clean up…", dialog = "prune")
+    @endif
+  </header>
+  @if(view.actions().down())
+    <p class="muted">The node does not respond. <a href="/volumes?q=${view.name()}">See the volumes that it had</a></p>
+  @else
     <div id="contents" class="stack" data-keep="${id}"><p class="muted" role="status">Asking the node…</p></div>
-    @template.command(text = "muster node df " + view.reference())
-  </div>
+  @endif
 </section>
-@if(may)
+@if(frame.may(UserRole.OPERATOR))
   @template.dialog(
     id = "prune",
     path = "/do/plan-prune",

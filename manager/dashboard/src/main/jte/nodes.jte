@@ -3,7 +3,9 @@
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param NodesView view
-@template.frame(frame = frame, actions = @`<button data-dialog="add-node">Add a node…</button>`, content = @`
+@template.frame(frame = frame, actions = @`
+  @template.action(frame = frame, role = UserRole.ADMIN, text = "Add a node…", dialog = "add-node", css = "primary")
+`, content = @`
   <section class="section">
     @template.heading(title = "Nodes", note = "Problems first. Bars: used, with a tick at what is reserved.")
     <div class="stack">
@@ -34,7 +36,7 @@
               <td class="num secondary">${row.tasks()}</td>
               <td class="mono secondary">${row.labels()}</td>
               <td class="num">@if(frame.may(UserRole.ADMIN) && row.drains())
-                <button class="plain" data-remote-dialog="drain" data-from="/nodes/${row.id()}">Drain…</button>
+                <button data-remote-dialog="drain" data-from="/nodes/${row.id()}">Drain…</button>
               @endif</td>
             </tr>
           @endfor
@@ -43,5 +45,7 @@
       @template.pager(page = view.nodes(), what = "nodes")
     </div>
   </section>
-  @template.nodeAdd(may = frame.may(UserRole.ADMIN))
+  @if(frame.may(UserRole.ADMIN))
+    @template.nodeAdd()
+  @endif
 `)

@@ -3,27 +3,27 @@
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param VolumeView view
-!{var may = frame.may(UserRole.OPERATOR);}
+!{var actions = view.actions();}
 @template.frame(
   frame = frame,
   name = view.name(),
+  actions = actions.isEmpty() ? null : @`@template.fix(frame = frame, fix = actions.getFirst(), css = "primary")`,
+  menu = actions.size() < 2 ? null : @`
+    @for(var action : actions.subList(1, actions.size()))
+      @template.fix(frame = frame, fix = action)
+    @endfor
+  `,
   content = @`
-    @template.problems(frame = frame, problems = view.problems())
+    @template.problems(frame = frame, problems = view.problems(), here = "/volumes/" + view.name())
     <section class="section">
       <header>
         <h2>Data</h2>
-        <p>
-          @if(may)
-            It stays until somebody removes it.
-          @else
-            Removing needs the role operator.
-          @endif
-        </p>
+        <p>It stays until somebody removes it.</p>
       </header>
       @if(view.locations().isEmpty())
         <p class="muted">There is nothing in it yet.</p>
       @else
-        <div class="stack">
+        <div class="flush">
           @template.table(head = @`
             <th>Node</th>
             <th>State</th>
@@ -42,27 +42,28 @@
                   @endif
                 </th>
                 <td>@template.status(mark = location.node().mark(), text = location.node().status())</td>
-                <td class="num">@if(may && !location.node().isRemoved())
+                <td class="num wide">@if(!location.node().isRemoved())
+                  !{var blocked = location.node().mark().isTrouble() ? "The node does not respond" : "";}
                   <form data-path="/do/volume-size">
                     @template.fields(fields = location.fields())
-                    <button class="plain">Size</button><%--
-                  --%></form><form data-path="/do/check-volume">
+                    @template.action(frame = frame, role = UserRole.OPERATOR, text = "Size", blocked = blocked)
+                  </form>
+                  <form data-path="/do/check-volume">
                     @template.fields(fields = location.fields())
-                    <button class="plain">Remove…</button>
+                    @template.action(frame = frame, role = UserRole.OPERATOR, text = "Remove…", blocked = blocked)
                   </form>
                 @endif</td>
               </tr>
             @endfor
           `)
           @if(view.more() > 0)
-            <p class="muted">and ${view.more()} more nodes</p>
+            <footer>And ${view.more()} more nodes</footer>
           @endif
         </div>
       @endif
     </section>
-    @for(int i = 0; i < view.copies().size(); i++)
-      !{var suffix = i == 0 ? "" : "-" + i;}
-      @template.volumeCopies(copies = view.copies().get(i), name = view.name(), suffix = suffix, may = may)
+    @for(var copies : view.copies())
+      @template.volumeCopies(frame = frame, copies = copies, name = view.name(), hasActions = actions.isEmpty())
     @endfor
     <section class="section">
       @template.heading(title = "Used by")

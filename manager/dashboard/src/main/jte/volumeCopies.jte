@@ -1,10 +1,12 @@
-@import dev.muster.manager.monitoring.health.Mark
+@import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.volume.VolumeCopies
+@import dev.muster.manager.monitoring.health.Mark
+@import dev.muster.rpc.UserRole
+@param Frame frame
 @param VolumeCopies copies
 @param String name
-@param String suffix
-@param boolean may
-!{var offers = copies.offers();}
+@param boolean hasActions
+!{var may = frame.may(UserRole.OPERATOR);}
 !{var where = copies.id().equals(name) || copies.home().isEmpty() ? "" : "of the data on " + copies.home();}
 <section class="section">
   @template.heading(title = "Copies", note = where)
@@ -21,22 +23,8 @@
     @else
       <p>Backups are made on the schedule <code>${copies.schedule()}</code>.</p>
     @endif
-    @if(may && (offers.promote() || offers.backup() || offers.restore() || offers.move()))
-      <div class="actions">
-        @if(offers.promote())
-          <button data-dialog="promote${suffix}">Promote the copy…</button>
-        @endif
-        @if(offers.backup())
-          <button data-dialog="backup${suffix}">Back up now…</button>
-        @endif
-        @if(offers.restore())
-          <button data-dialog="restore${suffix}">Restore…</button>
-          <button data-dialog="restore-as${suffix}">Restore as a new volume…</button>
-        @endif
-        @if(offers.move())
-          <button data-dialog="move${suffix}">Move…</button>
-        @endif
-      </div>
+    @if(hasActions)
+      @template.fixes(frame = frame, fixes = copies.actions())
     @endif
     @if(!copies.backups().isEmpty())
       @template.table(head = @`
@@ -78,5 +66,5 @@
   </section>
 @endif
 @if(may)
-  @template.volumeDialogs(copies = copies, name = name, suffix = suffix)
+  @template.volumeDialogs(copies = copies, name = name)
 @endif

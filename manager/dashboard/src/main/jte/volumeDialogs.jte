@@ -2,7 +2,7 @@
 @import java.util.Map
 @param VolumeCopies copies
 @param String name
-@param String suffix
+!{var suffix = copies.id().substring(name.length());}
 !{var fields = Map.of("volume", copies.id());}
 @if(copies.offers().backup())
   @template.dialog(
@@ -90,6 +90,28 @@
         <p>
           The same tasks use ${copies.companions()}. Their copies are promoted too; a volume without one may start
           empty.
+        </p>
+      @endif
+      @template.confirmation()
+    `)
+@endif
+@if(copies.offers().forget() != VolumeCopies.Forget.NO)
+  !{var rejoined = copies.offers().forget() == VolumeCopies.Forget.REJOINED;}
+  @template.dialog(
+    id = "forget" + suffix,
+    path = "/do/forget-volume",
+    title = rejoined ? "Use the data of " + name + " on " + copies.home() + "?"
+      : "Go on without the data of " + name + "?",
+    command = "muster volume forget " + copies.id(),
+    button = rejoined ? "Use the data" : "Go on without the data",
+    fields = fields,
+    content = @`
+      @if(rejoined)
+        <p>${copies.home()} has joined again as a new node. The tasks start there, with the data on its disk.</p>
+      @else
+        <p>
+          The cluster forgets that the data is on ${copies.home()}, and deletes nothing. Once that node is removed, the
+          tasks start with an <strong>empty volume</strong>, unless another node has one of this name.
         </p>
       @endif
       @template.confirmation()

@@ -1,10 +1,13 @@
+@import dev.muster.manager.dashboard.view.Fix
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.volume.VolumesView
 @param Frame frame
 @param VolumesView view
-@template.frame(frame = frame, content = @`
+@template.frame(frame = frame, actions = view.hasTarget() ? null : @`
+  @template.fix(frame = frame, fix = Fix.SET_TARGET, css = "primary")
+`, content = @`
   <section class="section">
-    @template.heading(title = "Volumes", note = "A local one is on the disk of a node.")
+    @template.heading(title = "Volumes", note = "Anonymous and empty ones are only on their node's page.")
     <div class="stack">
       @template.filter(filter = view.volumes().filter(), what = "name, service, node")
       @if(!view.volumes().rows().isEmpty())
@@ -30,11 +33,6 @@
         `)
       @endif
       @template.pager(page = view.volumes(), what = "volumes")
-      <p class="muted">
-        This list has the volumes that services use, and other named volumes with data on a node's disk or with backups.
-        The page of each <a href="/nodes">node</a> lists all its volumes, anonymous and empty ones too, with their
-        sizes.
-      </p>
     </div>
   </section>
   @template.copies(copies = view.copies())

@@ -161,11 +161,13 @@ function send(form) {
 }
 
 /**
- * Opens a dialog of another page here, or sends one of its forms.
+ * Opens a dialog of the page at an address here, or sends one of its forms.
  * @param {string} address
  * @param {string} name
  */
 async function openRemoteDialog(address, name) {
+  const own = address === location.pathname && document.getElementById(name);
+  if (own instanceof HTMLDialogElement) return own.showModal();
   const answer = await fetch('/view' + address, { headers: sessionHeader() });
   const dialog = new DOMParser().parseFromString(await answer.text(), 'text/html').getElementById(name);
   if (dialog instanceof HTMLDialogElement) open(dialog);

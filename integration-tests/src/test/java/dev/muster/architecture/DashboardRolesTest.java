@@ -42,7 +42,7 @@ class DashboardRolesTest {
 
         viewer /nodes /volumes GET:/contents/{node} GET:/contents/{node}/networks
         operator volume-size remove-volume check-volume plan-prune prune-node
-        operator backup-volume restore-volume move-volume promote-volume cancel-operation
+        operator backup-volume restore-volume move-volume promote-volume forget-volume cancel-operation
         admin availability node-label node-unlabel node-role remove-node
 
         viewer /routes /networks /secrets /configs

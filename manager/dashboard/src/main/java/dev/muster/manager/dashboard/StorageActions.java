@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.CancelStorageOperationRequest;
+import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.MoveVolumeRequest;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
@@ -12,11 +13,12 @@ import dev.muster.api.Timestamps;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.dashboard.view.PageText;
 import dev.muster.rpc.Rule;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 
-/** Actions on the data in volumes. Each begins or cancels an operation, which the volume's page lists. One request. */
+/** Actions on the data in volumes. Most begin or cancel an operation, which the volume's page lists. One request. */
 record StorageActions(Calls calls) {
     static void addTo(Actions actions) {
         actions.of(StorageActions::new, "volume")
@@ -24,6 +26,7 @@ record StorageActions(Calls calls) {
                 .add("move-volume", StorageCalls.moveVolume().rule(), StorageActions::move)
                 .add("restore-volume", StorageCalls.restoreVolume().rule(), StorageActions::restore)
                 .add("promote-volume", StorageCalls.promoteVolume().rule(), StorageActions::promote)
+                .add("forget-volume", StorageCalls.forgetVolume().rule(), StorageActions::forget)
                 .add(
                         "cancel-operation",
                         StorageCalls.cancelStorageOperation().rule().objectIn(Rule.Place.BODY, "id"),
@@ -65,6 +68,14 @@ record StorageActions(Calls calls) {
         var request =
                 PromoteVolumeRequest.newBuilder().setName(form.text("volume")).setForce(form.has("force"));
         return begun("promotion", calls.call(StorageCalls.promoteVolume(), request.build()));
+    }
+
+    private Done forget(Form form) {
+        confirm(form);
+        var request = ForgetVolumeRequest.newBuilder().setName(form.text("volume"));
+        var warnings = calls.call(StorageCalls.forgetVolume(), request.build()).getWarningsList();
+        return new Done(form.text("volume") + " no longer waits for its lost node.")
+                .withWarnings(warnings.stream().map(PageText::of).toList());
     }
 
     private Done cancel(Form form) {

@@ -121,9 +121,13 @@ class StoragePagesTest {
         db.setHome("gone");
         record();
         assertThat(page("volumes/db"))
-                .contains("/nodes/elm", "muster volume forget db")
-                .doesNotContain("not in use");
+                .contains("/nodes/elm", "Use the data on elm…", "/do/forget-volume")
+                .doesNotContain("not in use", ": muster");
         assertThat(post("promote-volume", Map.of("volume", "db", "name", "db"))).contains("has joined again");
+
+        assertThat(post("forget-volume", Map.of("volume", "db", "name", "bd"))).contains("is not db");
+        assertThat(post("forget-volume", Map.of("volume", "db", "name", "db"))).contains("no longer waits");
+        assertThat(managers.state().volumes().get("db").getHome()).isEqualTo("elm");
     }
 
     @Test
@@ -211,7 +215,7 @@ class StoragePagesTest {
     }
 
     @Test
-    void aViewerSeesTheBackupsAndIsOfferedNoAction() throws IOException {
+    void aViewerSeesTheBackupsAndWhichRoleTheActionsNeed() throws IOException {
         record();
         var usage = new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), () -> managers.now, () -> 0);
         var context = new DashboardContext(
@@ -226,6 +230,8 @@ class StoragePagesTest {
                 .addTo(new Router(new Gate(_ -> new HttpCaller("bob", UserRole.VIEWER, "192.0.2.1"))))
                 .handle(exchange);
 
-        assertThat(exchange.answer()).contains("3 MB").doesNotContain("/do/", "Restore…");
+        assertThat(exchange.answer())
+                .contains("3 MB", "disabled>Restore… <small>Needs the role operator")
+                .doesNotContain("/do/restore", "data-remote-dialog", "type=\"submit\"");
     }
 }

@@ -95,12 +95,16 @@ record Fixes(PageModel model, HealthProblem problem) {
         var failed = health.failedTask(state, slot);
         var cause = failed.map(task -> ExitTexts.cause(state, task)).orElse(health.cause());
         boolean paused = UpdateMessages.isPaused(service.getUpdateStatus());
+        boolean stuck = (paused
+                        || (health.updating()
+                                && health.running() > 0
+                                && problem.getLostNode().isEmpty()))
+                && !UpdateMessages.isRollback(service.getUpdateStatus());
         var fixes = new ArrayList<Fix>();
         // A rollback that only changes the number of tasks fixes no failure.
         if (service.hasPreviousSpec()
                 && service.getPreviousRevision() != service.getRevision()
-                && (paused
-                        || health.updating()
+                && (stuck
                         || failed.filter(task -> task.getRevision() == service.getRevision())
                                 .isPresent())) {
             fixes.add(new Fix("Roll back…", page, "back", UserRole.RESPONDER));
@@ -137,7 +141,7 @@ record Fixes(PageModel model, HealthProblem problem) {
         var service = route.getServiceName();
         // The route of the dashboard has no service.
         var change = model.state().service(route.getServiceId()).isEmpty()
-                ? Fix.setting("Change the name…", "certificates")
+                ? Fix.setting("Change the name…", "routes")
                 : Fix.change(service, "Change the route…", "routes");
         var reason = new Explained(problem.getReason(), "");
         return switch (reason.code()) {
@@ -153,9 +157,11 @@ record Fixes(PageModel model, HealthProblem problem) {
                                         UserRole.OPERATOR)
                                 : new Fix("Create the secret…", "/secrets", "create", UserRole.OPERATOR),
                         change);
-            case NO_PROXY ->
-                List.of(Fix.setting("Choose the nodes…", "certificates"), Fix.link("See the nodes", "/nodes"));
-            case PROXY_FAILED -> List.of(Fix.link("See the node", "/nodes/" + reason.subject()));
+            case NO_PROXY -> List.of(Fix.setting("Choose the nodes…", "routes"), Fix.link("See the nodes", "/nodes"));
+            case PROXY_FAILED ->
+                List.of(
+                        Fix.link("See the node", "/nodes/" + reason.subject()),
+                        Fix.setting("Change the ports…", "routes"));
             case PORT_IN_USE -> List.of(Fix.change(reason.subject(), "Change its ports…", "ports"));
             case REQUESTS_FAIL -> List.of(Fix.logs(service), change);
             default -> List.of(change);

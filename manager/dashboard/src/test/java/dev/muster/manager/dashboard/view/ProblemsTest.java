@@ -15,8 +15,10 @@ import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents.Behaviour;
+import dev.muster.rpc.UserRole;
 import java.time.Duration;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -168,6 +170,29 @@ class ProblemsTest {
         MissingLabel missing = page("db").why().orElseThrow().label().orElseThrow();
         assertThat(missing.label()).isEqualTo("disk=ssd");
         assertThat(missing.nodes()).extracting(MissingLabel.Candidate::name).containsExactly("node1", "node2");
+    }
+
+    @Test
+    void whatStopsMoreComesFirstAndEachCauseCountsOnce() {
+        cluster.create(Specs.constrained(Specs.service("old"), "node.labels.disk==ssd"));
+        cluster.create(Specs.constrained(Specs.service("db"), "node.id==node2"));
+        cluster.run(MINUTE);
+        cluster.nodeState("node3", NodeState.NODE_DOWN);
+        var routed = Specs.constrained(Specs.service("shop"), "node.labels.disk==ssd");
+        routed.getAnnotationsBuilder().putLabels("muster.route", "a.test").putLabels("muster.route.b", "b.test");
+        cluster.create(routed);
+        cluster.run(MINUTE);
+        cluster.nodeState("node2", NodeState.NODE_DOWN);
+        cluster.run(MINUTE);
+
+        var overview = overview();
+        var freshness = Freshness.of(cluster.state(), Contacts.withLeader("node1"), cluster.now());
+        var frame = Frame.of(model(), "", "node1", UserRole.ADMIN, overview.summary(), freshness);
+        assertThat(overview.problems()).map(Problem::name).containsExactly("shop", "node2", "node3", "old");
+        assertThat(overview.severities()).isEqualTo("4 failures, worst first");
+        assertThat(Stream.of(NavItem.OVERVIEW, NavItem.NODES, NavItem.SERVICES))
+                .map(item -> frame.counter(item).problems())
+                .containsExactly(4, 2, 2);
     }
 
     @Test

@@ -49,7 +49,7 @@ class SentencesTest {
         cluster.create(Specs.replicated("web", 2));
         cluster.create(Specs.constrained(Specs.replicated("database", 1), "node.labels.type==ssd"));
         cluster.run(Duration.ofSeconds(10));
-        assertThat(text()).isEqualTo("bad: database has 0 of 1 running.");
+        assertThat(text()).isEqualTo("bad: database is down: no node meets its constraints. 2 of 3 tasks are running.");
         assertThat(Overview.of(model(), NO_QUERY).problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.reason()).contains("node.labels.type==ssd"));

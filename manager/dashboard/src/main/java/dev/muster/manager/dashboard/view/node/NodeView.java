@@ -15,6 +15,7 @@ import dev.muster.manager.dashboard.view.Meter;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
+import dev.muster.manager.dashboard.view.Problem;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.task.TaskMark;
 import dev.muster.manager.monitoring.health.Mark;
@@ -28,11 +29,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A node's page: its state, its tasks, and whether it can be taken out of service. Pure.
  *
  * @param reference the node's name in commands
+ * @param problems those of its disk, and those that its loss has caused
  * @param more the number of tasks that are not shown
  */
 public record NodeView(
@@ -42,6 +45,7 @@ public record NodeView(
         String id,
         Actions actions,
         Drain drain,
+        List<Problem> problems,
         List<Task> tasks,
         int more,
         List<Resource> resources,
@@ -74,6 +78,32 @@ public record NodeView(
 
         public Map<String, String> with(String name, String value) {
             return FormFields.with(fields, name, value);
+        }
+
+        /** The dialog of the likeliest next step. A manager is demoted before it is removed. */
+        public String next() {
+            if (!availability.equals("drain")) {
+                return availability.equals("pause") && !down ? "active" : "drain";
+            }
+            return !down ? "active" : manager ? "role" : "remove";
+        }
+
+        /** The label of the button that opens a dialog. */
+        public String label(String dialog) {
+            return switch (dialog) {
+                case "drain" -> "Drain…";
+                case "pause" -> "Pause…";
+                case "active" -> "Activate…";
+                case "role" -> manager ? "Demote…" : "Promote…";
+                default -> "Remove…";
+            };
+        }
+
+        /** The other dialogs, with the removal last. */
+        public List<String> others() {
+            return Stream.of("active", "pause", "drain", "role", "remove")
+                    .filter(dialog -> !dialog.equals(availability) && !dialog.equals(next()))
+                    .toList();
         }
     }
 
@@ -113,6 +143,8 @@ public record NodeView(
                 node.getId(),
                 actions,
                 Drain.of(state, node),
+                model.problems(problem -> node.getId()
+                        .equals(problem.getTopic() == Topic.DISK ? problem.getId() : problem.getLostNode())),
                 tasks.stream().limit(MAX_TASKS).toList(),
                 Math.max(0, tasks.size() - MAX_TASKS),
                 resources(model, node),
@@ -138,7 +170,7 @@ public record NodeView(
                 Nodes.mark(node),
                 name + " is " + Nodes.status(node)
                         + (trouble ? " since " + Nodes.since(node, model.now()).dateTime() : "") + ".",
-                trouble ? Nodes.reason(node, model.now()) + " " + there : there,
+                trouble ? Nodes.reason(node, model.now()) + " " + NodeHealth.CHECK_HOST : there,
                 name);
     }
 

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view.volume;
 
 import dev.muster.api.CopyStatus;
 import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.PageText;
 import dev.muster.manager.storage.BackupStatus;
 import dev.muster.manager.text.Age;
 import java.util.List;
@@ -29,7 +30,7 @@ public record CopiesView(Row state, List<Row> volumes) {
     static CopiesView of(PageModel model, Predicate<String> shown) {
         var status = BackupStatus.of(model.state(), model.now());
         return new CopiesView(
-                row(model, status.getState(), "/health"),
+                row(model, status.getState(), "/settings#backups"),
                 status.getVolumesList().stream()
                         .filter(one -> one.getName().startsWith("/") || shown.test(one.getName()))
                         .limit(MAX_ROWS)
@@ -45,8 +46,8 @@ public record CopiesView(Row state, List<Row> volumes) {
                 status.getOtherNode(),
                 Optional.of(model.age(status.getOtherNodeAt())).filter(_ -> status.hasOtherNodeAt()),
                 Optional.of(model.age(status.getOutsideAt())).filter(_ -> status.hasOutsideAt()),
-                status.getProblemsList(),
-                status.getNotesList());
+                status.getProblemsList().stream().map(PageText::of).toList(),
+                status.getNotesList().stream().map(PageText::of).toList());
     }
 
     public List<Row> rows() {

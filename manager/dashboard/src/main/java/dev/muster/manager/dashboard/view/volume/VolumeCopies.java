@@ -4,8 +4,10 @@ import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
 import dev.muster.host.SizeText;
+import dev.muster.manager.dashboard.view.Fix;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.PageText;
 import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.StorageHealth;
@@ -19,9 +21,11 @@ import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * The backups, the standby copy and the operations of a volume, and what can be done with them. Pure.
@@ -30,6 +34,7 @@ import java.util.Optional;
  * @param home the name of the node with the data; empty if it was deleted
  * @param backups newest first
  * @param operations newest first
+ * @param actions the likeliest one first
  * @param stopped the services whose tasks a move or a restore stops
  * @param companions the volumes that move with it
  * @param destinations some of the nodes to which it may move
@@ -45,6 +50,7 @@ public record VolumeCopies(
         Optional<Standby> standby,
         List<Operation> operations,
         Offers offers,
+        List<Fix> actions,
         UsedBy stopped,
         String companions,
         List<String> destinations,
@@ -68,20 +74,69 @@ public record VolumeCopies(
     public record Operation(String id, String title, Mark mark, String status, Age since, boolean cancellable) {}
 
     /** The actions that can succeed as things are. */
-    public record Offers(boolean backup, boolean restore, boolean move, boolean promote) {}
+    public record Offers(boolean backup, boolean restore, boolean move, boolean promote, Forget forget) {
+        static Offers of(ClusterState state, Volume volume, boolean movable) {
+            boolean readable = Operations.obstacle(state, volume.getHome()).isEmpty();
+            boolean lost = NodeEligibility.unreachable(state.node(volume.getHome()));
+            boolean target = StorageHealth.hasTarget(state);
+            var copies = NewestCopy.of(state, volume);
+            boolean empty = lost
+                    && !volume.getHome().isEmpty()
+                    && copies.standby().isEmpty()
+                    && state.volumes().containsKey(volume.getId());
+            return new Offers(
+                    target && readable,
+                    target && volume.getBackupsCount() > 0,
+                    readable && movable,
+                    lost && copies.standby().isPresent(),
+                    copies.rejoined().isPresent() ? Forget.REJOINED : empty ? Forget.START_EMPTY : Forget.NO);
+        }
+
+        private List<Fix> actions(ClusterState state, Volume volume) {
+            var all = new ArrayList<>(Fix.recovery(state, volume).stream().toList());
+            BiConsumer<Boolean, Fix> add = (offered, fix) -> {
+                if (offered && all.stream().noneMatch(known -> known.dialog().equals(fix.dialog()))) {
+                    all.add(fix);
+                }
+            };
+            add.accept(backup, Fix.onVolume("Back up now…", volume, "backup"));
+            add.accept(!StorageHealth.hasTarget(state), Fix.SET_TARGET);
+            add.accept(promote, Fix.onVolume("Promote the copy…", volume, "promote"));
+            add.accept(restore, Fix.onVolume("Restore…", volume, "restore"));
+            add.accept(restore, Fix.onVolume("Restore as a new volume…", volume, "restore-as"));
+            add.accept(move, Fix.onVolume("Move…", volume, "move"));
+            add.accept(forget != Forget.NO, Fix.onVolume("Start without its data…", volume, "forget"));
+            return List.copyOf(all);
+        }
+    }
+
+    /** What follows if the cluster forgets the volume's lost node. */
+    public enum Forget {
+        /** It is not offered. */
+        NO,
+        /** The host has joined again as a new node, and its data is used. */
+        REJOINED,
+        /** The tasks start with an empty volume. */
+        START_EMPTY
+    }
 
     static VolumeCopies of(PageModel model, Volume volume, Map<String, List<VolumeGroup.Use>> uses) {
         ClusterState state = model.state();
         var group = VolumeGroup.of(state, uses, volume.getName(), volume.getHome());
-        boolean readable = Operations.obstacle(state, volume.getHome()).isEmpty();
         boolean lost = NodeEligibility.unreachable(state.node(volume.getHome()));
-        boolean target = StorageHealth.hasTarget(state);
         List<String> destinations = state.nodes().values().stream()
                 .filter(node -> Nodes.mark(node) == Mark.OK && !node.getId().equals(volume.getHome()))
                 .limit(MAX_DESTINATIONS)
                 .map(node -> Nodes.reference(state, node))
                 .sorted()
                 .toList();
+        var offers = Offers.of(
+                state,
+                volume,
+                volume.getId().equals(volume.getName())
+                        && !destinations.isEmpty()
+                        && CopyGap.of(group, volume.getName()).stream()
+                                .allMatch(gap -> gap.kind() == CopyGap.Kind.EXTERNAL));
         return new VolumeCopies(
                 volume.getId(),
                 volume.getHome().isEmpty() ? "" : volume.getHomeName(),
@@ -97,15 +152,8 @@ public record VolumeCopies(
                         .limit(MAX_OPERATIONS)
                         .map(one -> operation(model, one))
                         .toList(),
-                new Offers(
-                        target && readable,
-                        target && volume.getBackupsCount() > 0,
-                        readable
-                                && volume.getId().equals(volume.getName())
-                                && !destinations.isEmpty()
-                                && CopyGap.of(group, volume.getName()).stream()
-                                        .allMatch(gap -> gap.kind() == CopyGap.Kind.EXTERNAL),
-                        lost && Standby.of(model, volume).isPresent()),
+                offers,
+                offers.actions(state, volume),
                 UsedBy.of(group.uses().stream()
                         .map(use -> UsedBy.name(use.service()))
                         .toList()),
@@ -113,7 +161,7 @@ public record VolumeCopies(
                         .filter(name -> !name.equals(volume.getName()))
                         .toList()),
                 destinations,
-                lost ? newest(NewestCopy.of(state, volume)) : "",
+                lost ? PageText.of(newest(NewestCopy.of(state, volume))) : "",
                 CopyGap.of(group, volume.getName()).stream()
                         .map(gap -> Words.sentence(gap.warning()))
                         .toList());

@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view.volume;
 
 import dev.muster.api.Volume;
+import dev.muster.manager.dashboard.view.Fix;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Problem;
@@ -11,6 +12,7 @@ import dev.muster.manager.service.placement.NewestCopy;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.text.Words;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,18 +82,32 @@ public record VolumeView(
                         .toList()));
     }
 
-    /** A local volume on one node can be backed up and moved before it has a record. */
+    /** A local volume on one host has actions before it has a record. A lost host may have joined again. */
     private static Stream<Volume> records(VolumesView.Row row, VolumesView.Use use) {
-        return use.records().isEmpty()
-                        && row.nodes().size() == 1
-                        && row.driver().equals("local")
-                ? Stream.of(Volume.newBuilder()
+        if (!use.records().isEmpty()
+                || !row.driver().equals("local")
+                || row.nodes().stream()
+                                .map(VolumesView.Location::name)
+                                .distinct()
+                                .count()
+                        != 1
+                || row.nodes().stream().filter(node -> !node.mark().isTrouble()).count() > 1) {
+            return use.records().stream();
+        }
+        return row.nodes().stream()
+                .min(Comparator.comparing(node -> !node.mark().isTrouble()))
+                .stream()
+                .map(home -> Volume.newBuilder()
                         .setId(row.name())
                         .setName(row.name())
-                        .setHome(row.nodes().getFirst().id())
-                        .setHomeName(row.nodes().getFirst().name())
-                        .build())
-                : use.records().stream();
+                        .setHome(home.id())
+                        .setHomeName(home.name())
+                        .build());
+    }
+
+    /** The actions at the head of the page. Several volumes of one name have theirs in their own sections. */
+    public List<Fix> actions() {
+        return copies.size() == 1 ? copies.getFirst().actions() : List.of();
     }
 
     private static Location location(VolumesView.Row row, VolumesView.Location node, boolean unused) {

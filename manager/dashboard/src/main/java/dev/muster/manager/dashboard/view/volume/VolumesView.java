@@ -18,6 +18,7 @@ import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.service.placement.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
@@ -34,7 +35,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The list of volumes: named volumes that have content or a record, or that a service uses. Pure. */
-public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolumeRow> clusterVolumes, CopiesView copies)
+public record VolumesView(
+        Summary summary, Page<Row> volumes, List<ClusterVolumeRow> clusterVolumes, CopiesView copies, boolean hasTarget)
         implements PageView {
     private static final int MAX_NODES = 4;
 
@@ -85,7 +87,8 @@ public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolume
                                 .toList()),
                 page,
                 ofCluster,
-                CopiesView.of(model, shown::contains));
+                CopiesView.of(model, shown::contains),
+                StorageHealth.hasTarget(state));
     }
 
     private static String hosts(Row row) {
