@@ -22,12 +22,13 @@ public record AutoscaleSpec(int min, int max, Optional<Double> cpu, Optional<Dou
             .map(Double::valueOf)
             .where(target -> target >= 0.01);
 
-    private static final Option<Integer> MIN = new Option<>("min", COUNT, "1", "The minimum number of replicas");
-    private static final Option<Integer> MAX = new Option<>("max", COUNT, "", "The maximum (required)");
+    private static final Option<Integer> MIN =
+            new Option<>("min", "Minimum", COUNT, "1", "The minimum number of replicas");
+    private static final Option<Integer> MAX = new Option<>("max", "Maximum", COUNT, "", "The maximum (required)");
     private static final Option<Double> CPU =
-            new Option<>("cpu", TARGET, "", "The target in CPU cores per task (or use requests)");
-    private static final Option<Double> REQUESTS =
-            new Option<>("requests", TARGET, "", "The target in requests per second per task, on routes");
+            new Option<>("cpu", "CPU target", TARGET, "", "The target in CPU cores per task (or use requests)");
+    private static final Option<Double> REQUESTS = new Option<>(
+            "requests", "Request target", TARGET, "", "The target in requests per second per task, on routes");
 
     public static final Label<AutoscaleSpec> LABEL = new Label<>(
                     "muster.autoscale",
@@ -36,6 +37,7 @@ public record AutoscaleSpec(int min, int max, Optional<Double> cpu, Optional<Dou
                     ValueType.options(AutoscaleSpec::read, MIN, MAX, CPU, REQUESTS),
                     "Adjust the number of replicas to the load",
                     "min=2,max=10,cpu=0.5")
+            .titled(LabelTopic.SCALING, "Scaling mode", "Fixed", "Automatic")
             .withFlag()
             .unless(AutoscaleSpec::obstacle);
 

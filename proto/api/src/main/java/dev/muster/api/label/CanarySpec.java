@@ -36,29 +36,44 @@ public record CanarySpec(
 
     private static final Option<OptionalInt> TASKS = new Option<>(
             "tasks",
-            ValueType.of("a whole number from 1 to " + MAX_TASKS + ", or all", CanarySpec::count),
+            "Canary tasks",
+            ValueType.of("a whole number from 1 to " + MAX_TASKS + ", or all", CanarySpec::count)
+                    .suggesting("1", "all"),
             "1",
             "The number of canaries, at most one per replica");
     private static final Option<Double> TRAFFIC = new Option<>(
-            "traffic", percent("a whole percentage from 0% to 100%", ""), "", "The share of all canaries together");
-    private static final Option<Duration> PROMOTE = new Option<>(
-            "promote", ValueType.duration("0s", "720h"), "", "Promote automatically after this time without a failure");
-    private static final Option<Duration> KEEP = new Option<>(
-            "keep",
-            ValueType.duration("1s", "720h"),
+            "traffic",
+            "Share of traffic",
+            percent("a whole percentage from 0% to 100%", ""),
             "",
-            "How long the old tasks stay after the promotion (requires tasks=all)");
+            "The share of all canaries together");
+    private static final Option<Duration> PROMOTE = new Option<>(
+            "promote",
+            "Promote after",
+            ValueType.duration("0s", "720h"),
+            "",
+            "Promote automatically after this time without a failure");
+    private static final Option<Duration> KEEP = new Option<>(
+                    "keep",
+                    "Keep the old tasks for",
+                    ValueType.duration("1s", "720h"),
+                    "",
+                    "How long the old tasks stay after the promotion (requires tasks=all)")
+            .rarelyUsed();
     private static final Option<Double> ERRORS = new Option<>(
             "errors",
+            "Error limit",
             percent("a percentage from 0% to 100%", "([.][0-9]{1,3})?"),
             "2%",
             "By how many points the error rate may exceed that of the old tasks");
     private static final Option<String> PREVIEW = new Option<>(
-            "preview",
-            ValueType.text("a host name, without scheme or path", "[^*/]+")
-                    .map(name -> RouteSpec.parse(name).getHost()),
-            "",
-            "Reaches only the canaries (requires a route)");
+                    "preview",
+                    "Preview host",
+                    ValueType.text("a host name, without scheme or path", "[^*/]+")
+                            .map(name -> RouteSpec.parse(name).getHost()),
+                    "",
+                    "Reaches only the canaries (requires a route)")
+            .rarelyUsed();
 
     public static final Label<CanarySpec> LABEL = new Label<>(
                     "muster.canary",
@@ -67,6 +82,7 @@ public record CanarySpec(
                     ValueType.options(CanarySpec::read, TASKS, TRAFFIC, PROMOTE, KEEP, ERRORS, PREVIEW),
                     "Try each update on additional tasks first",
                     "tasks=1,traffic=5%,promote=10m")
+            .titled(LabelTopic.RELEASE, "Strategy", "Rolling", "Canary")
             .withFlag()
             .unless(CanarySpec::obstacle);
 
@@ -126,6 +142,7 @@ public record CanarySpec(
 
     private static ValueType<Double> percent(String expected, String fraction) {
         return ValueType.text(expected, "(100|[0-9]{1,2}" + fraction + ") ?%|0")
+                .suggesting("1%", "5%", "10%", "50%")
                 .map(text -> Double.valueOf(text.replace("%", "")));
     }
 

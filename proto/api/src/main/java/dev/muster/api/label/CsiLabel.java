@@ -20,15 +20,16 @@ public record CsiLabel(String name, Path socket, boolean controller) {
 
     // Stored labels may repeat an option.
     private static final Option<String> NAME =
-            new Option<>("name", DRIVER_NAME, "", "The driver's name (required)").repeatable();
+            new Option<>("name", "Driver name", DRIVER_NAME, "", "The driver's name (required)").repeatable();
     private static final Option<String> SOCKET = new Option<>(
                     "socket",
+                    "Socket",
                     ValueType.text("/DIRECTORY/FILE", "(/\\w[\\w.-]{0,39}){2,8}"),
                     "/csi/csi.sock",
                     "Where the driver listens")
             .repeatable();
     private static final Option<Boolean> CONTROLLER = new Option<>(
-                    "controller", ValueType.BOOLEAN, "false", "It creates, attaches and deletes volumes")
+                    "controller", "Controller", ValueType.BOOLEAN, "false", "It creates, attaches and deletes volumes")
             .repeatable();
 
     /** A driver gets secrets and mounts, so it must be privileged anyway. */
@@ -44,6 +45,7 @@ public record CsiLabel(String name, Path socket, boolean controller) {
                             CONTROLLER),
                     "Make a privileged service a CSI driver",
                     "name=san,controller=true")
+            .titled(LabelTopic.OTHER, "CSI driver", "Off", "On")
             .unless((_, service) -> service.getTask().getContainer().getPrivileged()
                     ? Optional.empty()
                     : Optional.of("a driver must be a privileged service"));

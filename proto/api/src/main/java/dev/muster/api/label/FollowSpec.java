@@ -21,6 +21,7 @@ public record FollowSpec(ImageReference tag, Duration interval) {
                     ValueType.duration("10s", "168h"),
                     "Check the image's tag at this interval, and deploy each new image",
                     "5m")
+            .titled(LabelTopic.RELEASE, "Follow the tag every")
             .withFlag()
             .unless((_, service) -> tagOf(service).isPresent()
                     ? Optional.empty()

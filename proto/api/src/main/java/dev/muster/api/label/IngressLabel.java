@@ -12,6 +12,7 @@ public final class IngressLabel {
                     ValueType.BOOLEAN,
                     "Serve published ports and routes",
                     "false")
+            .titled(LabelTopic.ROUTES, "Ingress")
             .withDefault("true");
 
     private IngressLabel() {}

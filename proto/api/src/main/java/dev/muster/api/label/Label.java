@@ -4,6 +4,7 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.SyntaxFailure;
 import dev.muster.rpc.UserRole;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -18,6 +19,7 @@ import java.util.function.Function;
  * @param defaultValue what applies without the label; empty if nothing does
  * @param flag the name of its flag in {@code service create} and {@code service update}; empty if it has none
  * @param obstacle why a valid value does not suit a service
+ * @param caption how forms present it
  */
 public record Label<T>(
         String key,
@@ -28,24 +30,57 @@ public record Label<T>(
         String example,
         String defaultValue,
         String flag,
-        BiFunction<T, ServiceSpec, Optional<String>> obstacle) {
+        BiFunction<T, ServiceSpec, Optional<String>> obstacle,
+        Caption caption) {
+
+    /**
+     * How forms present a label.
+     *
+     * @param modes the words for an object without and with the label, if forms switch between these; else empty
+     */
+    public record Caption(LabelTopic topic, String title, List<String> modes) {}
 
     public Label(String key, LabelPlace place, int level, ValueType<T> type, String help, String example) {
-        this(key, place, level, type, help, example, "", "", (_, _) -> Optional.empty());
+        this(
+                key,
+                place,
+                level,
+                type,
+                help,
+                example,
+                "",
+                "",
+                (_, _) -> Optional.empty(),
+                new Caption(LabelTopic.OTHER, key, List.of()));
     }
 
     public Label<T> withDefault(String value) {
-        return new Label<>(key, place, level, type, help, example, value, flag, obstacle);
+        return new Label<>(key, place, level, type, help, example, value, flag, obstacle, caption);
     }
 
     /** {@code muster.schedule.options} gets {@code --schedule-options}. */
     public Label<T> withFlag() {
         var name = key.substring(Labels.PREFIX.length()).replace('.', '-');
-        return new Label<>(key, place, level, type, help, example, defaultValue, name, obstacle);
+        return new Label<>(key, place, level, type, help, example, defaultValue, name, obstacle, caption);
     }
 
     public Label<T> unless(BiFunction<T, ServiceSpec, Optional<String>> unsuitable) {
-        return new Label<>(key, place, level, type, help, example, defaultValue, flag, unsuitable);
+        return new Label<>(key, place, level, type, help, example, defaultValue, flag, unsuitable, caption);
+    }
+
+    /** See {@link Caption}. */
+    public Label<T> titled(LabelTopic topic, String title, String... modes) {
+        return new Label<>(
+                key,
+                place,
+                level,
+                type,
+                help,
+                example,
+                defaultValue,
+                flag,
+                obstacle,
+                new Caption(topic, title, List.of(modes)));
     }
 
     /** The same label, read as another type. It suits every service. */

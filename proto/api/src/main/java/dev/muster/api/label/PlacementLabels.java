@@ -19,6 +19,7 @@ public final class PlacementLabels {
                     ValueType.BOOLEAN,
                     "Move tasks to new nodes",
                     "true")
+            .titled(LabelTopic.PLACEMENT, "Rebalance")
             .withDefault("false")
             .withFlag()
             .unless((on, service) ->
@@ -31,6 +32,7 @@ public final class PlacementLabels {
                     ValueType.number(-1_000_000, 1_000_000),
                     "Pending tasks with a higher priority are placed first",
                     "10")
+            .titled(LabelTopic.PLACEMENT, "Priority")
             .withDefault("0")
             .withFlag();
 

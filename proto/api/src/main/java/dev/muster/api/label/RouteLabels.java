@@ -21,12 +21,13 @@ import java.util.TreeMap;
  */
 public record RouteLabels(List<Route> routes, SortedMap<String, String> problems) {
     public static final Label<Route> LABEL = new Label<>(
-            "muster.route",
-            SERVICE,
-            FeatureLevel.V0_1_0,
-            RouteSpec.TYPE,
-            "Serve a host name over HTTPS; more routes use muster.route.NAME",
-            "shop.example.com/api,port=8080");
+                    "muster.route",
+                    SERVICE,
+                    FeatureLevel.V0_1_0,
+                    RouteSpec.TYPE,
+                    "Serve a host name over HTTPS; more routes use muster.route.NAME",
+                    "shop.example.com/api,port=8080")
+            .titled(LabelTopic.ROUTES, "Route");
 
     public static boolean isKey(String key) {
         return key.equals(LABEL.key()) || key.startsWith(LABEL.key() + ".");

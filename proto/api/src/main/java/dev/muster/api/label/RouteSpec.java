@@ -22,36 +22,53 @@ public final class RouteSpec {
     private static final String SECRET_NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
 
     private static final Option<Integer> PORT =
-            new Option<>("port", ValueType.number(1, 65_535), "80", "The port on which the tasks listen");
+            new Option<>("port", "Port", ValueType.number(1, 65_535), "80", "The port on which the tasks listen");
     private static final Option<String> PROTOCOL = new Option<>(
-            "protocol", ValueType.choice("http", "https", "h2c", "h2"), "http", "The protocol of the tasks");
+                    "protocol",
+                    "Protocol",
+                    ValueType.choice("http", "https", "h2c", "h2"),
+                    "http",
+                    "The protocol of the tasks")
+            .rarelyUsed();
     private static final Option<Boolean> STRIP =
-            new Option<>("strip", ValueType.BOOLEAN, "false", "Remove the path prefix");
+            new Option<>("strip", "Strip the path", ValueType.BOOLEAN, "false", "Remove the path prefix").rarelyUsed();
     private static final Option<String> REDIRECT = new Option<>(
-            "redirect",
-            ValueType.of("a host name, without scheme or path", text -> Optional.of(ascii(text)))
-                    .where(RouteSyntax::isRedirect),
-            "",
-            "Redirect to this host");
+                    "redirect",
+                    "Redirect to",
+                    ValueType.of("a host name, without scheme or path", text -> Optional.of(ascii(text)))
+                            .where(RouteSyntax::isRedirect),
+                    "",
+                    "Redirect to this host")
+            .rarelyUsed();
     private static final Option<String> TLS = new Option<>(
             "tls",
-            ValueType.text("auto, off, internal or secret:NAME", "(?i:auto|off|internal)|" + SECRET + SECRET_NAME),
+            "TLS",
+            ValueType.text("auto, off, internal or secret:NAME", "(?i:auto|off|internal)|" + SECRET + SECRET_NAME)
+                    .suggesting("auto", "internal", "off", SECRET),
             "auto",
             "The source of the certificate");
-    private static final Option<Integer> WEIGHT =
-            new Option<>("weight", ValueType.number(0, 100), "", "The share in a route of several services");
-    private static final Option<Boolean> STICKY =
-            new Option<>("sticky", ValueType.BOOLEAN, "false", "Keep each client on one task");
+    private static final Option<Integer> WEIGHT = new Option<>(
+                    "weight", "Weight", ValueType.number(0, 100), "", "The share in a route of several services")
+            .rarelyUsed();
+    private static final Option<Boolean> STICKY = new Option<>(
+                    "sticky", "Sticky sessions", ValueType.BOOLEAN, "false", "Keep each client on one task")
+            .rarelyUsed();
     private static final Option<String> ALLOW = new Option<>(
                     "allow",
+                    "Allowed networks",
                     ValueType.of("a subnet", text -> Optional.of(subnet(text))),
                     "",
                     "Reject other clients (repeatable)")
             .repeatable();
-    private static final Option<String> USERS =
-            new Option<>("users", ValueType.text("the name of a secret", SECRET_NAME), "", "Require a password");
-    private static final Option<Duration> TIMEOUT =
-            new Option<>("timeout", ValueType.duration("1s", "24h"), "60s", "How long a task may stay silent");
+    private static final Option<String> USERS = new Option<>(
+            "users",
+            "Secret with users",
+            ValueType.text("the name of a secret", SECRET_NAME),
+            "",
+            "Require a password");
+    private static final Option<Duration> TIMEOUT = new Option<>(
+                    "timeout", "Timeout", ValueType.duration("1s", "24h"), "60s", "How long a task may stay silent")
+            .rarelyUsed();
 
     static final ValueType<Route> TYPE = new ValueType<>(
             "HOST[/PATH],OPTION=VALUE,…",

@@ -25,20 +25,28 @@ public record ScheduleOptions(ZoneId zone, boolean replaces, Duration late, Opti
                     ValueType.CRON,
                     "Run a job on a schedule",
                     "30 2 * * *")
+            .titled(LabelTopic.SCHEDULE, "Schedule")
             .withFlag()
             .unless((_, service) -> needsJob(service));
 
     private static final Option<ZoneId> ZONE = new Option<>(
-            "zone", ValueType.of("a name such as Europe/Berlin", ScheduleOptions::zoneNamed), "UTC", "The time zone");
+            "zone",
+            "Time zone",
+            ValueType.of("a name such as Europe/Berlin", ScheduleOptions::zoneNamed),
+            "UTC",
+            "The time zone");
     private static final Option<String> OVERLAP = new Option<>(
             "overlap",
+            "If still running",
             ValueType.choice("skip", "replace"),
             "skip",
             "Skip the new run, or replace the old one, if that is still active");
-    private static final Option<Duration> LATE =
-            new Option<>("late", ValueType.duration("10s", "8760h"), "1h", "How late a run may start");
-    private static final Option<Duration> TIMEOUT =
-            new Option<>("timeout", ValueType.duration("1s", "8760h"), "", "A longer run is stopped and fails");
+    private static final Option<Duration> LATE = new Option<>(
+                    "late", "Latest start", ValueType.duration("10s", "8760h"), "1h", "How late a run may start")
+            .rarelyUsed();
+    private static final Option<Duration> TIMEOUT = new Option<>(
+                    "timeout", "Time limit", ValueType.duration("1s", "8760h"), "", "A longer run is stopped and fails")
+            .rarelyUsed();
 
     public static final Label<ScheduleOptions> LABEL = new Label<>(
                     "muster.schedule.options",
@@ -47,6 +55,7 @@ public record ScheduleOptions(ZoneId zone, boolean replaces, Duration late, Opti
                     ValueType.options(ScheduleOptions::read, ZONE, OVERLAP, LATE, TIMEOUT),
                     "Options of the schedule",
                     "zone=Europe/Berlin,overlap=skip,late=1h,timeout=2h")
+            .titled(LabelTopic.SCHEDULE, "Schedule options")
             .withFlag()
             .unless((_, service) -> TIMES.isIn(service)
                     ? Optional.empty()

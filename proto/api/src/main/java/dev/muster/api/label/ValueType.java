@@ -16,16 +16,28 @@ import java.util.stream.Stream;
  *
  * @param expected describes the valid values, for errors and the manual: "a number from 1 to 10"
  * @param options empty unless the value is a list of options
+ * @param choices all valid values, if they are few words
+ * @param suggestions usual values, which forms offer
  * @param reader returns nothing for an invalid value, or throws a {@link SyntaxFailure} that says more
  */
-public record ValueType<T>(String expected, List<Option<?>> options, Function<String, Optional<T>> reader) {
+public record ValueType<T>(
+        String expected,
+        List<Option<?>> options,
+        List<String> choices,
+        List<String> suggestions,
+        Function<String, Optional<T>> reader) {
     public static final ValueType<Boolean> BOOLEAN = choice("true", "false").map(Boolean::valueOf);
 
     /** Only managers have the library that checks a schedule. */
-    public static final ValueType<String> CRON = of("five cron fields, or a name such as @daily", Optional::of);
+    public static final ValueType<String> CRON = of("five cron fields, or a name such as @daily", Optional::of)
+            .suggesting("@hourly", "@daily", "@weekly", "@monthly", "30 2 * * *");
 
     private static final int MAX_OPTIONS_LENGTH = 1024;
     private static final String DURATION = "a duration from ";
+
+    ValueType(String expected, List<Option<?>> options, Function<String, Optional<T>> reader) {
+        this(expected, options, List.of(), List.of(), reader);
+    }
 
     public static <T> ValueType<T> of(String expected, Function<String, Optional<T>> reader) {
         return new ValueType<>(expected, List.of(), reader);
@@ -39,8 +51,11 @@ public record ValueType<T>(String expected, List<Option<?>> options, Function<St
     /** Ignores the case, and returns the word as it is declared. */
     public static ValueType<String> choice(String... words) {
         var expected = String.join(", ", words).replaceFirst(", (?!.*, )", " or ");
-        return of(
+        return new ValueType<>(
                 expected,
+                List.of(),
+                List.of(words),
+                List.of(),
                 text -> Stream.of(words).filter(text::equalsIgnoreCase).findFirst());
     }
 
@@ -71,11 +86,30 @@ public record ValueType<T>(String expected, List<Option<?>> options, Function<St
     }
 
     public <R> ValueType<R> map(Function<T, R> mapper) {
-        return new ValueType<>(expected, options, text -> reader.apply(text).map(mapper));
+        return new ValueType<>(
+                expected,
+                options,
+                choices,
+                suggestions,
+                text -> reader.apply(text).map(mapper));
     }
 
     public ValueType<T> where(Predicate<T> valid) {
-        return new ValueType<>(expected, options, text -> reader.apply(text).filter(valid));
+        return new ValueType<>(
+                expected,
+                options,
+                choices,
+                suggestions,
+                text -> reader.apply(text).filter(valid));
+    }
+
+    public ValueType<T> suggesting(String... values) {
+        return new ValueType<>(expected, options, choices, List.of(values), reader);
+    }
+
+    /** The same words, with another reader. */
+    ValueType<T> readBy(Function<String, Optional<T>> other) {
+        return new ValueType<>(expected, options, choices, suggestions, other);
     }
 
     /** Throws a {@link SyntaxFailure} that calls the value by this name. */

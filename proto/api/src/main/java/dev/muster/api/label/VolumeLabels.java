@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 
 /** The labels that have an effect on the volume of a service's mount. */
 public final class VolumeLabels {
-    public static final Label<String> BACKUP =
-            new Label<>("muster.backup", MOUNT, V0_1_0, ValueType.CRON, "Back up on a schedule, in UTC", "@hourly");
+    public static final Label<String> BACKUP = new Label<>(
+                    "muster.backup", MOUNT, V0_1_0, ValueType.CRON, "Back up on a schedule, in UTC", "@hourly")
+            .titled(LabelTopic.BACKUPS, "Backup schedule");
 
     /** The counts by the names of their periods. */
     public static final Label<Map<String, Integer>> KEEP = new Label<>(
@@ -24,6 +25,7 @@ public final class VolumeLabels {
                     counts("last", "hourly", "daily", "weekly", "monthly", "yearly"),
                     "How many backups to keep: last, hourly, daily, weekly, monthly, yearly",
                     "last=3,daily=7")
+            .titled(LabelTopic.BACKUPS, "Backups to keep")
             .withDefault("hourly=24,daily=7,weekly=4,monthly=6");
 
     public static final Label<String> MODE = new Label<>(
@@ -33,33 +35,37 @@ public final class VolumeLabels {
                     ValueType.choice("clone", "live"),
                     "Back up from a clone, or in place without a freeze",
                     "live")
+            .titled(LabelTopic.BACKUPS, "Backup mode")
             .withDefault("clone");
 
     public static final Label<Duration> STANDBY = new Label<>(
-            "muster.standby",
-            MOUNT,
-            V0_1_0,
-            ValueType.duration("10s", "720h"),
-            "Update a copy on another node at this interval",
-            "1m");
+                    "muster.standby",
+                    MOUNT,
+                    V0_1_0,
+                    ValueType.duration("10s", "720h"),
+                    "Update a copy on another node at this interval",
+                    "1m")
+            .titled(LabelTopic.BACKUPS, "Standby copy every");
 
     /** Stored labels may have any value, and all but "true" mean false. */
     public static final Label<Boolean> MAY_START_EMPTY = new Label<>(
                     "muster.start-empty",
                     MOUNT,
                     DEV_BUILD_1,
-                    ValueType.of("true or false", text -> Optional.of(Boolean.parseBoolean(text))),
+                    ValueType.BOOLEAN.readBy(text -> Optional.of(Boolean.parseBoolean(text))),
                     "The volume may start empty on any node",
                     "true")
+            .titled(LabelTopic.BACKUPS, "May start empty")
             .withDefault("false");
 
     public static final Label<String> BEFORE = new Label<>(
-            "muster.backup.before",
-            LabelPlace.SERVICE,
-            DEV_BUILD_1,
-            ValueType.of("a shell command", Optional::of),
-            "Run this before each backup of the service's volumes",
-            "sync");
+                    "muster.backup.before",
+                    LabelPlace.SERVICE,
+                    DEV_BUILD_1,
+                    ValueType.of("a shell command", Optional::of),
+                    "Run this before each backup of the service's volumes",
+                    "sync")
+            .titled(LabelTopic.BACKUPS, "Command before a backup");
 
     /** The keys of the labels that ask for copies. Only managers read them, so they mean nothing to a task. */
     public static final List<String> POLICY = List.of(BACKUP.key(), KEEP.key(), MODE.key(), STANDBY.key());
@@ -68,7 +74,7 @@ public final class VolumeLabels {
 
     private static ValueType<Map<String, Integer>> counts(String... periods) {
         var all = Stream.of(periods)
-                .map(period -> new Option<>(period, ValueType.number(1, 99_999), "", ""))
+                .map(period -> new Option<>(period, "Keep " + period, ValueType.number(1, 99_999), "", ""))
                 .toList();
         return ValueType.options(
                 options -> {

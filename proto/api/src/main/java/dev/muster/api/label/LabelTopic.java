@@ -1,0 +1,12 @@
+package dev.muster.api.label;
+
+/** What a label is about. Forms have a section for each topic. */
+public enum LabelTopic {
+    ROUTES,
+    RELEASE,
+    SCALING,
+    SCHEDULE,
+    BACKUPS,
+    PLACEMENT,
+    OTHER
+}
