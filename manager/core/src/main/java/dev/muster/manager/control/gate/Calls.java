@@ -201,6 +201,18 @@ public record Calls(Control control, HttpCaller caller) {
         return control.services().prepare(ResponderUpdate.allowed(caller, control, request));
     }
 
+    /** The plan of {@code CreateService}, for a form that asks after each edit. */
+    public PreparedChange.Plan preview(CreateServiceRequest request) {
+        check(ControlCalls.createService());
+        return control.services().preview(request);
+    }
+
+    /** The same for {@code UpdateService}. */
+    public PreparedChange.Plan preview(UpdateServiceRequest request) {
+        check(ControlCalls.updateService());
+        return control.services().preview(ResponderUpdate.allowed(caller, control, request));
+    }
+
     public void logs(ServiceLogsRequest request, Responses<ServiceLogsResponse> responses) throws IOException {
         check(ControlCalls.serviceLogs());
         control.logs().read(request, responses);

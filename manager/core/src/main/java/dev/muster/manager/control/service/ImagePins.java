@@ -48,6 +48,11 @@ public final class ImagePins {
         this.signed = new SignedTags(resolver);
     }
 
+    /** See {@link RecentLookups#around}. */
+    ImagePins through(RecentLookups recent, boolean reuses) {
+        return new ImagePins(recent.around(resolver, reuses));
+    }
+
     /** If the image's tag is looked up even when a request asks not to: the note that says so. */
     public Optional<String> forcedLookup(ServiceSpec spec) {
         return signed.rule(image(spec))
