@@ -81,6 +81,7 @@
       @template.charts(title = "Usage", panel = charts.get(), note = @`in steps of 5 minutes`)
     @endif
     @template.nodeDisk(frame = frame, view = view)
+    @template.nodeSettings(frame = frame, view = view)
     <section class="section">
       @template.heading(title = "Labels", note = "Placement constraints use them to select nodes.")
       <div class="stack">

@@ -43,8 +43,8 @@
       @template.heading(title = "Shared image")
       <div class="stack images">
         <p><a href="${image.link()}">${image.name()}</a> ${image.text()}</p>
-        @if(!image.command().isEmpty())
-          @template.command(text = image.command())
+        @if(image.outdated())
+          <p><a href="/services/${view.head().name()}/settings#image">Look up the tag again</a> to use it now.</p>
         @endif
       </div>
     </section>

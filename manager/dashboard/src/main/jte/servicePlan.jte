@@ -1,6 +1,6 @@
 @import dev.muster.manager.dashboard.view.service.ServicePlanView
 @param ServicePlanView plan
-<dialog id="service-plan" aria-labelledby="service-plan-h" data-service="${plan.name()}">
+<dialog id="service-plan" aria-labelledby="service-plan-h">
   <h2 id="service-plan-h">${plan.title()}</h2>
   <form data-path="${plan.path()}">
     @template.fields(fields = plan.fields())
@@ -16,12 +16,9 @@
       @template.warning(text = warning)
     @endfor
     @template.command(text = plan.command())
-    @for(var note : plan.notes())
-      <p>${note}</p>
-    @endfor
     <p class="error" role="alert" hidden></p>
     <div class="actions">
-      <button type="button" data-close autofocus>${plan.cancel()} <kbd>Esc</kbd></button>
+      <button type="button" data-close autofocus>Cancel <kbd>Esc</kbd></button>
       <button class="primary">${plan.button()}</button>
     </div>
   </form>

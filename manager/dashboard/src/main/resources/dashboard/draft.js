@@ -1,13 +1,14 @@
-// What the user has entered in the stack editor, and not yet deployed. The text is in the tab's sessionStorage. Values
-// of variables and uploaded files are only in memory, so a reload drops them.
+// What the user has entered in the stack editor or a form, and not yet saved. The text is in the tab's sessionStorage.
+// Values of variables and uploaded files are only in memory, so a reload drops them. A draft's key is the name of its
+// stack (empty for a new one), or for a form an address.
 // @ts-check
 
 const PREFIX = 'muster-draft:';
 
 /**
  * @typedef {{ name: string, text: string }} StackFile
- * @typedef {{ version: string, name: string, prune: boolean, files: StackFile[], hadInputs: boolean }} Draft
- *   `version` is that of the deploy from which the draft began
+ * @typedef {{ version: string, hadInputs: boolean } & Record<string, any>} Draft
+ *   `version` is that of the deploy or the settings from which the draft began. The rest belongs to its page
  * @typedef {{ fields: Map<string, string>, uploads: Map<string, { file: File, base64: string }> }} Inputs
  */
 
@@ -17,45 +18,45 @@ const inputs = new Map();
 const unstored = new Map();
 
 /**
- * @param {string} stack empty for a new one
+ * @param {string} key
  * @returns {Inputs}
  */
-export function inputsOf(stack) {
-  const found = inputs.get(stack) || { fields: new Map(), uploads: new Map() };
-  inputs.set(stack, found);
+export function inputsOf(key) {
+  const found = inputs.get(key) || { fields: new Map(), uploads: new Map() };
+  inputs.set(key, found);
   return found;
 }
 
 /**
- * @param {string} stack
+ * @param {string} key
  * @returns {Draft | null}
  */
-export function draftOf(stack) {
-  return unstored.get(stack) || JSON.parse(sessionStorage.getItem(PREFIX + stack) || 'null');
+export function draftOf(key) {
+  return unstored.get(key) || JSON.parse(sessionStorage.getItem(PREFIX + key) || 'null');
 }
 
-/** @param {string} stack */
-export const survivesReload = stack => !unstored.has(stack);
+/** @param {string} key */
+export const survivesReload = key => !unstored.has(key);
 
 /**
- * @param {string} stack
+ * @param {string} key
  * @param {Draft} draft
  */
-export function saveDraft(stack, draft) {
+export function saveDraft(key, draft) {
   try {
-    sessionStorage.setItem(PREFIX + stack, JSON.stringify(draft));
-    unstored.delete(stack);
+    sessionStorage.setItem(PREFIX + key, JSON.stringify(draft));
+    unstored.delete(key);
   } catch {
-    sessionStorage.removeItem(PREFIX + stack);
-    unstored.set(stack, draft);
+    sessionStorage.removeItem(PREFIX + key);
+    unstored.set(key, draft);
   }
 }
 
-/** @param {string} stack */
-export function discardDraft(stack) {
-  sessionStorage.removeItem(PREFIX + stack);
-  unstored.delete(stack);
-  inputs.delete(stack);
+/** @param {string} key */
+export function discardDraft(key) {
+  sessionStorage.removeItem(PREFIX + key);
+  unstored.delete(key);
+  inputs.delete(key);
 }
 
 function discardAll() {

@@ -1,275 +1,233 @@
-// The form that creates or changes a service: adds and removes rows, keeps a draft, and shows the plan or the mistakes.
-// A draft can have passwords, so it is only in memory.
+// The forms of services and volumes: keeps a draft, and asks for the plan after each pause in typing. Save is possible
+// only while the plan on the page is that of the fields.
 // @ts-check
-import { open } from './forms.js';
+import { discardDraft, draftOf, inputsOf, saveDraft } from './draft.js';
+import { addRow, clearMistakes, edits, fieldsIn, fill, find, offerObjects, showLoads, showMistake, showTimes, toggleRow } from './form-fields.js';
 import { sessionHeader } from './session.js';
 
-/** @typedef {HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement} Field */
+/** @typedef {import('./draft.js').Draft & { fields: Record<string, string> }} FormDraft */
 
-/**
- * The changed fields, by session and service.
- * @type {Map<string, Record<string, string>>}
- */
-const drafts = new Map();
+const PAUSE_MS = 400;
+/** The plan of an image asks its registry, so it waits until the name is complete. */
+const IMAGE_PAUSE_MS = 1500;
+/** The fields that may hold passwords: variables, and commands with their arguments. They stay in memory. */
+const CONFIDENTIAL = /^(env\.|args$|entrypoint$|health-cmd$|muster\.backup\.before$)|\.command$/;
 
-/** The form that has got its draft. A poll may turn the form of one service into that of another. */
+/** The form that has got its draft. A poll may turn it into that of another service, or of newer settings. */
 let shown = { form: /** @type {Element | null} */ (null), key: '' };
-let lastRow = 0;
-/** For the form that is loaded next. */
-let notice = '';
+/** @type {number | undefined} */
+let later;
+/** Counts the edits, so that a late answer does not replace a newer one. */
+let latest = 0;
 
-/** @param {HTMLFormElement} form */
-function draftKey(form) {
-  return JSON.stringify([sessionHeader(), form.dataset.keep]);
-}
+const theForm = () => /** @type {HTMLFormElement | null} */ (document.getElementById('service-form'));
+/** @param {string} selector */
+const inPlan = selector => /** @type {HTMLButtonElement} */ (document.querySelector(`#form-plan ${selector}`));
 
-/** @param {ParentNode} parent */
-function fieldsIn(parent) {
-  return /** @type {Field[]} */ ([...parent.querySelectorAll('[name]:not([type=hidden])')]);
-}
-
-/**
- * @param {HTMLFormElement} form
- * @param {string} attribute
- * @param {string} value
- */
-function find(form, attribute, value) {
-  return /** @type {HTMLElement | null} */ (form.querySelector(`[${attribute}="${CSS.escape(value)}"]`));
-}
-
-/** @param {Field} field */
-function isChanged(field) {
-  return field instanceof HTMLSelectElement ? !field.selectedOptions[0]?.defaultSelected : field.value !== field.defaultValue;
-}
-
-/** @param {HTMLFormElement} form */
-function changes(form) {
-  const changed = fieldsIn(form).filter(field => !field.disabled && isChanged(field)).map(field => [field.name, field.value]);
-  const removed = [...form.querySelectorAll('.row.removed')].map(row => [`${row.getAttribute('data-row')}.remove`, '1']);
-  return Object.fromEntries([...changed, ...removed]);
-}
-
-/** @param {HTMLFormElement} form */
-function saveDraft(form) {
-  const draft = changes(form);
-  drafts.set(draftKey(form), draft);
-  for (const field of fieldsIn(form)) field.classList.toggle('changed', field.name in draft);
-  form.querySelector('[data-discard]')?.toggleAttribute('hidden', !Object.keys(draft).length);
-}
-
-/**
- * Offers the secrets, configs and networks that exist now.
- * @param {HTMLFormElement} form
- */
-function offerObjects(form) {
-  for (const select of form.querySelectorAll('select')) {
-    const all = document.getElementById(`all-${select.dataset.objects}`);
-    if (!(all instanceof HTMLDataListElement)) continue;
-    const offered = new Set([...select.options].map(option => option.value));
-    for (const { value } of all.options) if (!offered.has(value)) select.add(new Option(value));
-    if (!select.options[0].value) {
-      select.options[0].value = '';
-      select.options[0].text = all.options.length ? 'choose…' : `there are no ${select.dataset.objects}`;
-    }
-  }
-}
-
-/**
- * @param {HTMLElement} button the list's button for a new row
- * @param {string} name
- */
-function addRow(button, name) {
-  const template = /** @type {HTMLTemplateElement} */ (button.previousElementSibling);
-  const row = /** @type {HTMLElement} */ (template.content.children[0].cloneNode(true));
-  for (const field of fieldsIn(row)) field.name = name + field.name.slice(field.name.lastIndexOf('.'));
-  row.dataset.row = name;
-  row.classList.add('added');
-  template.before(row);
-  return row;
-}
-
-/**
- * Marks a stored row as removed, or takes that back.
- * @param {Element} row
- */
-function toggleRow(row) {
-  const removed = row.classList.toggle('removed');
-  for (const field of fieldsIn(row)) field.disabled = removed;
-  const button = row.querySelector('button');
-  if (button) button.textContent = removed ? 'Keep' : 'Remove';
-}
-
-/**
- * @param {HTMLFormElement} form
- * @returns {boolean} whether the form still has every field of the draft
- */
-function restoreDraft(form) {
-  let complete = true;
-  for (const [name, value] of Object.entries(drafts.get(draftKey(form)) || {})) {
-    const rowName = name.slice(0, name.lastIndexOf('.'));
-    const adder = find(form, 'data-add-row', rowName.replace(/\d+$/, ''));
-    const row = find(form, 'data-row', rowName) || (adder && addRow(adder, rowName));
-    const field = /** @type {Field | null} */ (find(form, 'name', name));
-    if (field instanceof HTMLSelectElement && ![...field.options].some(option => option.value === value)) field.add(new Option(value));
-    if (field) field.value = value;
-    else if (row) toggleRow(row);
-    else complete = false;
-  }
-  saveDraft(form);
-  return complete;
+/** @param {string} text */
+function notify(text) {
+  inPlan('[data-notice]').textContent = text;
+  inPlan('[data-notice]').hidden = !text;
 }
 
 /**
  * @param {HTMLFormElement} form
  * @param {string} text
  */
-function say(form, text) {
-  const place = form.querySelector('.submit .error');
-  if (place) place.textContent = text;
-}
-
-/** @param {Element} place a label, a row or the form */
-function clearMistakes(place) {
-  for (const old of place.querySelectorAll('.mistake')) old.remove();
-  for (const field of fieldsIn(place)) {
-    field.removeAttribute('aria-invalid');
-    field.removeAttribute('aria-describedby');
-  }
+function setStatus(form, text) {
+  inPlan('[role=status]').textContent = text;
+  form.querySelectorAll('.unsaved b')[0].textContent = text;
 }
 
 /**
- * Puts each mistake at its field or row, and goes to the first.
  * @param {HTMLFormElement} form
- * @param {Element[]} mistakes
+ * @param {Record<string, string>} values
  */
-function showMistakes(form, mistakes) {
-  const general = [];
+function keepDraft(form, values) {
+  const key = form.dataset.draft || '';
+  const all = Object.entries(values);
+  discardDraft(key);
+  if (!all.length) return;
+  const memory = inputsOf(key).fields;
+  for (const [name, value] of all) if (CONFIDENTIAL.test(name)) memory.set(name, value);
+  const fields = Object.fromEntries(all.filter(([name]) => !memory.has(name)));
+  saveDraft(key, { version: form.dataset.state || '', hadInputs: memory.size > 0, fields });
+}
+
+/** @param {HTMLFormElement} form */
+function restoreDraft(form) {
+  const key = form.dataset.draft || '';
+  const draft = /** @type {FormDraft | null} */ (draftOf(key));
+  const memory = inputsOf(key).fields;
+  const complete = fill(form, { ...draft?.fields, ...Object.fromEntries(memory) });
+  notify([
+    draft && draft.version !== form.dataset.state ? 'The settings have changed meanwhile. These are the new ones, with your edits.' : '',
+    draft?.hadInputs && !memory.size ? 'The reload has dropped your variables and commands: enter them again.' : '',
+    complete ? '' : 'A field that you had edited no longer exists.',
+  ].join(' ').trim());
+  edited(form, 0);
+}
+
+/**
+ * @param {HTMLFormElement} form
+ * @param {number} pause
+ */
+function edited(form, pause) {
+  const values = edits(form);
+  const any = Object.keys(values).length > 0;
+  keepDraft(form, values);
+  showLoads(form);
+  latest++;
+  clearTimeout(later);
+  later = setTimeout(() => plan(form), pause);
+  inPlan('[data-save]').disabled = true;
+  inPlan('[data-answer]').ariaBusy = String(any);
+  inPlan('[data-advice]').hidden = any;
+  inPlan('> footer').hidden = !any;
+  form.querySelector('.unsaved')?.toggleAttribute('hidden', !any);
+  setStatus(form, any ? 'Checking…' : '');
+  if (any) return;
+  clearMistakes(form);
+  inPlan('[data-answer]').replaceChildren();
+}
+
+/**
+ * Shows the plan, or the mistakes: under their fields, and as a list in place of the plan.
+ * @param {HTMLFormElement} form
+ * @param {Element[]} parts
+ */
+function showAnswer(form, parts) {
+  const place = inPlan('[data-answer]');
+  const mistakes = parts.filter(part => part.matches('.mistake'));
+  clearMistakes(form);
   for (const mistake of mistakes) {
-    const name = mistake.getAttribute('data-field') || '';
-    const place = find(form, 'name', name)?.parentElement || find(form, 'data-row', name);
-    if (!place) {
-      general.push(mistake.textContent);
-      continue;
-    }
-    mistake.id = `mistake-${name}`;
-    place.append(mistake);
-    for (const field of fieldsIn(place)) {
-      field.setAttribute('aria-invalid', 'true');
-      field.setAttribute('aria-describedby', mistake.id);
-    }
+    const label = showMistake(form, mistake);
+    if (label) mistake.prepend(`${label}: `);
   }
-  say(form, general.join(' ') || (mistakes.length === 1 ? 'One value is wrong.' : `${mistakes.length} values are wrong.`));
-  const first = /** @type {HTMLElement | null} */ (form.querySelector('[aria-invalid]'));
-  first?.focus({ preventScroll: true });
-  first?.scrollIntoView({ block: 'center' });
+  for (const part of parts) {
+    const old = find(place, 'data-part', part.getAttribute('data-part') || '');
+    if (old) part.toggleAttribute('open', old.hasAttribute('open'));
+  }
+  place.replaceChildren(...parts);
+  place.ariaBusy = 'false';
+  const save = document.getElementById('form-save')?.dataset;
+  inPlan('[data-save]').disabled = !save;
+  inPlan('[data-save]').textContent = save?.button || 'Save';
+  setStatus(form, save ? `${save.count} unsaved ${save.count === '1' ? 'change' : 'changes'}` : mistakes.length ? 'Cannot be saved' : '');
 }
 
-/**
- * live.js sends the plan's form, and closes the dialog when that is done.
- * @param {HTMLFormElement} form
- * @param {HTMLDialogElement} dialog
- */
-function showPlan(form, dialog) {
-  const key = draftKey(form);
-  let sent = false;
-  dialog.addEventListener('submit', () => { sent = true; });
-  dialog.addEventListener('close', () => {
-    if (sent && dialog.querySelector('.error[hidden]') && !dialog.querySelector('button:disabled')) {
-      drafts.delete(key);
-      history.pushState(null, '', `/services/${dialog.dataset.service}`);
-      dispatchEvent(new PopStateEvent('popstate'));
-    }
-    dialog.remove();
-  });
-  open(dialog);
-}
-
-/**
- * Loads the form again, with the service as it is now.
- * @param {HTMLFormElement} form
- */
-function reload(form) {
-  form.remove();
-  dispatchEvent(new PopStateEvent('popstate'));
+/** @param {string} text */
+function mistake(text) {
+  return Object.assign(document.createElement('p'), { className: 'mistake', textContent: text });
 }
 
 /** @param {HTMLFormElement} form */
 async function plan(form) {
-  clearMistakes(form);
-  say(form, 'Checking…');
-  const hidden = [...form.querySelectorAll('input')].filter(field => field.type === 'hidden').map(field => [field.name, field.value]);
-  const body = JSON.stringify({ ...Object.fromEntries(hidden), ...changes(form) });
-  const answer = await fetch(form.dataset.plan || '', { method: 'POST', headers: sessionHeader(), body, signal: AbortSignal.timeout(60000) });
-  const text = await answer.text();
+  clearTimeout(later);
+  later = undefined;
   if (!form.isConnected) return;
-  say(form, '');
-  if (answer.status === 409) {
-    notice = 'The service has changed since you opened the form. This is its new state, with your changes. Check them, and show the plan again.';
-    reload(form);
-  } else if (!answer.ok) {
-    say(form, JSON.parse(text).message);
-  } else {
-    const parts = [...new DOMParser().parseFromString(text, 'text/html').body.children];
-    if (parts[0] instanceof HTMLDialogElement) showPlan(form, parts[0]);
-    else showMistakes(form, parts);
+  showTimes(form);
+  const values = edits(form);
+  if (!Object.keys(values).length) return;
+  const mine = ++latest;
+  const hidden = [...form.querySelectorAll('input')].filter(field => field.type === 'hidden').map(field => [field.name, field.value]);
+  const body = JSON.stringify({ ...Object.fromEntries(hidden), ...values });
+  let parts;
+  try {
+    const answer = await fetch(form.dataset.plan || '', { method: 'POST', headers: sessionHeader(), body, signal: AbortSignal.timeout(60000) });
+    const text = await answer.text();
+    if (answer.ok) parts = [...new DOMParser().parseFromString(text, 'text/html').body.children];
+    // The next poll brings the new settings.
+    else parts = [mistake(answer.status === 409 ? 'The settings have changed meanwhile. Loading them…' : JSON.parse(text).message)];
+  } catch {
+    parts = [mistake('The manager has not responded. Nothing was changed. Press Enter in a field to try again.')];
   }
+  if (mine === latest && form.isConnected) showAnswer(form, parts);
+}
+
+/**
+ * Adds an empty row if the address asks for one, as in ?add=route. A reload does not add another.
+ * @param {HTMLFormElement} form
+ */
+function addAskedRow(form) {
+  const address = new URL(location.href);
+  const button = find(form, 'data-add-row', `${address.searchParams.get('add')}.new`);
+  if (!button || button.matches(':disabled')) return;
+  address.searchParams.delete('add');
+  history.replaceState(null, '', address);
+  fieldsIn(addRow(button))[0].focus();
 }
 
 /** @param {Event} event */
 function formOf(event) {
-  return /** @type {HTMLFormElement | null} */ (/** @type {Element} */ (event.target).closest('#service-form'));
+  return /** @type {Element} */ (event.target).closest('#service-form') ? theForm() : null;
 }
 
 document.addEventListener('shown', () => {
-  const form = /** @type {HTMLFormElement | null} */ (document.getElementById('service-form'));
+  const form = theForm();
   const before = shown;
-  shown = { form, key: form ? draftKey(form) : '' };
+  shown = { form, key: form?.parentElement?.dataset.keep || '' };
   if (!form) return;
-  if (before.form !== form || before.key !== shown.key) {
-    const lost = restoreDraft(form) ? '' : ' A row that you had edited no longer exists.';
-    say(form, notice + lost);
-    notice = '';
-    document.getElementById(location.hash.slice(1))?.scrollIntoView();
-  }
+  if (before.form !== form || before.key !== shown.key) restoreDraft(form);
+  addAskedRow(form);
   offerObjects(form);
+  showLoads(form);
+  if (later === undefined) showTimes(form);
 });
 
 document.addEventListener('input', event => {
   const form = formOf(event);
   if (!form) return;
-  const field = /** @type {Element} */ (event.target);
-  clearMistakes(field.closest('.row') || field.closest('label') || form);
-  if (!form.querySelector('.mistake')) say(form, '');
-  saveDraft(form);
+  const field = /** @type {HTMLInputElement} */ (event.target);
+  notify('');
+  edited(form, /(^|\.)image$/.test(field.name) ? IMAGE_PAUSE_MS : PAUSE_MS);
 });
 
 document.addEventListener('click', event => {
-  const form = formOf(event);
+  const form = theForm();
   const button = /** @type {Element} */ (event.target).closest('button');
-  if (!form || !button) return;
+  if (!form || !button?.matches('#form-plan [data-discard], [data-add-row], [data-remove-row]')) return;
   const row = button.closest('.row');
   if ('discard' in button.dataset) {
-    drafts.delete(draftKey(form));
-    reload(form);
-    return;
-  }
-  if (button.dataset.addRow) {
-    fieldsIn(addRow(button, button.dataset.addRow + ++lastRow))[0].focus();
+    fill(form, {});
+    notify('');
+    document.getElementById('form-plan')?.focus();
+  } else if (!row) {
+    fieldsIn(addRow(button))[0].focus();
     offerObjects(form);
-  } else if (row?.matches('.added')) {
+  } else if (row.matches('.added')) {
     /** @type {HTMLElement | null | undefined} */ (row.parentElement?.querySelector('[data-add-row]'))?.focus();
     row.remove();
-  } else if (row) {
-    clearMistakes(row);
+  } else {
     toggleRow(row);
   }
-  saveDraft(form);
+  edited(form, 0);
 });
 
+// Review, or Enter in a field.
 document.addEventListener('submit', async event => {
   const form = formOf(event);
-  if (!form || form.ariaBusy) return;
-  form.ariaBusy = 'true';
-  await plan(form).catch(() => say(form, 'The manager has not responded. Nothing was changed.'));
-  form.ariaBusy = null;
+  if (/** @type {Element} */ (event.target).id === 'form-save') inPlan('[data-save]').disabled = true;
+  if (!form) return;
+  await plan(form);
+  const place = /** @type {HTMLElement | null} */ (form.querySelector('[aria-invalid]') || document.getElementById('form-plan'));
+  place?.focus({ preventScroll: true });
+  place?.scrollIntoView({ block: place.id === 'form-plan' ? 'nearest' : 'center' });
+});
+
+// live.js has sent the plan.
+document.addEventListener('answered', event => {
+  const form = theForm();
+  const sent = /** @type {HTMLElement} */ (event.target);
+  const error = /** @type {CustomEvent<string>} */ (event).detail;
+  if (!form || sent.id !== 'form-save') return;
+  if (error) {
+    notify(error);
+    edited(form, 0);
+    return;
+  }
+  discardDraft(form.dataset.draft || '');
+  history.pushState(null, '', sent.dataset.next);
+  dispatchEvent(new PopStateEvent('popstate'));
+  scrollTo(0, 0);
 });

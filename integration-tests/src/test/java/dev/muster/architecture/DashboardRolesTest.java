@@ -41,9 +41,11 @@ class DashboardRolesTest {
         admin set-trust-rule remove-trust-rule
 
         viewer /nodes /volumes GET:/contents/{node} GET:/contents/{node}/networks
+        viewer /volumes/{name...}/settings GET:/times
+        operator plan-volume-settings volume-settings
         operator volume-size remove-volume check-volume plan-prune prune-node
         operator backup-volume restore-volume move-volume promote-volume forget-volume cancel-operation
-        admin availability node-label node-unlabel node-role remove-node
+        admin availability node-label node-setting node-unlabel node-role remove-node
 
         viewer /routes /networks /secrets /configs
         operator create-network remove-network

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -76,7 +77,7 @@ class FormCommandTest {
 
     /** A new text for each field; a list's fields are {@code LIST.COLUMN}. */
     private static final String TEXTS = """
-        name made; image other:2; replicas 5; args run --all 'a b'; entrypoint init -v; env.name A; env.value it's $new, "too"
+        name made; newest-image true; image other:2; replicas 5; args run --all 'a b'; entrypoint init -v; env.name A; env.value it's $new, "too"
         publish.published 81; publish.target 82; publish.protocol udp; publish.mode ingress
         mount.type volume; mount.source other; mount.target /a,b; mount.access read only
         secret.source two; secret.target other; config.source two; config.target /other; network.name two
@@ -158,6 +159,25 @@ class FormCommandTest {
                         .orElse(id));
     }
 
+    private static List<Input.Block> blocks(ServiceForm form) {
+        return form.sections().stream()
+                .flatMap(section -> section.blocks().stream())
+                .toList();
+    }
+
+    /** These fields depend on each other, so they have a test of their own. */
+    private static boolean isLabel(String field) {
+        return field.contains("muster.") || field.startsWith("route.");
+    }
+
+    /** Hooks have no flags. */
+    private static List<Input.Rows> lists(Input.Block block) {
+        return block.lists().stream()
+                .filter(list ->
+                        !block.id().equals("hooks") && !isLabel(list.blank().name()))
+                .toList();
+    }
+
     private String text(Input input) {
         return texts.get(input.name().replaceFirst("\\..*\\.", "."));
     }
@@ -198,6 +218,33 @@ class FormCommandTest {
         }
     }
 
+    @Test
+    void theCommandSetsAndRemovesTheLabelsOfTheServiceAndItsVolumes() throws TextFormat.ParseException {
+        ServiceSpec before = create(TextFormat.parse(
+                "annotations { name: 'web' } task { container { image: 'nginx:1' mounts { type: VOLUME source: 'a' target: '/a' } } }",
+                ServiceSpec.class));
+        String volume = "volume.61.muster.";
+        for (var edit : List.of(
+                Map.of(
+                        "route.new1.host",
+                        "a.example.com",
+                        "route.new1.allow",
+                        "10.0.0.0/8, 192.0.2.1",
+                        "muster.backup.before",
+                        "echo \"$A\", b"),
+                Map.of(volume + "backup", "0 1,2 * * *", volume + "backup.keep.last", "3", volume + "standby", "1m"),
+                Map.of(volume + "standby", "", "muster.backup.before", "", "muster.follow", "5m"),
+                Map.of("muster.autoscale", "on", "muster.autoscale.max", "3", "muster.autoscale.requests", "50"),
+                Map.of("muster.autoscale", "off", "replicas", "2"))) {
+            var read = form(Optional.of(before)).read(edit);
+            assertThat(read.mistakes()).isEmpty();
+            ServiceSpec byForm = update(read.spec());
+            update(before);
+            compare(read, "web", byForm);
+            before = byForm;
+        }
+    }
+
     /** Each field is changed and emptied, and each list gets a row and loses one. */
     @ParameterizedTest
     @ValueSource(strings = {FULL, BARE, BARE + "replicated_job { max_concurrent: 2 total_completions: 3 }"})
@@ -206,15 +253,15 @@ class FormCommandTest {
         var form = form(Optional.of(before));
         List<Input> inputs = new ArrayList<>();
         List<Map<String, String>> edits = new ArrayList<>();
-        for (var section : form.sections()) {
-            inputs.addAll(section.inputs());
-            for (var list : section.lists()) {
+        for (var block : blocks(form)) {
+            inputs.addAll(block.inputs());
+            for (var list : lists(block)) {
                 edits.add(newRow(list));
                 list.rows().forEach(row -> inputs.addAll(row.inputs()));
                 list.rows().forEach(row -> edits.add(Map.of(row.name() + ".remove", "1")));
             }
         }
-        inputs.removeIf(Input::fixed);
+        inputs.removeIf(input -> input.fixed() || isLabel(input.name()));
         inputs.forEach(input -> edits.add(Map.of(input.name(), text(input))));
         edits.forEach(
                 edit -> assertThat(form.read(edit).mistakes()).as("%s", edit).isEmpty());
@@ -238,10 +285,14 @@ class FormCommandTest {
         texts.put("mode", mode);
         texts.put("healthcheck", "on");
         Map<String, String> all = new HashMap<>();
-        for (var section : form.sections()) {
-            section.inputs().forEach(input -> all.put(input.name(), text(input)));
-            section.lists().forEach(list -> all.putAll(newRow(list)));
+        for (var block : blocks(form)) {
+            block.inputs().stream()
+                    .filter(input -> !isLabel(input.name()))
+                    .forEach(input -> all.put(input.name(), text(input)));
+            lists(block).forEach(list -> all.putAll(newRow(list)));
         }
+        all.putAll(Map.of(
+                "route.new1.host", mode + ".example.com", "muster.priority", "3", "volume.muster.backup", "@daily"));
         all.keySet()
                 .removeIf(name -> (mode.startsWith("global") && name.startsWith("replicas"))
                         || (mode.endsWith("job") && name.startsWith("update-")));

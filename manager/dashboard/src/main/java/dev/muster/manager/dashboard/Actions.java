@@ -38,13 +38,14 @@ final class Actions {
         this.changed = changed;
     }
 
-    /** @param changed runs after each action */
+    /** @param changed runs after each action that is not a plan */
     static Router addTo(Router router, Supplier<Control> control, Runnable changed) {
         var actions = new Actions(router, control, changed);
         ServiceActions.addTo(actions);
         ReplacementActions.addTo(actions);
         ImageActions.addTo(actions);
         ServiceFormActions.addTo(actions);
+        VolumeFormActions.addTo(actions);
         MarkedServices.addTo(actions);
         TaskActions.addTo(actions);
         StackActions.addTo(actions);
@@ -83,6 +84,7 @@ final class Actions {
                         name.equals("deploy") ? own : own.named(auditName(name)),
                         exchange -> answer(
                                 exchange,
+                                !name.startsWith("plan-"),
                                 form -> action.apply(
                                         handler.apply(new Calls(control.get(), exchange.caller())), form)));
                 return this;
@@ -97,14 +99,17 @@ final class Actions {
                 .collect(Collectors.joining());
     }
 
-    private void answer(Exchange exchange, Function<Form, Outcome> action) throws IOException {
+    /** @param changes false for a plan, which forms ask for after each edit */
+    private void answer(Exchange exchange, boolean changes, Function<Form, Outcome> action) throws IOException {
         Outcome outcome;
         try {
             outcome = action.apply(Form.of(exchange, MAX_FORM_BYTES));
         } catch (RpcFailure failure) {
             throw refused(failure);
         }
-        changed.run();
+        if (changes) {
+            changed.run();
+        }
         switch (outcome) {
             case Outcome.Html part ->
                 exchange.respond(200, "text/html; charset=utf-8", part.html().getBytes(StandardCharsets.UTF_8));

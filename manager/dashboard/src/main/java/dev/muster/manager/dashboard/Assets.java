@@ -26,6 +26,7 @@ final class Assets {
             "uploads.js",
             "services.js",
             "service-form.js",
+            "form-fields.js",
             "columns.js",
             "contents.js",
             "task.js",

@@ -14,6 +14,7 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.Nodes;
+import dev.muster.manager.dashboard.view.node.NodeSettings;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -24,6 +25,7 @@ record NodeActions(Calls calls) {
         actions.of(NodeActions::new, "id")
                 .add("availability", ControlCalls.updateNode().rule(), NodeActions::availability)
                 .add("node-label", ControlCalls.updateNode().rule(), NodeActions::label)
+                .add("node-setting", ControlCalls.updateNode().rule(), NodeActions::setting)
                 .add("node-unlabel", ControlCalls.updateNode().rule(), NodeActions::unlabel)
                 .add("node-role", ControlCalls.updateNode().rule(), NodeActions::role)
                 .add("remove-node", ControlCalls.removeNode().rule(), NodeActions::remove);
@@ -87,6 +89,17 @@ record NodeActions(Calls calls) {
         return there
                 ? undoable(message, after, "node-label", "label", parts[0] + "=" + former)
                 : undoable(message, after, "node-unlabel", "key", parts[0]);
+    }
+
+    /** A declared label. Its value is stored even if it is the default, since it overrides the daemon's label. */
+    private Done setting(Form form) {
+        return NodeSettings.of(node(form)).stream()
+                .filter(input ->
+                        form.has(input.name()) && !form.text(input.name()).equals(input.value()))
+                .findFirst()
+                .map(input -> label(new Form(
+                        FormFields.with(form.fields(), "label", input.name() + "=" + form.text(input.name())))))
+                .orElse(Done.NO_CHANGE);
     }
 
     private Done unlabel(Form form) {

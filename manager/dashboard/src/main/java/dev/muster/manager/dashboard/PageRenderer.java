@@ -35,6 +35,7 @@ import dev.muster.manager.dashboard.page.JtetaskMissingGenerated;
 import dev.muster.manager.dashboard.page.JteuserGenerated;
 import dev.muster.manager.dashboard.page.JteusersGenerated;
 import dev.muster.manager.dashboard.page.JtevolumeGenerated;
+import dev.muster.manager.dashboard.page.JtevolumeSettingsGenerated;
 import dev.muster.manager.dashboard.page.JtevolumesGenerated;
 import dev.muster.manager.dashboard.session.Reader;
 import dev.muster.manager.dashboard.view.Frame;
@@ -77,6 +78,7 @@ import dev.muster.manager.dashboard.view.user.AccountView;
 import dev.muster.manager.dashboard.view.user.AuditView;
 import dev.muster.manager.dashboard.view.user.UserView;
 import dev.muster.manager.dashboard.view.user.UsersView;
+import dev.muster.manager.dashboard.view.volume.VolumeSettingsView;
 import dev.muster.manager.dashboard.view.volume.VolumeView;
 import dev.muster.manager.dashboard.view.volume.VolumesView;
 import dev.muster.manager.node.usage.ServiceUsage;
@@ -146,10 +148,9 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
     String serviceForm() {
         return render(
                 JteserviceFormGenerated::render,
-                "service",
                 isList()
-                        ? Optional.of(ServiceFormView.toCreate(model, request.role()))
-                        : ServiceFormView.toChange(model, request.name(), request.role()));
+                        ? ServiceFormView.toCreate(model, request.role())
+                        : ServiceFormView.toChange(model, service(), request.role()));
     }
 
     String task() {
@@ -234,6 +235,13 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
         return isList()
                 ? render(JtevolumesGenerated::render, VolumesView.of(model, request.query()))
                 : render(JtevolumeGenerated::render, "volume", VolumeView.of(model, request.name()));
+    }
+
+    String volumeSettings() {
+        return render(
+                JtevolumeSettingsGenerated::render,
+                "volume",
+                VolumeSettingsView.of(model, request.name(), request.role()));
     }
 
     String account(Reader reader) {

@@ -9,12 +9,14 @@ import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.page.JtedocumentGenerated;
+import dev.muster.manager.dashboard.page.JtenextTimesGenerated;
 import dev.muster.manager.dashboard.page.JtesearchResultsGenerated;
 import dev.muster.manager.dashboard.page.JteshellGenerated;
 import dev.muster.manager.dashboard.session.Reader;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
+import dev.muster.manager.dashboard.view.form.NextTimes;
 import dev.muster.manager.dashboard.view.logs.LogSearch;
 import dev.muster.manager.dashboard.view.search.SearchView;
 import dev.muster.manager.text.Age;
@@ -68,6 +70,7 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
         add(router, "images", all, PageRenderer::images);
         add(router, "registries", all, PageRenderer::registries);
         add(router, "volumes", all, PageRenderer::volumes);
+        router.add("GET", PREFIX + "volumes/{name...}/settings", all, named("volumes", PageRenderer::volumeSettings));
         Rule users = Rule.of(UserRole.ADMIN, "UsersView", ObjectType.OBJECT);
         router.add("GET", PREFIX + "account", all, exchange -> sendOwn(exchange, "account", "", PageRenderer::account))
                 .add("GET", PREFIX + "users", users, exchange -> sendOwn(exchange, "users", "", PageRenderer::users))
@@ -79,6 +82,7 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
         add(router, "audit", ControlCalls.listAudit().rule().named("AuditView"), PageRenderer::audit);
         router.add("GET", PREFIX + "stacks/{name...}/deploy", all, named("stacks", PageRenderer::deploy));
         router.add("GET", "/search", all, this::search);
+        router.add("GET", "/times", all, this::times);
         return router.add(
                 "GET",
                 PREFIX + "{page...}",
@@ -139,6 +143,14 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
                         "search " + role + " " + text,
                         model -> write(
                                 out -> JtesearchResultsGenerated.render(out, null, SearchView.of(model, role, text)))));
+    }
+
+    private void times(Exchange exchange) throws IOException {
+        var times = NextTimes.of(
+                exchange.query("schedule").orElse(""),
+                exchange.query("zone").orElse(""),
+                context.clock().instant());
+        respond(exchange, write(out -> JtenextTimesGenerated.render(out, null, times)));
     }
 
     /** Sends a page that differs from session to session. */

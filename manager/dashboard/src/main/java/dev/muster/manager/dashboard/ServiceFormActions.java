@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
@@ -11,20 +12,26 @@ import dev.muster.manager.control.service.PreparedChange;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.form.ServiceForm;
-import dev.muster.manager.dashboard.page.JteserviceMistakesGenerated;
+import dev.muster.manager.dashboard.page.JteformAdviceGenerated;
+import dev.muster.manager.dashboard.page.JteformMistakesGenerated;
+import dev.muster.manager.dashboard.page.JteformPlanGenerated;
 import dev.muster.manager.dashboard.page.JteservicePlanGenerated;
 import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.UsedBy;
+import dev.muster.manager.dashboard.view.service.FormPlanView;
 import dev.muster.manager.dashboard.view.service.ServicePlanView;
+import dev.muster.manager.text.Words;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The form that creates or changes a service: first its plan, then exactly that change. One request. */
 record ServiceFormActions(Calls calls) {
@@ -41,37 +48,56 @@ record ServiceFormActions(Calls calls) {
                 .add("create-service", create, ServiceFormActions::create);
         actions.of(ServiceFormActions::new, "id")
                 .add("plan-change", change.recording(Recorded.NOTHING), ServiceFormActions::planChange)
-                .add("change", change, ServiceFormActions::change);
+                .add("change", change, ServiceFormActions::change)
+                .add("image", change, ServiceFormActions::changeImage);
     }
 
     private Html planNew(Form form) {
-        var read = read(form, Optional.empty());
-        return plan(form, read, true, () -> creation(read.spec()));
+        var read = new ServiceForm(Optional.empty(), id -> id).read(typed(form));
+        return plan(form, read, id -> id, "/do/create-service", () -> calls.preview(creation(read.spec())));
     }
 
     private Done create(Form form) {
-        ServiceSpec spec = valid(read(form, Optional.empty()));
-        creation(spec).apply(plan -> isSeen(form, plan));
-        String name = spec.getAnnotations().getName();
-        return new Done(name + " is created.");
+        ServiceSpec spec = valid(new ServiceForm(Optional.empty(), id -> id).read(typed(form)))
+                .spec();
+        calls.prepare(creation(spec)).apply(plan -> isSeen(form, plan));
+        return new Done(Names.of(spec) + " is created.");
     }
 
     private Html planChange(Form form) {
         Service before = service(form);
-        var read = read(form, Optional.of(before.getSpec()));
-        return read.mistakes().isEmpty() && read.spec().equals(before.getSpec())
-                ? mistakes(Map.of("", Done.NO_CHANGE.message()))
-                : plan(form, read, false, () -> update(form, before, read.spec()));
+        var names = networkNames(before);
+        var read = new ServiceForm(Optional.of(before.getSpec()), names).read(typed(form));
+        return plan(form, read, names, "/do/change", () -> calls.preview(update(form, before, read)));
     }
 
     private Done change(Form form) {
         Service before = service(form);
-        ServiceSpec spec = valid(read(form, Optional.of(before.getSpec())));
-        if (spec.equals(before.getSpec())) {
+        var read = valid(new ServiceForm(Optional.of(before.getSpec()), networkNames(before)).read(typed(form)));
+        if (read.changesNothing()) {
             return Done.NO_CHANGE;
         }
-        update(form, before, spec).apply(plan -> isSeen(form, plan));
+        calls.prepare(update(form, before, read)).apply(plan -> isSeen(form, plan));
         return new Done(UsedBy.name(before) + " is changed.");
+    }
+
+    /** The form's field for the image, without a plan. The same name is looked up again. */
+    private Done changeImage(Form form) {
+        Service before = new ServiceActions(calls).service(form.text("id"));
+        String image = form.text("image").strip();
+        var read = valid(new ServiceForm(Optional.of(before.getSpec()), id -> id)
+                .read(Map.of("image", image, ServiceForm.NEWEST_IMAGE, "true")));
+        var answer = calls.call(ControlCalls.updateService(), update(form, before, read));
+        var after = answer.getService();
+        String name = UsedBy.name(after);
+        return (after.getRevision() == before.getRevision()
+                        ? new Done(name + " already has this image.")
+                        : new Done(
+                                name + " is being updated to " + image + ".",
+                                "Undo",
+                                "/do/rollback",
+                                FormFields.of(after.getId(), after.getMeta())))
+                .withWarnings(answer.getWarningsList());
     }
 
     /** The service, if its spec is still the one that the form showed. */
@@ -81,52 +107,81 @@ record ServiceFormActions(Calls calls) {
         return service;
     }
 
-    private ServiceForm.Result read(Form form, Optional<ServiceSpec> stored) {
+    private UnaryOperator<String> networkNames(Service service) {
         Map<String, String> names = new HashMap<>();
-        stored.ifPresent(spec -> spec.getTask()
-                .getNetworksList()
-                .forEach(network ->
-                        names.put(network.getTarget(), new ObjectActions(calls).networkName(network.getTarget()))));
-        return new ServiceForm(stored, id -> names.getOrDefault(id, id))
-                .read(form.without(name -> HIDDEN_FIELDS.contains(name) || !form.has(name))
-                        .fields());
+        for (var network : service.getSpec().getTask().getNetworksList()) {
+            names.put(network.getTarget(), new ObjectActions(calls).networkName(network.getTarget()));
+        }
+        return id -> names.getOrDefault(id, id);
     }
 
-    private static ServiceSpec valid(ServiceForm.Result read) {
+    private static Map<String, String> typed(Form form) {
+        return form.without(name -> HIDDEN_FIELDS.contains(name) || !form.has(name))
+                .fields();
+    }
+
+    static ServiceForm.Result valid(ServiceForm.Result read) {
         read.mistakes().entrySet().stream().findFirst().ifPresent(mistake -> {
             throw new HttpFailure(400, mistake.getKey() + ": " + mistake.getValue());
         });
-        return read.spec();
+        return read;
     }
 
-    private PreparedChange creation(ServiceSpec spec) {
-        return calls.prepare(CreateServiceRequest.newBuilder()
+    private static CreateServiceRequest creation(ServiceSpec spec) {
+        return CreateServiceRequest.newBuilder()
                 .setSpec(spec)
                 .setResolveImage(true)
-                .build());
+                .build();
     }
 
-    private PreparedChange update(Form form, Service before, ServiceSpec spec) {
+    private static UpdateServiceRequest update(Form form, Service before, ServiceForm.Result read) {
         String image = before.getSpec().getTask().getContainer().getImage();
-        return calls.prepare(UpdateServiceRequest.newBuilder()
+        return UpdateServiceRequest.newBuilder()
                 .setId(before.getId())
                 .setVersion(form.number("version"))
-                .setSpec(spec)
-                .setResolveImage(!spec.getTask().getContainer().getImage().equals(image))
-                .build());
+                .setSpec(read.spec())
+                .setResolveImage(read.looksUp()
+                        || !read.spec().getTask().getContainer().getImage().equals(image))
+                .build();
     }
 
-    private static Html plan(Form form, ServiceForm.Result read, boolean creates, Supplier<PreparedChange> change) {
+    private static Html plan(
+            Form form,
+            ServiceForm.Result read,
+            UnaryOperator<String> networkNames,
+            String path,
+            Supplier<PreparedChange.Plan> preview) {
         if (!read.mistakes().isEmpty()) {
             return mistakes(read.mistakes());
         }
+        if (read.changesNothing()) {
+            return nothing(Done.NO_CHANGE.message());
+        }
         PreparedChange.Plan plan;
         try {
-            plan = change.get().plan();
+            plan = preview.get();
         } catch (RpcFailure refusal) {
-            return mistakes(Map.of(read.fieldIn(refusal.text()).orElse(""), refusal.text()));
+            return refused(read, refusal);
         }
-        return html(ServicePlanView.of(plan, read, creates, planned(form, plan)));
+        if (read.looksUp() && plan.changes().isEmpty()) {
+            return nothing(Done.NO_CHANGE.message() + " No other image was found for the tag. "
+                    + String.join(
+                            " ", plan.warnings().stream().map(Words::sentence).toList()));
+        }
+        var save = new FormPlanView.Save(path, planned(form, plan), "/services/" + Names.of(read.spec()));
+        return html(FormPlanView.of(read.changes(), List.of(new FormPlanView.Planned(read, plan)), networkNames, save));
+    }
+
+    static Html refused(ServiceForm.Result read, RpcFailure refusal) {
+        return mistakes(Map.of(read.fieldIn(refusal.text()).orElse(""), refusal.text()));
+    }
+
+    static Html nothing(String reason) {
+        return new Html(Pages.write(out -> JteformAdviceGenerated.render(out, null, reason)));
+    }
+
+    static Html html(FormPlanView view) {
+        return new Html(Pages.write(out -> JteformPlanGenerated.render(out, null, view)));
     }
 
     static Map<String, String> planned(Form form, PreparedChange.Plan plan) {
@@ -138,15 +193,15 @@ record ServiceFormActions(Calls calls) {
     }
 
     /** @param texts by the name of a field or a row; the empty name stands for the whole form */
-    private static Html mistakes(Map<String, String> texts) {
-        return new Html(Pages.write(out -> JteserviceMistakesGenerated.render(out, null, texts)));
+    static Html mistakes(Map<String, String> texts) {
+        return new Html(Pages.write(out -> JteformMistakesGenerated.render(out, null, texts)));
     }
 
     static boolean isSeen(Form form, PreparedChange.Plan plan) {
         return form.text(PLANNED).equals(id(form, plan));
     }
 
-    private static String id(Form form, PreparedChange.Plan plan) {
+    static String id(Form form, PreparedChange.Plan plan) {
         return Hashes.of(form.without(PLANNED::equals).fingerprint()
                 + plan.resolved()
                 + plan.dependents()

@@ -92,7 +92,7 @@ class ImagesPageTest {
 
         store(NEW, "m1", "m2", "down");
         name(NEW);
-        assertThat(page("services/web")).contains("was shared again 5 min ago by bob", "--image app:1 web");
+        assertThat(page("services/web")).contains("was shared again 5 min ago by bob", "Look up the tag again");
 
         pages.post(
                 UserRole.OPERATOR,

@@ -49,10 +49,12 @@ final class Managers {
 
     LogSource logs = (_, _, _) -> {};
 
+    ImageResolver registry = (_, _) -> new ImageResolver.Unresolved("there is no registry");
+
     final Control control = TestControl.of(
             log,
             log.states(),
-            (_, _) -> new ImageResolver.Unresolved("there is no registry"),
+            (image, auth) -> this.registry.resolve(image, auth),
             (selector, options, sink) -> this.logs.read(selector, options, sink),
             start -> this.node.open(start),
             ExternalAuthority.NONE,

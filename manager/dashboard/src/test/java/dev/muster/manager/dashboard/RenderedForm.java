@@ -24,12 +24,20 @@ final class RenderedForm {
             String tag = field.group(1) != null ? field.group(1) : first("(<[^>]*>)", field.group());
             String value = field.group(1) != null
                     ? first(" value=\"([^\"]*)\"", tag).replace("\n", tag.contains("\"hidden\"") ? "\n" : "")
-                    : field.group(2) != null ? first("<option selected>([^<]*)", field.group(3)) : field.group(5);
-            if (tag.contains(" name=") && !tag.contains(" disabled")) {
+                    : field.group(2) != null ? selected(field.group(3)) : field.group(5);
+            if (tag.contains(" name=")
+                    && !tag.contains(" disabled")
+                    && (!tag.contains("type=\"radio\"") || tag.contains(" checked"))) {
                 fields.put(first(" name=\"([^\"]*)\"", tag), text(value));
             }
         }
         return fields;
+    }
+
+    private static String selected(String options) {
+        return options.contains("<option selected>")
+                ? first("<option selected>([^<]*)", options)
+                : first("<option value=\"([^\"]*)\" selected", options);
     }
 
     static String text(String html) {

@@ -194,7 +194,7 @@ class ServiceFormsTest {
     @Test
     void scalingToZeroNeedsAConfirmationAndCanBeUndone() {
         assertThat(post("scale", Map.of("replicas", "0"))).contains("Scaling to 0 stops db");
-        assertThat(post("plan-change", Map.of("replicas", "0"))).contains("Stop all tasks of db?");
+        assertThat(post("plan-change", Map.of("replicas", "0"))).contains("Save and stop all tasks");
         assertThat(Replicas.of(db().getSpec())).isEqualTo(1);
         assertThat(post("scale", Map.of("replicas", "0", "stop", "1"))).contains("Back to 1");
         assertThat(Replicas.of(db().getSpec())).isZero();

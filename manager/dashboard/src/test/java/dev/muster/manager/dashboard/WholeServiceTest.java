@@ -72,7 +72,9 @@ class WholeServiceTest {
         update-failure-action rollback deploy.update_config.failure_action
         update-max-failure-ratio 0.5 deploy.update_config.max_failure_ratio
         label.name other deploy.labels; label.value other deploy.labels.team
-        container-label.name other labels; container-label.value other labels.tier""";
+        container-label.name other labels; container-label.value other labels.tier
+        pre_stop.command drain_now pre_stop.1.command; pre_stop.timeout 7s pre_stop.1.x-timeout
+        pre_stop.user 7 pre_stop.1.user; pre_stop.dir /other pre_stop.1.working_dir""";
 
     private final Managers cluster = new Managers();
     private final Dashboard manager = cluster.manager();
@@ -162,11 +164,13 @@ class WholeServiceTest {
         ServiceSpec before = spec(service);
         var names = form("services/" + service + "/change").keySet();
         assertThat(names.removeAll(List.of("id", "version"))).isTrue();
+        // LabelFormsTest has these.
+        names.removeIf(name -> name.startsWith("muster.") || name.equals("newest-image"));
         assertThat(names).hasSize(service.equals("full") ? edits.size() : 27);
         for (String name : names) {
             String[] edit = edits.get(name.replaceFirst("\\..*\\.", "."));
             String plan = plan(service, Map.of(name, edit[1].replace('_', ' ')));
-            assertThat(plan).as(name).contains("<dialog").doesNotContain("swordfish");
+            assertThat(plan).as(name).contains("form-save").doesNotContain("swordfish");
             assertThat(spec(service)).isEqualTo(before);
             assertThat(post("change", RenderedForm.fields(plan))).as(name).contains("is changed");
             assertThat(changesSince(before)).as(name).isNotEmpty().allMatch(field -> field.startsWith(edit[2]));
@@ -175,6 +179,13 @@ class WholeServiceTest {
                         .as(name)
                         .contains("password=swordfish", "command: \"drain\"", "aliases: \"www\"", "name: \"web\"")
                         .doesNotContain("uid: \"0\"");
+                assertThat(spec(service)
+                                .getTask()
+                                .getContainer()
+                                .getHooks()
+                                .getPreStop(0)
+                                .getEnvList())
+                        .containsExactly("KEY=swordfish");
             }
             var back = UpdateServiceRequest.newBuilder().setId(service).setSpec(before);
             long version = cluster.state()
@@ -229,9 +240,11 @@ class WholeServiceTest {
                 "",
                 "mounts { type: VOLUME source: 'own' target: '/data' } secrets { secret_name: 'one' file { name: 'key' uid: '0' gid: '0' } }");
         signInAsDeployer();
-        assertThat(form("services/web/change")).containsOnlyKeys("id", "version", "image", "replicas");
+        assertThat(form("services/web/change")).containsOnlyKeys("id", "version", "image", "newest-image", "replicas");
         assertThat(plan("web", Map.of("limit-cpu", "1"))).contains("needs the role operator");
-        assertThat(plan("web", Map.of("image", "nginx:2"))).contains("<dialog").doesNotContain("swordfish");
+        assertThat(plan("web", Map.of("image", "nginx:2")))
+                .contains("form-save")
+                .doesNotContain("swordfish");
         change("web", Map.of("image", "nginx:2", "replicas", "3"));
         assertThat(changesSince(before)).containsExactlyInAnyOrder("image", "deploy.replicas");
     }

@@ -25,7 +25,15 @@ final class Edit {
     /** The changed fields and rows, with their new texts. */
     final Map<String, List<String>> changed = new LinkedHashMap<>();
 
+    final List<Change> changes = new ArrayList<>();
+
     ServiceSpec spec;
+
+    /** Whether the image's tag is to be looked up although its name is the same. */
+    boolean looksUp;
+
+    /** The title under which changes of single values are listed now. */
+    String topic = "";
 
     private final Map<String, String> unread;
 
@@ -53,6 +61,13 @@ final class Edit {
             mistakes.put(name, String.valueOf(failure.getMessage()));
             return value;
         }
+    }
+
+    void describe(Change.Detail detail) {
+        if (changes.isEmpty() || !changes.getLast().title().equals(topic)) {
+            changes.add(new Change(creates ? "+" : "~", topic, new ArrayList<>()));
+        }
+        changes.getLast().details().add(creates ? new Change.Detail(detail.label(), "", detail.after()) : detail);
     }
 
     void flag(String name, String value) {

@@ -19,7 +19,18 @@ record Field<T>(
         String hint,
         List<String> choices,
         Function<T, String> read,
-        BiFunction<T, String, T> write) {
+        BiFunction<T, String, T> write,
+        Input.Style style) {
+
+    Field(
+            String name,
+            String label,
+            String hint,
+            List<String> choices,
+            Function<T, String> read,
+            BiFunction<T, String, T> write) {
+        this(name, label, hint, choices, read, write, Input.Style.PLAIN);
+    }
 
     static <T> Field<T> text(
             String name, String label, String hint, Function<T, String> read, BiFunction<T, String, T> write) {
@@ -67,7 +78,52 @@ record Field<T>(
 
     /** The same field, with one more step after it is written. */
     Field<T> then(UnaryOperator<T> step) {
-        return new Field<>(name, label, hint, choices, read, write.andThen(step));
+        return new Field<>(name, label, hint, choices, read, write.andThen(step), style);
+    }
+
+    Field<T> styled(Input.Kind kind, String help) {
+        return new Field<>(
+                name, label, hint, choices, read, write, new Input.Style(kind, help, style.words(), style.when()));
+    }
+
+    /** The same field, which applies only while another has this value. */
+    Field<T> when(String other, String value) {
+        return new Field<>(
+                name,
+                label,
+                hint,
+                choices,
+                read,
+                write,
+                new Input.Style(style.kind(), style.help(), style.words(), other + "=" + value));
+    }
+
+    /** The same field of a {@code W} that contains the {@code T}. */
+    <W> Field<W> in(String prefix, Function<W, T> get, BiFunction<W, T, W> set) {
+        return new Field<>(
+                prefix + name,
+                label,
+                hint,
+                choices,
+                get.andThen(read),
+                (whole, text) -> {
+                    T part = get.apply(whole);
+                    T after = write.apply(part, text);
+                    return after.equals(part) ? whole : set.apply(whole, after);
+                },
+                style);
+    }
+
+    Change.Detail detail(T before, T after) {
+        return new Change.Detail(label, word(before), word(after));
+    }
+
+    private String word(T value) {
+        Input shown = input("", value, "", false);
+        if (!shown.value().isEmpty()) {
+            return shown.word(shown.value());
+        }
+        return hint.isEmpty() || hint.startsWith("such as ") ? "none" : hint;
     }
 
     /** Whether the text is not the one that was shown. Browsers send every line break as a line feed. */
@@ -76,6 +132,6 @@ record Field<T>(
     }
 
     Input input(String prefix, T value, String objects, boolean fixed) {
-        return new Input(prefix + name, label, read.apply(value), hint, choices, objects, fixed);
+        return new Input(prefix + name, label, read.apply(value), hint, choices, objects, fixed, style);
     }
 }

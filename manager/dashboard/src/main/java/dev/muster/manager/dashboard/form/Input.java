@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.form;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A field as the page shows it.
@@ -11,14 +12,66 @@ import java.util.List;
  * @param fixed whether the value is shown but cannot be changed
  */
 public record Input(
-        String name, String label, String value, String hint, List<String> choices, String objects, boolean fixed) {
+        String name,
+        String label,
+        String value,
+        String hint,
+        List<String> choices,
+        String objects,
+        boolean fixed,
+        Style style) {
+
+    /**
+     * How a field is presented.
+     *
+     * @param words the texts of a switch, or else values to suggest
+     * @param when {@code FIELD=VALUE} if the field applies only then; else empty
+     */
+    public record Style(Kind kind, String help, List<String> words, String when) {
+        static final Style PLAIN = new Style(Kind.PLAIN, "", List.of(), "");
+    }
+
+    public enum Kind {
+        PLAIN,
+        /** Takes two columns. */
+        WIDE,
+        /** Is folded away while it has its default. */
+        RARE,
+        /** Shows all its choices side by side. */
+        SWITCH,
+        /** Is followed by its next times. */
+        SCHEDULE
+    }
+
+    /** The choices, with the stored value even if it is none of them. */
+    public List<String> offered() {
+        return Stream.concat(choices.stream(), Stream.of(value)).distinct().toList();
+    }
+
+    /** A value as people read it. */
+    public String word(String text) {
+        if (style.kind() == Kind.SWITCH && choices.contains(text)) {
+            return style.words().get(choices.indexOf(text));
+        }
+        return choices.contains("true") && choices.contains(text) ? (text.equals("true") ? "yes" : "no") : text;
+    }
+
+    public boolean isRare() {
+        return style.kind() == Kind.RARE;
+    }
+
+    /** Whether it differs from its default. */
+    public boolean isSet() {
+        return !value.isEmpty() && !value.equals(hint);
+    }
 
     /**
      * The fields of one element of a list.
      *
      * @param name the prefix of its fields' names
+     * @param about a line that stands for the row while it is folded; empty if it is never folded
      */
-    public record Row(String name, List<Input> inputs) {}
+    public record Row(String name, String title, String about, List<Input> inputs) {}
 
     /**
      * A list of the spec.
@@ -29,6 +82,24 @@ public record Input(
      */
     public record Rows(String noun, List<Row> rows, Row blank, int more) {}
 
-    /** A part of the form. Its id is its anchor. */
-    public record Section(String id, String title, String note, List<Input> inputs, List<Rows> lists) {}
+    /**
+     * Fields that belong together.
+     *
+     * @param id its anchor; empty if it has none
+     * @param volume the volume whose labels it has; else empty
+     */
+    public record Block(String id, String title, String note, String volume, List<Input> inputs, List<Rows> lists) {}
+
+    /** A part of the form that folds. Its id is its anchor. */
+    public record Section(String id, String title, String summary, List<Block> blocks) {
+        /** Also those of its rows, and of new rows. */
+        public Stream<Input> inputs() {
+            return blocks.stream()
+                    .flatMap(block -> Stream.concat(
+                            block.inputs().stream(),
+                            block.lists().stream()
+                                    .flatMap(list -> Stream.concat(list.rows().stream(), Stream.of(list.blank())))
+                                    .flatMap(row -> row.inputs().stream())));
+        }
+    }
 }

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.form;
 import dev.muster.api.ServiceSpec;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * A single value of a spec.
@@ -20,6 +21,19 @@ record Setting(Field<ServiceSpec> field, BiConsumer<Edit, String> command) imple
         return new Setting(field, (edit, text) -> edit.flag(field.name(), text.isEmpty() ? unset : text));
     }
 
+    /** A field of a label. The command gets it from the list of labels or of mounts. */
+    static Setting ofLabel(Field<ServiceSpec> field) {
+        return new Setting(field, (_, _) -> {});
+    }
+
+    Setting with(UnaryOperator<Field<ServiceSpec>> change) {
+        return new Setting(change.apply(field), command);
+    }
+
+    Setting wide() {
+        return with(own -> own.styled(Input.Kind.WIDE, ""));
+    }
+
     @Override
     public void apply(Edit edit) {
         edit.take(field.name())
@@ -27,6 +41,7 @@ record Setting(Field<ServiceSpec> field, BiConsumer<Edit, String> command) imple
                 .ifPresent(text -> {
                     ServiceSpec after = edit.write(field.name(), field, edit.spec, text);
                     if (!after.equals(edit.spec)) {
+                        edit.describe(field.detail(edit.before, after));
                         edit.spec = after;
                         edit.changed.put(field.name(), List.of(text.strip()));
                         command.accept(edit, text.strip());

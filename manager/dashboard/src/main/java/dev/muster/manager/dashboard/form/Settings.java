@@ -48,7 +48,7 @@ final class Settings {
                 });
     }
 
-    private static String imageName(ServiceSpec spec) {
+    static String imageName(ServiceSpec spec) {
         String image = spec.getTask().getContainer().getImage();
         return image.replaceFirst("(:[^/@]*)@.*", "$1");
     }
@@ -63,9 +63,10 @@ final class Settings {
         } catch (IllegalArgumentException e) {
             throw new SyntaxFailure(String.valueOf(e.getMessage()));
         }
-        if (image.equals(ImageReference.familiar(imageName(before)))) {
-            return before;
-        }
+        return image.equals(ImageReference.familiar(imageName(before))) ? before : withUnpinned(before, image);
+    }
+
+    static ServiceSpec withUnpinned(ServiceSpec before, String image) {
         var spec = before.toBuilder();
         spec.getTaskBuilder().getContainerBuilder().setImage(image);
         // The platforms belong to the image: the manager looks them up again.
@@ -157,7 +158,7 @@ final class Settings {
     static List<Part> health() {
         return List.of(
                 healthSwitch(),
-                healthCommand(),
+                healthCommand().wide(),
                 health("interval", Format.TIME, "Interval", "30s"),
                 health("timeout", Format.TIME, "Timeout", "30s"),
                 health("retries", Format.SMALL_COUNT, "Retries", "3"),
@@ -288,7 +289,7 @@ final class Settings {
     }
 
     /** Without a policy, one task is replaced at a time. An empty policy would replace all at once. */
-    private static ServiceSpec withPolicy(ServiceSpec spec) {
+    static ServiceSpec withPolicy(ServiceSpec spec) {
         return spec.hasUpdate()
                 ? spec
                 : spec.toBuilder()

@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.form;
 
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,7 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -31,9 +34,40 @@ record Table<T>(
         T blank,
         Function<ServiceSpec, List<T>> read,
         BiConsumer<ServiceSpec.Builder, List<T>> write,
-        Flags<T> flags)
+        Flags<T> flags,
+        Look<T> look)
         implements Part {
     private static final int MAX_ROWS = 100;
+
+    Table(
+            String flag,
+            String noun,
+            List<Column<T>> columns,
+            T blank,
+            Function<ServiceSpec, List<T>> read,
+            BiConsumer<ServiceSpec.Builder, List<T>> write,
+            Flags<T> flags) {
+        this(flag, noun, columns, blank, read, write, flags, new Look<>(_ -> true, flags.key(), _ -> "", _ -> {}));
+    }
+
+    /**
+     * @param shown whether an element gets a row. The others can still be sent
+     * @param about see {@link Input.Row}
+     * @param check throws {@link SyntaxFailure} if the fields of an edited row do not fit together
+     */
+    record Look<T>(Predicate<T> shown, Function<T, String> title, Function<T, String> about, Consumer<T> check) {}
+
+    Table<T> showing(Predicate<T> shown) {
+        return new Table<>(
+                flag,
+                noun,
+                columns,
+                blank,
+                read,
+                write,
+                flags,
+                new Look<>(shown, look.title(), look.about(), look.check()));
+    }
 
     /**
      * @param fixed whether it can be changed only in a new row
@@ -56,7 +90,11 @@ record Table<T>(
         /** It is removed, with all others of the same key, and added. */
         REMOVE_AND_ADD,
         /** The order matters, so all are removed and added. */
-        ALL
+        ALL,
+        /** The elements are also in another list, which has the flags. */
+        ELSEWHERE,
+        /** It cannot. */
+        NO_FLAG
     }
 
     /**
@@ -78,6 +116,7 @@ record Table<T>(
 
     Input.Rows shown(ServiceSpec spec) {
         Map<String, T> rows = rows(spec);
+        rows.values().removeIf(look.shown().negate());
         return new Input.Rows(
                 noun,
                 rows.entrySet().stream()
@@ -91,6 +130,8 @@ record Table<T>(
     private Input.Row row(String name, T element, boolean stored) {
         return new Input.Row(
                 name,
+                stored ? look.title().apply(element) : "",
+                stored ? look.about().apply(element) : "",
                 columns.stream()
                         .map(column ->
                                 column.field().input(name + ".", element, column.objects(), stored && column.fixed()))
@@ -104,6 +145,7 @@ record Table<T>(
         before.forEach((row, element) -> {
             if (edit.take(row + ".remove").isPresent()) {
                 columns.forEach(column -> edit.take(row + "." + column.field().name()));
+                edit.changes.add(new Change("−", "Remove " + named(element), List.of()));
             } else {
                 after.put(row, edited(edit, row, element, true));
             }
@@ -126,7 +168,12 @@ record Table<T>(
             write.accept(spec, List.copyOf(after.values()));
             edit.spec = spec.build();
             requireUnique(edit, before, after);
-            command(edit, before, after);
+            switch (flags.update()) {
+                case REMOVE_AND_ADD, ALL -> command(edit, before, after);
+                case NO_FLAG ->
+                    edit.notes.add("The command has no flag for a " + noun + ", and leaves that change out.");
+                case REPLACE, ELSEWHERE -> {}
+            }
         }
     }
 
@@ -149,7 +196,42 @@ record Table<T>(
                 edit.mistakes.putIfAbsent(row + "." + column.field().name(), "this is required");
             }
         }
+        if (edit.changed.containsKey(row)) {
+            check(edit, row, element);
+            edit.changes.add(new Change(
+                    stored ? "~" : "+",
+                    (stored ? "Change " + named(before) : "Add " + named(element)),
+                    details(before, element, stored)));
+        }
         return element;
+    }
+
+    private void check(Edit edit, String row, T element) {
+        try {
+            if (edit.mistakes.keySet().stream().noneMatch(name -> name.startsWith(row + "."))) {
+                look.check().accept(element);
+            }
+        } catch (SyntaxFailure failure) {
+            edit.mistakes.put(row, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private String named(T element) {
+        return (noun + " " + look.title().apply(element)).strip();
+    }
+
+    private static boolean isIn(String title, String value) {
+        return title.startsWith(value) || (value.startsWith("/") && title.endsWith(value));
+    }
+
+    /** Without what the title of a new element says. */
+    private List<Change.Detail> details(T before, T after, boolean stored) {
+        return columns.stream()
+                .map(column -> column.field().detail(before, after))
+                .filter(detail -> !detail.before().equals(detail.after()))
+                .filter(detail -> stored || !isIn(look.title().apply(after), detail.after()))
+                .map(detail -> stored ? detail : new Change.Detail(detail.label(), "", detail.after()))
+                .toList();
     }
 
     private void requireUnique(Edit edit, Map<String, T> before, Map<String, T> after) {
@@ -165,6 +247,13 @@ record Table<T>(
                 edit.mistakes.put(row, key + " is in the list twice");
             }
         });
+    }
+
+    /** Adds the flags of a list with unique keys. Other parts may change its elements too, so this comes after all. */
+    void finish(Edit edit) {
+        if (flags.update() == Update.REPLACE) {
+            command(edit, rows(edit.before), rows(edit.spec));
+        }
     }
 
     private void command(Edit edit, Map<String, T> before, Map<String, T> after) {

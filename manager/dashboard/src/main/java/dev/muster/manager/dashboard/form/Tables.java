@@ -107,7 +107,7 @@ final class Tables {
                 new Flags<>(Update.REPLACE, Map.Entry::getKey, (label, _) -> label.getKey() + "=" + label.getValue()));
     }
 
-    private static boolean isInternal(String label) {
+    static boolean isInternal(String label) {
         return label.startsWith("com.docker.stack.");
     }
 

@@ -1,8 +1,8 @@
 /**
- * The form that creates or changes a service: its fields, what they show of a spec, what typed text does to a spec, and
- * the command that does the same.
+ * The forms of a service and of a volume: their fields, what they show of a spec, what typed text does to a spec, and
+ * the command and the lines of a stack file that do the same. The fields of labels come from their declarations.
  *
- * <p>May depend on {@code dev.muster.api} and the grammar of stack files. Pure. Start reading at
+ * <p>May depend on {@code dev.muster.api} and on stack-spec. Pure. Start reading at
  * {@link dev.muster.manager.dashboard.form.ServiceForm}.
  */
 @NullMarked

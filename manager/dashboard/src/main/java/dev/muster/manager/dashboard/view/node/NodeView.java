@@ -8,6 +8,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.TaskStates;
 import dev.muster.host.SizeText;
+import dev.muster.manager.dashboard.form.Input;
 import dev.muster.manager.dashboard.view.Facts;
 import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.dashboard.view.FormFields;
@@ -51,6 +52,7 @@ public record NodeView(
         List<Resource> resources,
 
         List<Label> labels,
+        List<Input> settings,
         List<NodeEvents.Event> events,
         List<Fact> facts)
         implements PageView {
@@ -154,6 +156,7 @@ public record NodeView(
                                 key + "=" + node.getSpec().getAnnotations().getLabelsOrThrow(key),
                                 actions.with("key", key)))
                         .toList(),
+                NodeSettings.of(node),
                 NodeEvents.of(state, node, model.now(), audit),
                 facts(model, node));
     }

@@ -2,18 +2,29 @@ package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.Kind;
 import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceTraffic;
+import dev.muster.api.label.AutoscaleSpec;
+import dev.muster.api.label.RouteLabels;
 import dev.muster.manager.dashboard.form.Input;
 import dev.muster.manager.dashboard.form.ServiceForm;
+import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
+import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.Repository;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.Summary;
+import dev.muster.manager.dashboard.view.UsedBy;
+import dev.muster.manager.dashboard.view.form.FormView;
 import dev.muster.manager.dashboard.view.payload.Payload;
 import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.StorageHealth;
+import dev.muster.manager.node.usage.ServiceLoad;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.UserRole;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -23,65 +34,120 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The page that creates or changes a service. Pure. Values of environment variables are left out.
+ * The page that creates a service, or a service's settings. Pure. Values of environment variables are left out.
  *
- * @param name empty if the service is to be created
- * @param undone the warning that a commit undoes changes; empty if its stack follows no repository
- * @param fields which service, and which version of it is shown
- * @param objects the names to choose from, by kind. A kind that has too many is missing: its names are typed
+ * @param head empty if the service is to be created
  */
-public record ServiceFormView(
-        Summary summary,
-        String name,
-        String stack,
-        String undone,
-        Map<String, String> fields,
-        List<Input.Section> sections,
-        Map<String, List<String>> objects,
-        UserRole role)
-        implements PageView {
+public record ServiceFormView(Summary summary, Optional<ServiceHead> head, FormView form) implements PageView {
     private static final int MAX_CHOICES = 500;
-    private static final Set<String> FOR_DEPLOYERS = Set.of("image", "replicas");
+    private static final Set<String> FOR_DEPLOYERS = Set.of("image", ServiceForm.NEWEST_IMAGE, "replicas");
 
     public static ServiceFormView toCreate(PageModel model, UserRole role) {
-        String more = role.includes(UserRole.OPERATOR)
-                ? "A name and an image are enough. You see the plan before anything is created."
-                : "This needs the role operator.";
+        boolean may = role.includes(UserRole.OPERATOR);
         return new ServiceFormView(
-                new Summary(Mark.NEUTRAL, "Create a service", more, "create a service"),
-                "",
-                "",
-                "",
-                Map.of(),
-                new ServiceForm(Optional.empty(), id -> id).sections(),
-                objects(model.state()),
-                role);
+                new Summary(Mark.NEUTRAL, "Create a service", "A name and an image are enough.", "create a service"),
+                Optional.empty(),
+                new FormView(
+                        "/create",
+                        "",
+                        "/do/plan-service",
+                        Map.of(),
+                        new ServiceForm(Optional.empty(), id -> id).sections(),
+                        "image",
+                        objects(model.state()),
+                        _ -> may,
+                        may
+                                ? "The plan appears here as you type. Nothing is created until you confirm it."
+                                : "This needs the role operator.",
+                        StorageHealth.hasTarget(model.state()),
+                        Map.of(),
+                        Map.of()));
     }
 
-    /** Empty if there is no such service. */
-    public static Optional<ServiceFormView> toChange(PageModel model, String nameOrId, UserRole role) {
+    public static ServiceFormView toChange(PageModel model, Service service, UserRole role) {
         ClusterState state = model.state();
-        return state.serviceNamed(nameOrId)
-                .or(() -> state.service(nameOrId))
-                .map(service -> toChange(state, service, role));
+        var head = ServiceHead.of(model, service);
+        var sections =
+                new ServiceForm(Optional.of(service.getSpec()), id -> Definition.networkName(state, id)).sections();
+        return new ServiceFormView(
+                head.summary(),
+                Optional.of(head),
+                new FormView(
+                        "/services/" + service.getId(),
+                        Long.toString(service.getSpecChangedAfter()),
+                        "/do/plan-change",
+                        FormFields.of(service.getId(), service.getMeta()),
+                        sections,
+                        "",
+                        objects(state),
+                        field -> role.includes(UserRole.OPERATOR)
+                                || (role.includes(UserRole.DEPLOYER) && FOR_DEPLOYERS.contains(field)),
+                        advice(state, service, role),
+                        StorageHealth.hasTarget(state),
+                        volumes(state, service, sections),
+                        loads(model, service)));
     }
 
-    private static ServiceFormView toChange(ClusterState state, Service service, UserRole role) {
-        String name = service.getSpec().getAnnotations().getName();
-        String more = role.includes(UserRole.OPERATOR)
-                ? "Only what you edit is changed. You see the plan first."
-                : role.includes(UserRole.DEPLOYER)
-                        ? "You can change the image and the replicas. The rest needs the role operator."
-                        : "Image and replicas need the role deployer, the rest needs the role operator.";
-        return new ServiceFormView(
-                new Summary(Mark.NEUTRAL, "Change " + name, more, "change " + name),
-                name,
-                Stacks.of(service.getSpec().getAnnotations()),
-                Repository.undone(state, Stacks.of(service.getSpec().getAnnotations())),
-                ServiceView.fields(service),
-                new ServiceForm(Optional.of(service.getSpec()), id -> Definition.networkName(state, id)).sections(),
-                objects(state),
-                role);
+    private static String advice(ClusterState state, Service service, UserRole role) {
+        if (!role.includes(UserRole.DEPLOYER)) {
+            return "You can only read these settings. Image and replicas need the role deployer, the rest needs the role operator.";
+        }
+        String may = role.includes(UserRole.OPERATOR)
+                ? "The plan appears here as you edit. Nothing changes until you save it. "
+                : "You can change the image and the replicas. The rest needs the role operator. ";
+        return (may + Repository.undone(state, Stacks.of(service.getSpec().getAnnotations()))).strip();
+    }
+
+    private static Map<String, FormView.VolumeNote> volumes(
+            ClusterState state, Service service, List<Input.Section> sections) {
+        Map<String, FormView.VolumeNote> notes = new TreeMap<>();
+        for (var block :
+                sections.stream().flatMap(section -> section.blocks().stream()).toList()) {
+            String name = block.volume();
+            if (name.isEmpty()) {
+                continue;
+            }
+            var others = UsedBy.of(state.services().values().stream()
+                    .filter(other -> !other.getId().equals(service.getId()) && !name.contains("{{"))
+                    .filter(other -> other.getSpec().getTask().getContainer().getMountsList().stream()
+                            .anyMatch(mount -> mount.getSource().equals(name)))
+                    .map(UsedBy::name)
+                    .toList());
+            String inherited = FormView.inherited(service.getSpec(), name);
+            notes.put(
+                    name,
+                    others.isNone()
+                            ? new FormView.VolumeNote(inherited, "")
+                            : new FormView.VolumeNote(
+                                    inherited + "It is also mounted by " + others.text()
+                                            + ", whose settings for it stay as they are.",
+                                    "/volumes/" + Query.encoded(name) + "/settings"));
+        }
+        return notes;
+    }
+
+    /** In the units of the targets of autoscaling. */
+    private static Map<String, FormView.Load> loads(PageModel model, Service service) {
+        double requests = model.usage()
+                .traffic()
+                .getOrDefault(service.getId(), ServiceTraffic.getDefaultInstance())
+                .getRequestsPerSecond();
+        var load = ServiceLoad.of(model.state(), service, model.usage(), requests, model.now());
+        long tasks = Math.max(1, Replicas.slots(service.getSpec()));
+        String key = AutoscaleSpec.LABEL.key();
+        boolean routed = !RouteLabels.ports(service.getSpec()).isEmpty();
+        return new TreeMap<>(Map.of(
+                key + ".cpu",
+                load.complete() ? load(load.cores() / tasks, "cores per task") : new FormView.Load("", "not measured"),
+                key + ".requests",
+                routed ? load(requests / tasks, "requests per second per task") : new FormView.Load("", "no route")));
+    }
+
+    private static FormView.Load load(double value, String unit) {
+        String number = BigDecimal.valueOf(Math.round(100 * value), 2)
+                .stripTrailingZeros()
+                .toPlainString();
+        return new FormView.Load(number, number + " " + unit);
     }
 
     private static Map<String, List<String>> objects(ClusterState state) {
@@ -102,11 +168,5 @@ public record ServiceFormView(
 
     private static List<String> names(Stream<String> all) {
         return all.distinct().limit(MAX_CHOICES + 1).sorted().toList();
-    }
-
-    /** Whether the reader may change this field. */
-    public boolean may(String field) {
-        return role.includes(UserRole.OPERATOR)
-                || (role.includes(UserRole.DEPLOYER) && !name.isEmpty() && FOR_DEPLOYERS.contains(field));
     }
 }

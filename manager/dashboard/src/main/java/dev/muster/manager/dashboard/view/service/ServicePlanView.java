@@ -1,11 +1,9 @@
 package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.Canaries;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.TaskTurnover;
 import dev.muster.manager.control.service.PreparedChange;
-import dev.muster.manager.dashboard.form.ServiceForm;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.deploy.PlanView;
 import dev.muster.manager.text.Words;
@@ -14,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the form of a service, a restart or a rollback would do. Pure.
+ * What a restart or a rollback would do. Pure.
  *
  * @param tasks sentences on what happens to the tasks
  * @param stack the stack whose next deploy undoes the change; empty if there is none, or if a warning says it
- * @param notes on the command
+ *
  * @param path the action that applies the plan, with {@code fields}
  */
 public record ServicePlanView(
@@ -29,31 +27,11 @@ public record ServicePlanView(
         List<String> warnings,
         String stack,
         String command,
-        List<String> notes,
-        String cancel,
+
         String button,
         String path,
         Map<String, String> fields) {
     private static final int MAX_NAMES = 10;
-
-    public static ServicePlanView of(
-            PreparedChange.Plan plan, ServiceForm.Result form, boolean creates, Map<String, String> fields) {
-        var annotations = form.spec().getAnnotations();
-        boolean stops = !creates && form.changed().containsKey("replicas") && Replicas.slots(form.spec()) == 0;
-        return new ServicePlanView(
-                annotations.getName(),
-                (creates ? "Create " : stops ? "Stop all tasks of " : "Change ") + annotations.getName() + "?",
-                plan.changes().stream().map(PlanView::field).toList(),
-                tasks(plan, creates),
-                warnings(plan),
-                creates || plan.followed() ? "" : Stacks.of(annotations),
-                form.command(),
-                form.notes(),
-                "Back to the form",
-                creates ? "Create" : stops ? "Change and stop" : "Change",
-                creates ? "/do/create-service" : "/do/change",
-                fields);
-    }
 
     public static ServicePlanView ofRestart(PreparedChange.Plan plan, Service service, Map<String, String> fields) {
         String name = service.getSpec().getAnnotations().getName();
@@ -65,8 +43,6 @@ public record ServicePlanView(
                 warnings(plan),
                 "",
                 "muster service update --force " + name,
-                List.of(),
-                "Cancel",
                 "Restart",
                 "/do/restart",
                 fields);
@@ -92,8 +68,6 @@ public record ServicePlanView(
                 warnings(plan),
                 plan.followed() ? "" : Stacks.of(annotations),
                 "muster service rollback " + (revision == 0 ? "" : "--to " + revision + " ") + name,
-                List.of(),
-                "Cancel",
                 "Roll back",
                 "/do/rollback",
                 fields);
@@ -103,7 +77,7 @@ public record ServicePlanView(
         return plan.warnings().stream().map(Words::sentence).toList();
     }
 
-    private static String tasks(PreparedChange.Plan plan, boolean creates) {
+    static String tasks(PreparedChange.Plan plan, boolean creates) {
         TaskTurnover tasks = plan.tasks();
         List<String> sentences = new ArrayList<>();
         if (tasks.getReplacedTotal() > 0) {

@@ -1,0 +1,191 @@
+package dev.muster.manager.dashboard.form;
+
+import dev.muster.api.ReplicatedJobMode;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.label.AutoscaleSpec;
+import dev.muster.api.label.Label;
+import dev.muster.api.label.LabelTopic;
+import dev.muster.api.label.Labels;
+import dev.muster.api.label.RouteLabels;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Which parts a service's form has, and in which sections.
+ *
+ * @param networkNames see {@link ServiceForm}
+ */
+record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNames) {
+    private static final int MAX_VOLUMES = 20;
+
+    /** See {@link Input.Block}. */
+    record Block(String id, String title, String note, String volume, List<Part> parts) {
+        Block(String id, String title, String note, List<Part> parts) {
+            this(id, title, note, "", parts);
+        }
+
+        Input.Block shown(ServiceSpec spec) {
+            List<Input> inputs = new ArrayList<>();
+            List<Input.Rows> lists = new ArrayList<>();
+            for (Part part : parts) {
+                switch (part) {
+                    case Setting setting -> inputs.add(setting.field().input("", spec, "", false));
+                    case NewestImage _ -> inputs.add(NewestImage.INPUT);
+                    case Table<?> table -> lists.add(table.shown(spec));
+                }
+            }
+            return new Input.Block(id, title, note, volume, inputs, lists);
+        }
+    }
+
+    /** @param unset the summary while nothing is set */
+    record Group(String id, String title, String unset, List<Block> blocks) {}
+
+    private static Group group(String id, String title, String unset, Block... blocks) {
+        return new Group(
+                id,
+                title,
+                unset,
+                Stream.of(blocks).filter(block -> !block.parts().isEmpty()).toList());
+    }
+
+    private static Block block(String note, List<Part> parts) {
+        return new Block("", "", note, parts);
+    }
+
+    private static Block block(Part... parts) {
+        return block("", List.of(parts));
+    }
+
+    List<Group> groups() {
+        String hidden = creates ? "" : "Values are hidden. An empty field keeps its value.";
+        return Stream.of(
+                        image(),
+                        group("routes", "Routes", "No routes", block(RouteTable.routes()), declared(LabelTopic.ROUTES)),
+                        release(),
+                        scaling(),
+                        group(
+                                "schedule",
+                                "Schedule",
+                                "No schedule",
+                                block(
+                                        creates ? "A schedule needs the mode replicated-job or global-job." : "",
+                                        declared(LabelTopic.SCHEDULE).parts())),
+                        backups(),
+                        group(
+                                "environment",
+                                "Environment",
+                                "No variables",
+                                block(hidden, List.of(Tables.environment()))),
+                        group("secrets", "Secrets", "None", block(Tables.secrets())),
+                        group("configs", "Configs", "None", block(Tables.configs())),
+                        group("ports", "Ports", "None published", block(Tables.ports())),
+                        group("networks", "Networks", "None", block(Tables.networks(networkNames))),
+                        group("mounts", "Mounts", "None", block(Tables.mounts())),
+                        group(
+                                "resources",
+                                "Resources",
+                                "No limits",
+                                block(
+                                        "For each task. For example, 0.5 CPUs and 512M of memory.",
+                                        Settings.resources())),
+                        placement(),
+                        group(
+                                "health",
+                                "Health check",
+                                "As in the image",
+                                block("Exit code 0 is healthy. Write durations like 10s or 1m30s.", Settings.health())),
+                        group("restarts", "Restarts", "Always, after 5s", block("", Settings.restart())),
+                        labels())
+                .filter(group -> !group.blocks().isEmpty())
+                .toList();
+    }
+
+    private Group image() {
+        List<Part> parts = new ArrayList<>(
+                creates
+                        ? List.of(
+                                Settings.name().wide(),
+                                Settings.image().wide(),
+                                Settings.mode().wide())
+                        : List.of(Settings.image().wide(), new NewestImage()));
+        parts.addAll(List.of(Settings.arguments().wide(), Settings.entrypoint().wide()));
+        return group("image", "Container", "A name and an image are enough", block("", parts));
+    }
+
+    private Group release() {
+        return group(
+                "release",
+                "Release",
+                "Default policy, no hooks",
+                declared(LabelTopic.RELEASE),
+                new Block("update", "Update policy", "", Settings.isJob(spec) ? List.of() : Settings.update()),
+                new Block(
+                        "hooks",
+                        "Hooks",
+                        "pre_start runs before new tasks start. If it fails, the old tasks stay. post_start and pre_stop run in each task.",
+                        HookTables.all()));
+    }
+
+    private Group scaling() {
+        List<Part> parts = new ArrayList<>(declared(LabelTopic.SCALING).parts());
+        if (!Settings.isGlobal(spec)) {
+            var replicas = Settings.replicas(creates);
+            parts.add(
+                    Math.min(1, parts.size()),
+                    parts.isEmpty()
+                            ? replicas
+                            : replicas.with(field -> field.when(AutoscaleSpec.LABEL.key(), LabelFields.OFF)));
+        }
+        return group("scaling", "Scaling", "", block("", parts));
+    }
+
+    private Group backups() {
+        List<Block> blocks = new ArrayList<>();
+        if (creates) {
+            blocks.add(new Block("", "Each named volume", "", "*", DeclaredSettings.ofVolume("volume.", "")));
+        }
+        for (String name :
+                DeclaredSettings.volumes(spec).stream().limit(MAX_VOLUMES).toList()) {
+            String prefix = "volume." + Integer.toHexString(name.hashCode()) + ".";
+            blocks.add(new Block("", "Volume " + name, "", name, DeclaredSettings.ofVolume(prefix, name)));
+        }
+        if (!blocks.isEmpty() || labelsOn(LabelTopic.BACKUPS).stream().anyMatch(label -> label.isIn(spec))) {
+            int more = DeclaredSettings.volumes(spec).size() - MAX_VOLUMES;
+            blocks.add(block(
+                    more > 0 ? more + " more volumes have their settings on their own pages." : "",
+                    declared(LabelTopic.BACKUPS).parts()));
+        }
+        return new Group("backups", "Backups", "No backups", blocks);
+    }
+
+    private Group placement() {
+        List<Part> parts = new ArrayList<>(declared(LabelTopic.PLACEMENT).parts());
+        if (!Settings.isGlobal(spec)) {
+            parts.add(Settings.replicasPerNode());
+        }
+        parts.addAll(List.of(Tables.constraints(), Tables.preferences()));
+        return group("placement", "Placement", "Any node", block("", parts));
+    }
+
+    private Group labels() {
+        var withFields = Labels.ofServices().map(Label::key).toList();
+        var others = Tables.serviceLabels()
+                .showing(label -> !RouteLabels.isKey(label.getKey()) && !withFields.contains(label.getKey()));
+        return group("labels", "Labels", "None", block(others, Tables.containerLabels()), declared(LabelTopic.OTHER));
+    }
+
+    private Block declared(LabelTopic topic) {
+        return block("", DeclaredSettings.of(labelsOn(topic)));
+    }
+
+    /** A new service may still become a job. */
+    private List<Label<?>> labelsOn(LabelTopic topic) {
+        var job = spec.toBuilder()
+                .setReplicatedJob(ReplicatedJobMode.getDefaultInstance())
+                .build();
+        return DeclaredSettings.labels(topic, creates ? List.of(spec, job) : List.of(spec));
+    }
+}

@@ -1,0 +1,109 @@
+package dev.muster.manager.dashboard.form;
+
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.ShownText;
+import dev.muster.stack.document.Position;
+import dev.muster.stack.document.Value;
+import dev.muster.stack.document.YamlWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * The lines that make a change in a stack file: keys to set and elements to add, and comments on what to remove. Of
+ * variables, only the values that the change sets are written. Pure.
+ */
+public final class StackLines {
+    private static final Position NOWHERE = new Position("", 0, 0);
+
+    private final List<String> comments = new ArrayList<>();
+
+    private StackLines() {}
+
+    /** @param networkNames see {@link ServiceForm} */
+    public static String of(ServiceSpec before, ServiceSpec after, UnaryOperator<String> networkNames) {
+        String name = after.getAnnotations().getName();
+        var lines = new StackLines();
+        var changed =
+                lines.changed("", StackKeys.of(before, name, networkNames), StackKeys.of(after, name, networkNames));
+        String yaml = changed.isEmpty() ? "" : YamlWriter.write((Value.Mapping) lines.value(changed));
+        if (after.hasReplicatedJob()
+                && before.hasReplicatedJob()
+                && !after.getReplicatedJob().equals(before.getReplicatedJob())) {
+            lines.comments.add("In a stack file, replicas also sets how many tasks of a job run at once.");
+        }
+        return yaml
+                + lines.comments.stream()
+                        .distinct()
+                        .map(line -> "# " + ShownText.line(line) + "\n")
+                        .collect(Collectors.joining());
+    }
+
+    private Map<Object, Object> changed(String path, Map<?, ?> before, Map<?, ?> after) {
+        Map<Object, Object> changed = new LinkedHashMap<>();
+        after.forEach((key, value) -> {
+            Object old = before.get(key);
+            if (value instanceof Map<?, ?> map) {
+                var inner = changed(path + key + ".", old instanceof Map<?, ?> was ? was : Map.of(), map);
+                if (path.equals("volumes.") && inner.containsKey("labels") && map.containsKey("name")) {
+                    inner.put("name", map.get("name"));
+                    comments.add("Labels have no effect on a volume that the file declares as external.");
+                }
+                if (!inner.isEmpty() || (old == null && path.equals("volumes."))) {
+                    changed.put(key, inner);
+                }
+            } else if (value instanceof Set<?> set && old instanceof Set<?> was) {
+                removed(
+                        path + key,
+                        was.stream().filter(one -> !set.contains(one)).toList());
+                var added = set.stream().filter(one -> !was.contains(one)).toList();
+                if (!added.isEmpty()) {
+                    changed.put(key, added);
+                    comments.add("Keep the other entries of " + path + key + ".");
+                }
+            } else if (!value.equals(old)) {
+                changed.put(key, value);
+            }
+        });
+        before.forEach((key, old) -> {
+            // Other services may still use an object that is declared at the top.
+            if (!after.containsKey(key) && (path.startsWith("services.") || path.matches("volumes[.].+"))) {
+                if (old instanceof Map<?, ?> map) {
+                    changed(path + key + ".", map, Map.of());
+                } else {
+                    comments.add("Remove " + path + key);
+                }
+            }
+        });
+        return changed;
+    }
+
+    private void removed(String path, List<?> elements) {
+        elements.forEach(element -> comments.add("Remove from " + path + ": " + element));
+    }
+
+    /** A dollar sign is doubled, or it would begin a variable. */
+    private Value value(Object content) {
+        return switch (content) {
+            case Map<?, ?> map -> {
+                Map<String, Value.Field> fields = new LinkedHashMap<>();
+                map.forEach((key, value) -> fields.put(key.toString(), new Value.Field(NOWHERE, value(value))));
+                yield new Value.Mapping(NOWHERE, fields);
+            }
+            case Collection<?> list ->
+                new Value.Sequence(NOWHERE, list.stream().map(this::value).toList());
+            case StackKeys.Variable hidden -> {
+                comments.add("The value of " + hidden.name() + " is hidden here: keep the one that the file has.");
+                yield Value.Scalar.of(NOWHERE, "${" + hidden.name() + "}");
+            }
+            case String text -> Value.Scalar.of(NOWHERE, text.replace("$", "$$"));
+            case Integer number -> Value.Scalar.of(NOWHERE, number.longValue());
+            default -> Value.Scalar.of(NOWHERE, content);
+        };
+    }
+}

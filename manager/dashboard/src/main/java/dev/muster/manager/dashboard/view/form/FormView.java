@@ -1,0 +1,79 @@
+package dev.muster.manager.dashboard.view.form;
+
+import dev.muster.api.Mount;
+import dev.muster.api.NestedMounts;
+import dev.muster.api.ServiceSpec;
+import dev.muster.manager.dashboard.form.Input;
+import dev.muster.manager.service.placement.HomeVolumes;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * A form with its plan beside it. Pure.
+ *
+ * @param draft the name of its draft
+ * @param state differs whenever the stored settings differ
+ * @param planPath the action that computes the plan
+ * @param fields the hidden fields: what is changed, and which version of it is shown
+ * @param open the id of the section that is open at first; empty if none is
+ * @param objects the names to choose from, by kind. A kind that has too many is missing: its names are typed
+ * @param editable whether the reader may change the field or row of this name
+ * @param advice what the plan says while nothing is edited
+ * @param hasTarget whether the cluster has a backup target
+ * @param volumes what there is to know about each volume, by its name
+ * @param loads the present values of targets, by the name of the target's field
+ */
+public record FormView(
+        String draft,
+        String state,
+        String planPath,
+        Map<String, String> fields,
+        List<Input.Section> sections,
+        String open,
+        Map<String, List<String>> objects,
+        Predicate<String> editable,
+        String advice,
+        boolean hasTarget,
+        Map<String, VolumeNote> volumes,
+        Map<String, Load> loads) {
+
+    /** @param link to the volume's own settings; empty if they would add nothing */
+    public record VolumeNote(String text, String link) {}
+
+    /** @param value the number that the text begins with; empty if it is not measured */
+    public record Load(String value, String text) {}
+
+    public boolean may(String field) {
+        return editable.test(field);
+    }
+
+    /** The lists of values that fields suggest. */
+    public List<List<String>> suggestions() {
+        return sections.stream()
+                .flatMap(Input.Section::inputs)
+                .filter(input ->
+                        input.choices().isEmpty() && !input.style().words().isEmpty())
+                .map(input -> input.style().words())
+                .distinct()
+                .toList();
+    }
+
+    /** The id of such a list. */
+    public static String listId(List<String> suggestions) {
+        return "words-" + Integer.toHexString(suggestions.hashCode());
+    }
+
+    /** Says that a volume gets labels from another; empty if it is mounted in none. */
+    public static String inherited(ServiceSpec spec, String source) {
+        List<Mount> mounts = spec.getTask().getContainer().getMountsList();
+        return mounts.stream()
+                .filter(mount -> mount.getSource().equals(source) && HomeVolumes.staysWhereItIs(mount))
+                .flatMap(mount -> NestedMounts.around(mounts, mount.getTarget()).stream())
+                .filter(NestedMounts::isNamedVolume)
+                .findFirst()
+                .map(outer ->
+                        "It is mounted inside " + outer.getSource() + ", and takes from it what is not set here. ")
+                .orElse("");
+    }
+}

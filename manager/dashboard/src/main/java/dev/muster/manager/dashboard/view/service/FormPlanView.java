@@ -1,0 +1,105 @@
+package dev.muster.manager.dashboard.view.service;
+
+import dev.muster.api.Names;
+import dev.muster.api.Replicas;
+import dev.muster.manager.control.service.PreparedChange;
+import dev.muster.manager.dashboard.form.Change;
+import dev.muster.manager.dashboard.form.Effect;
+import dev.muster.manager.dashboard.form.ServiceForm;
+import dev.muster.manager.dashboard.form.StackLines;
+import dev.muster.manager.dashboard.view.Stacks;
+import dev.muster.manager.text.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * What saving a form would do, to one service or to all that mount a volume. Pure.
+ *
+ * @param stacks those whose next deploy undoes it. For one that follows a repository, an effect says so instead
+ * @param lines for the stack file; empty if the file would not change
+ * @param notes on the command
+ */
+public record FormPlanView(
+        List<Change> changes,
+        int count,
+        List<Effect> effects,
+        List<String> stacks,
+        String lines,
+        String command,
+        List<String> notes,
+        String button,
+        Save save) {
+
+    /** What the form means for one service, and what the managers would do about it. */
+    public record Planned(ServiceForm.Result form, PreparedChange.Plan plan) {}
+
+    /**
+     * The action that applies the plan.
+     *
+     * @param next the page that shows the result
+     */
+    public record Save(String path, Map<String, String> fields, String next) {}
+
+    /** @param networkNames the name of a network, by its id */
+    public static FormPlanView of(
+            List<Change> edited, List<Planned> all, UnaryOperator<String> networkNames, Save save) {
+        Planned first = all.getFirst();
+        boolean creates = Names.of(first.form().before()).isEmpty();
+        boolean stops = !creates
+                && first.form().changed().containsKey("replicas")
+                && Replicas.slots(first.form().spec()) == 0;
+        int count = edited.stream()
+                .mapToInt(change ->
+                        change.sign().equals("~") ? Math.max(1, change.details().size()) : 1)
+                .sum();
+        return new FormPlanView(
+                edited,
+                count,
+                all.stream()
+                        .flatMap(one -> effects(one, creates, all.size() > 1).stream())
+                        .distinct()
+                        .toList(),
+                all.stream()
+                        .filter(one -> !one.plan().followed() && !one.form().looksUp())
+                        .map(one -> Stacks.of(one.form().spec().getAnnotations()))
+                        .filter(stack -> !stack.isEmpty())
+                        .distinct()
+                        .toList(),
+                all.stream()
+                        .map(one ->
+                                StackLines.of(one.form().before(), one.form().spec(), networkNames))
+                        .distinct()
+                        .collect(Collectors.joining("# In another stack:\n")),
+                all.stream().map(one -> one.form().command()).collect(Collectors.joining("\n")),
+                all.stream()
+                        .flatMap(one -> one.form().notes().stream())
+                        .distinct()
+                        .toList(),
+                creates
+                        ? "Create"
+                        : stops ? "Save and stop all tasks" : "Save " + Words.count(count, "change", "changes"),
+                save);
+    }
+
+    /** @param named whether the service has to be named, because there are several */
+    private static List<Effect> effects(Planned one, boolean creates, boolean named) {
+        var plan = one.plan();
+        String owner = named ? Names.of(one.form().spec()) + ": " : "";
+        List<Effect> effects = new ArrayList<>();
+        for (Effect effect : Effect.between(one.form().before(), one.form().spec())) {
+            effects.add(new Effect(owner + effect.text(), effect.warns()));
+        }
+        plan.changes().stream()
+                .filter(change ->
+                        change.getField().equals("image") && change.getAfter().contains("@"))
+                .forEach(change ->
+                        effects.add(new Effect("New tasks run " + Words.shortDigests(change.getAfter()) + ".", false)));
+        boolean disturbs = plan.tasks().getReplacedTotal() + plan.tasks().getStopped() > 0;
+        effects.add(new Effect(owner + ServicePlanView.tasks(plan, creates), disturbs));
+        plan.warnings().forEach(warning -> effects.add(new Effect(Words.sentence(warning), true)));
+        return effects;
+    }
+}

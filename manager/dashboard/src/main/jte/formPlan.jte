@@ -1,0 +1,56 @@
+@import dev.muster.manager.dashboard.view.Query
+@import dev.muster.manager.dashboard.view.service.FormPlanView
+@param FormPlanView plan
+<ul class="plan-changes">
+  @for(var change : plan.changes())
+    <li>
+      <i aria-hidden="true">${change.sign()}</i>
+      <div>
+        <b>${change.title()}</b>
+        @for(var detail : change.details())
+          <p>
+            ${detail.label()}
+            @if(!detail.before().isEmpty() && !detail.before().equals(detail.after()))
+              <del>${detail.before()}</del> →
+            @endif
+            <ins>${detail.after()}</ins>
+          </p>
+        @endfor
+      </div>
+    </li>
+  @endfor
+</ul>
+<div>
+  <h3>What happens when you save</h3>
+  <ul class="plan-changes">
+    @for(var effect : plan.effects())
+      <li><i class="mark ${effect.warns() ? "warn" : "ok"}"></i><span>${effect.text()}</span></li>
+    @endfor
+  </ul>
+</div>
+@for(var stack : plan.stacks())
+  <p class="tint warn">
+    <b>The next deploy of ${stack} will undo this.</b> To keep it, add the lines below to
+    <a href="/stacks/${Query.encoded(stack)}/deploy">the stack's file</a>.
+  </p>
+@endfor
+@if(!plan.lines().isEmpty())
+  <details data-part="lines" open>
+    <summary>Lines for the stack file</summary>
+    @template.command(text = plan.lines())
+  </details>
+@endif
+<details data-part="command">
+  <summary>Command</summary>
+  @if(!plan.command().isBlank())
+    @template.command(text = plan.command())
+  @endif
+  @for(var note : plan.notes())
+    <p>${note}</p>
+  @endfor
+</details>
+<form id="form-save" data-path="${plan.save().path()}" data-next="${plan.save().next()}" data-count="${plan.count()}"
+      data-button="${plan.button()}" hidden>
+  @template.fields(fields = plan.save().fields())
+  <p class="error" hidden></p>
+</form>
