@@ -121,11 +121,9 @@ test("a variable keeps its value, and a preview that is out of date is renewed",
   await page.getByRole("heading", { name: "This changes 1 object" }).waitFor();
 
   const colleague = await context.newPage();
-  await colleague.goto(`${site}/services/shop_cart`);
-  await colleague.getByRole("link", { name: "Change…" }).click();
+  await colleague.goto(`${site}/services/shop_cart/settings#resources`);
   await colleague.getByLabel("Memory limit").fill("64M");
-  await colleague.getByRole("button", { name: "Show the plan…" }).click();
-  await colleague.getByRole("button", { name: "Change", exact: true }).click();
+  await colleague.getByRole("button", { name: "Save 1 change" }).click();
   await colleague.getByText("shop_cart is changed.").waitFor();
   await colleague.close();
   await deploy.click();
@@ -146,14 +144,13 @@ test("an update is paused, and goes on", async () => {
 });
 
 test("a value of the environment is shown when it is asked for", async () => {
-  await open("/services/web");
-  await page.getByRole("link", { name: "Change…" }).click();
+  await open("/services/web/settings#environment");
   await page.getByRole("button", { name: "Add a variable" }).click();
   await page.getByLabel("Name", { exact: true }).fill("LEVEL");
   await page.getByLabel("Value", { exact: true }).fill("debug");
-  await page.getByRole("button", { name: "Show the plan…" }).click();
+  await page.locator("#form-plan summary", { hasText: "Command" }).click();
   await page.getByText("muster service update --env-add LEVEL=debug web", { exact: true }).waitFor();
-  await page.getByRole("button", { name: "Change", exact: true }).click();
+  await page.getByRole("button", { name: "Save 1 change" }).click();
   await page.getByText("web is changed.").waitFor();
   await page.getByRole("button", { name: "Show the value" }).click();
   await page.getByText("debug", { exact: true }).waitFor();

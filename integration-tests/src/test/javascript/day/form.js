@@ -8,7 +8,6 @@ const button = (name) => page.getByRole("button", { name, exact: true });
 
 /** @param {string} name */
 async function apply(name) {
-  await button("Show the plan…").click();
   await button(name).click();
   await page.waitForURL(/services\/formed$/);
 }
@@ -19,6 +18,7 @@ test("a service is created with a failing health check, and mended", async () =>
   await page.getByLabel("Name", { exact: true }).fill("formed");
   await page.getByLabel("Image", { exact: true }).fill("busybox");
   await page.getByLabel("Command", { exact: true }).fill("sh -c 'trap exit TERM; sleep 1h & wait'");
+  for (const section of ["health", "restarts", "environment"]) await page.locator(`#${section} > summary`).click();
   await page.getByLabel("Health command").fill("echo not ready; exit 1");
   await page.getByLabel("Interval", { exact: true }).fill("soon");
   await page.getByLabel("Retries").fill("1");
@@ -26,9 +26,9 @@ test("a service is created with a failing health check, and mended", async () =>
   await button("Add a variable").click();
   await page.keyboard.type("LEVEL");
   await page.getByLabel("Value", { exact: true }).fill("debug");
-  await button("Show the plan…").click();
   await page.locator("#health").getByText("expected a duration with its unit").waitFor();
   await page.locator("[name=health-interval]").fill("300ms");
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify(sessionStorage)), /debug/);
 
   await page.getByRole("link", { name: "services", exact: true }).click();
   await page.getByRole("link", { name: "Create a service" }).click();
@@ -38,7 +38,7 @@ test("a service is created with a failing health check, and mended", async () =>
 
   await page.getByRole("link", { name: "Edit: Health check" }).click();
   await page.getByLabel("Health command").fill("true");
-  await apply("Change");
+  await apply("Save 1 change");
   await page.getByRole("heading", { level: 1, name: /formed is healthy/ }).waitFor();
 
   await button("Remove…").click();

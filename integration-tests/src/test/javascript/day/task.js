@@ -9,9 +9,9 @@ test("a task shows its states and files, and is replaced", async () => {
   await page.getByLabel("Name", { exact: true }).fill("single");
   await page.getByLabel("Image", { exact: true }).fill("busybox");
   await page.getByLabel("Command", { exact: true }).fill("sh -c 'echo begun; trap exit TERM; sleep 1h & wait'");
+  await page.locator("#health > summary").click();
   await page.getByLabel("Health command").fill("echo well");
   await page.getByLabel("Interval", { exact: true }).fill("1s");
-  await page.getByRole("button", { name: "Show the plan…" }).click();
   await page.getByRole("button", { name: "Create", exact: true }).click();
   await page.waitForURL(/services\/single$/);
 

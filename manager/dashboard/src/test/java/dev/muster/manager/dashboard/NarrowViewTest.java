@@ -54,6 +54,7 @@ class NarrowViewTest {
             "",
             "create",
             "services/shop_db/change",
+            "volumes/shop_data/settings",
             "services",
             "services/shop_db",
             "services/shop_db/tasks",
