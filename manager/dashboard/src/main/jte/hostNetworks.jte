@@ -18,7 +18,11 @@
             ${network.getInternal() ? "· internal" : ""}
           </small>
         </th>
-        <td class="wide mono">${String.join(" ", network.getSubnetsList())}</td>
+        <td class="wide mono">
+          @for(var subnet : network.getSubnetsList())
+            <div class="nowrap">${subnet}</div>
+          @endfor
+        </td>
         <td class="wide">
           @if(network.getMembersCount() == 0)
             <span class="muted">None</span>
@@ -29,7 +33,7 @@
                   @if(member.getTaskId().isEmpty())
                     ${member.getName()}
                   @else
-                    <a href="/tasks/${member.getTaskId()}">${member.getName().replace("." + member.getTaskId(), "")}</a>
+                    <a href="/tasks/${member.getTaskId()}">${member.getName().replaceAll("[.][a-z0-9]{25}", "")}</a>
                   @endif
                 </dt>
                 <dd class="mono">${String.join(" ", member.getAddressesList())}</dd>

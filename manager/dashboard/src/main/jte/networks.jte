@@ -18,7 +18,7 @@
         @if(!view.networks().rows().isEmpty())
           @template.table(head = @`
             <th>Name</th>
-            <th>Services</th>
+            <th>Used by</th>
             <th>Subnet</th>
             <th class="num">Addresses in use</th>
             <th>Kind</th>
@@ -27,7 +27,13 @@
             @for(var row : view.networks().rows())
               <tr>
                 <th scope="row"><a href="/networks/${row.name()}">${row.name()}</a></th>
-                <td>@template.usedBy(users = row.users())</td>
+                <td>
+                  @if(row.hasOnlyContainers())
+                    stand-alone containers
+                  @else
+                    @template.usedBy(users = row.users())
+                  @endif
+                </td>
                 @if(row.error().isEmpty())
                   <td class="mono" data-label="Subnet">${row.subnet()}</td>
                 @else

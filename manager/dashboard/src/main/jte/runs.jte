@@ -9,7 +9,7 @@
     <th>Time</th>
     <th>Result</th>
     <th class="num">Duration</th>
-    <th>Started by</th>
+    <th class="nowrap">Started by</th>
     <th class="num">Logs</th>
   `, rows = @`
     @for(var run : runs)

@@ -141,6 +141,7 @@ class NodeContentsTest {
         assertThat(get("/view/networks/shared"))
                 .contains("shared connects 1 stand-alone container.", ">tool<", ">10.0.1.7<", "A container uses it")
                 .doesNotContain("/do/remove-network");
+        assertThat(get("/view/networks")).contains("stand-alone containers").doesNotContain("not used");
     }
 
     private void change(Consumer<Node.Builder> change) {

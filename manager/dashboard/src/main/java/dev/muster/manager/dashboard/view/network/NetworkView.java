@@ -54,7 +54,7 @@ public record NetworkView(
         }
         return !network.users().isNone()
                 ? "A service uses it"
-                : containers.found() > 0 ? "A container uses it" : "Published ports and routes need it";
+                : network.hasOnlyContainers() ? "A container uses it" : "Published ports and routes need it";
     }
 
     /** Empty if there is no such network. */

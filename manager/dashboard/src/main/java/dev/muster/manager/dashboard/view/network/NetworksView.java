@@ -52,11 +52,19 @@ public record NetworksView(Summary summary, Page<Row> networks, Host host) imple
     /**
      * A network.
      *
+     * @param hasOnlyContainers whether stand-alone containers use it, and no service does
      * @param removes whether it can be removed: nothing uses it
      * @param error why it has no subnet; empty if it has one
      */
     public record Row(
-            String name, String subnet, Addresses addresses, String kind, UsedBy users, boolean removes, String error) {
+            String name,
+            String subnet,
+            Addresses addresses,
+            String kind,
+            UsedBy users,
+            boolean hasOnlyContainers,
+            boolean removes,
+            String error) {
 
         Mark mark() {
             return !error.isEmpty() ? Mark.BAD : addresses.scarce() ? Mark.WARN : Mark.OK;
@@ -111,15 +119,16 @@ public record NetworksView(Summary summary, Page<Row> networks, Host host) imple
 
     static Row row(ClusterState state, Network network) {
         UsedBy users = users(state, network);
+        boolean containers = users.isNone()
+                && AttachedContainers.anyIn(state, network.getId()).isPresent();
         return new Row(
                 network.getSpec().getAnnotations().getName(),
                 Words.join(network.getIpam().getConfigsList(), config -> config.getSubnet()),
                 Addresses.of(state, network),
                 kind(network),
                 users,
-                users.isNone()
-                        && !network.getSpec().getIngress()
-                        && AttachedContainers.anyIn(state, network.getId()).isEmpty(),
+                containers,
+                users.isNone() && !containers && !network.getSpec().getIngress(),
                 network.getErr());
     }
 
