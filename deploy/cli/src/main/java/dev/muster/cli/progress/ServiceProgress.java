@@ -1,7 +1,10 @@
 package dev.muster.cli.progress;
 
 import dev.muster.api.Dependency;
+import dev.muster.api.Explained;
 import dev.muster.api.Names;
+import dev.muster.api.PreStartStatus;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -74,8 +77,11 @@ final class ServiceProgress {
         last = convergence.observe(now, nanos);
         notes = now.notes().stream().map(note -> "; " + note).collect(Collectors.joining());
         boolean onTrial = Snapshot.isOnTrial(now.service());
+        boolean saysPreStart = now.service().getPreStart().getState() == PreStartStatus.State.DUE
+                && now.service().getUpdateStatus().getState() != UpdateStatus.State.PAUSED;
         problem = now.tasks().stream()
                 .filter(task -> !onTrial || TaskStates.active(task))
+                .filter(task -> !(saysPreStart && Explained.of(task).is(Code.WAITS_FOR_PRE_START)))
                 .map(Task::getStatus)
                 .filter(status -> !status.getErr().isEmpty() && status.getState() != TaskState.TASK_RUNNING)
                 .max(Comparator.comparing(status -> Timestamps.instant(status.getTimestamp())))

@@ -85,6 +85,14 @@ class StackProgressTest {
     }
 
     @Test
+    void saysOnlyOnceThatPreStartHasNotStarted() {
+        String task =
+                "id: 'w' slot: 1 desired_state: TASK_RUNNING status { state: TASK_PENDING err: 'waits for pre_start' }";
+        observe(web, snapshot("pre_start { state: DUE }", task), 0);
+        assertThat(lines()).first().isEqualTo("s_web: pre_start step 1 has not started");
+    }
+
+    @Test
     void namesTheServicesWhoseUpdateStopped() {
         observe(web, snapshot("", RUNNING), 0);
         observe(api, snapshot("update_status { state: PAUSED message: \"m\" }", FAILED), 0);
