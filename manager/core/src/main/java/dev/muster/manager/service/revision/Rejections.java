@@ -2,6 +2,8 @@ package dev.muster.manager.service.revision;
 
 import dev.muster.api.AuditText;
 import dev.muster.api.Canaries;
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.RejectedRevision;
 import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
@@ -27,7 +29,8 @@ public final class Rejections {
     public static String ofTask(ClusterState state, String id) {
         return "a new task failed"
                 + state.task(id)
-                        .map(task -> task.getStatus().getErr())
+                        .map(Explained::of)
+                        .map(error -> error.is(Code.EXITED) ? "exit code " + error.subject() : error.text())
                         .flatMap(error -> error.lines().findFirst())
                         .map(": "::concat)
                         .orElse("");
