@@ -12,8 +12,8 @@
   <p>This file cannot be read here. ${file.getWithheld()}</p>
 @elseif(!file.getDirectory())
   <p class="actions">
-    <button data-task-download="${TaskFilesView.download(request)}">Download</button>
-    <span class="muted">${SizeText.of(file.getSize())}</span>
+    <button class="primary" data-task-download="${TaskFilesView.download(request)}">Download</button>
+    <span class="muted">${SizeText.onDisk(file.getSize())}</span>
     <span class="error" role="alert"></span>
   </p>
   @if(!file.hasContent())
@@ -40,7 +40,7 @@
             <span class="muted">→ ${entry.getLinkTarget()}</span>
           @endif
         </td>
-        <td class="num">@if(mode.startsWith("-"))${SizeText.of(entry.getSize())}@endif</td>
+        <td class="num">@if(mode.startsWith("-"))${SizeText.onDisk(entry.getSize())}@endif</td>
         <td class="mono nowrap">${mode}</td>
         <td>@template.clock(time = new Age(Timestamps.instant(entry.getModified()), now))</td>
       </tr>

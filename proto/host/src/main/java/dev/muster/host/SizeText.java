@@ -14,7 +14,7 @@ public final class SizeText {
     private SizeText() {}
 
     /**
-     * For Muster's own sentences and pages: {@code 44 bytes}, {@code 900 kB}, {@code 12 MB}, {@code 3.2 GB}, in multiples
+     * For Muster's own sentences, and for memory on pages: {@code 44 bytes}, {@code 900 kB}, {@code 12 MB}, {@code 3.2 GB}, in multiples
      * of 1024, as limits are written in stack files.
      */
     public static String of(long bytes) {
@@ -34,7 +34,7 @@ public final class SizeText {
         return inUnits(bytes, 1024, BINARY, 4);
     }
 
-    /** As Docker's tables show disk space: {@code 1.61GB}. */
+    /** As Docker's tables and the dashboard show disk space: {@code 1.61GB}. */
     public static String onDisk(long bytes) {
         return inUnits(bytes, 1000, DECIMAL, 3);
     }

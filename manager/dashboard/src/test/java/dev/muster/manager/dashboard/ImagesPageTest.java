@@ -107,8 +107,8 @@ class ImagesPageTest {
         assertThat(page("services/web")).contains("It needs no registry");
         assertThat(page("images"))
                 .contains(
-                        "2 shared images, 42 MB in all",
-                        "41 MB",
+                        "2 shared images, 44MB in all",
+                        "43MB",
                         "linux/arm64",
                         "2 of 3",
                         "down: no space",

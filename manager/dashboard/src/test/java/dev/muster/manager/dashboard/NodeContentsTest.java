@@ -159,7 +159,7 @@ class NodeContentsTest {
         assertThat(post("plan-prune", Map.of("id", "node1", "reference", "node1", "volumes", "on")))
                 .contains("nothing to remove");
         String preview = post("plan-prune", Map.of("id", "node1", "reference", "node1", "named-volumes", "on"));
-        assertThat(preview).contains("about 2 kB", "its data is lost", "muster node prune --named-volumes node1");
+        assertThat(preview).contains("about 2.05kB", "its data is lost", "muster node prune --named-volumes node1");
         String items = preview.replaceFirst("(?s).*name=\"items\" value=\"([^\"]*)\".*", "$1");
         var node = answer(PruneNodeResponse.newBuilder().addRemoved(VOLUME).setBytes(1024));
 
@@ -167,7 +167,7 @@ class NodeContentsTest {
                 .contains("Nothing was removed");
         assertThat(node.calls).isEmpty();
         assertThat(post("prune-node", Map.of("id", "node1", "items", items, "name", "node1")))
-                .contains("1 item is removed from node1.", "freed 1 kB");
+                .contains("1 item is removed from node1.", "freed 1.02kB");
         assertThat(PruneNodeRequest.parseFrom(node.calls.getFirst().getRequest())
                         .getItemsList())
                 .containsExactly(VOLUME);

@@ -109,7 +109,7 @@ class StoragePagesTest {
 
         assertThat(page("volumes")).contains("/nodes/elm", "29 min", "40 s").doesNotContain("/nodes/oak");
         assertThat(page("volumes/db"))
-                .contains("db is on elm.", "3 MB", "not in use", "/do/move-volume", "/do/backup-volume")
+                .contains("db is on elm.", "3.15MB", "not in use", "/do/move-volume", "/do/backup-volume")
                 .doesNotContain("/do/promote-volume");
     }
 
@@ -231,7 +231,7 @@ class StoragePagesTest {
                 .handle(exchange);
 
         assertThat(exchange.answer())
-                .contains("3 MB", "disabled>Restore… <small>Needs the role operator")
+                .contains("3.15MB", "disabled>Restore… <small>Needs the role operator")
                 .doesNotContain("/do/restore", "data-remote-dialog", "type=\"submit\"");
     }
 }

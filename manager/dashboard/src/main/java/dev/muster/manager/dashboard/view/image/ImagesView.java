@@ -79,7 +79,7 @@ public record ImagesView(Summary summary, List<Problem> problems, boolean isEmpt
         return new Summary(
                 few == 0 ? Mark.OK : Mark.WARN,
                 "The cluster has " + Words.count(rows.size(), "shared image", "shared images") + ", "
-                        + SizeText.of(ImageHealth.bytes(SharedImages.all(model.state()))) + " in all.",
+                        + SizeText.onDisk(ImageHealth.bytes(SharedImages.all(model.state()))) + " in all.",
                 few == 0 ? "" : Words.count(few, "has", "have") + " too few copies.",
                 "images");
     }
@@ -95,7 +95,7 @@ public record ImagesView(Summary summary, List<Problem> problems, boolean isEmpt
                                 model.age(name.getSharedAt()),
                                 name.getSharedBy()))
                         .toList(),
-                SizeText.of(ImageHealth.bytes(List.of(image))),
+                SizeText.onDisk(ImageHealth.bytes(List.of(image))),
                 Words.join(image.getPlatformsList(), platform -> platform.getOs() + "/" + platform.getArchitecture()),
                 model.age(image.getMeta().getCreatedAt()),
                 mark(health),

@@ -41,7 +41,7 @@ public record ContentsView(List<Fact> totals, Age measured, Table containers, Ta
                 .add("containers", total(contents.getContainers()) + ", without images and volumes")
                 .add("images", total(contents.getImages()) + ", shared layers counted once")
                 .add("volumes", total(contents.getVolumes()))
-                .add("free on the disk", SizeText.of(contents.getFreeBytes()));
+                .add("free on the disk", SizeText.onDisk(contents.getFreeBytes()));
         var tables = new Tables(contents.getItemsList(), LetterCase.lower(filter.strip()), now);
         return new ContentsView(
                 totals.list(),
@@ -52,11 +52,11 @@ public record ContentsView(List<Fact> totals, Age measured, Table containers, Ta
     }
 
     private static String total(NodeContents.Total total) {
-        return total.getCount() + " with " + SizeText.of(total.getBytes());
+        return total.getCount() + " with " + SizeText.onDisk(total.getBytes());
     }
 
     static String size(NodeItem item) {
-        return item.hasBytes() ? SizeText.of(item.getBytes()) : "unknown";
+        return item.hasBytes() ? SizeText.onDisk(item.getBytes()) : "unknown";
     }
 
     private record Tables(List<NodeItem> items, String filter, Instant now) {

@@ -206,7 +206,7 @@ public record NodeView(
                 new Resource("CPU", meter.cpu(), cpus(load.nanoCpus()), cpus(has.getNanoCpus())),
                 new Resource(
                         "Memory", meter.memory(), SizeText.of(load.memoryBytes()), SizeText.of(has.getMemoryBytes())),
-                new Resource("Disk", meter.disk(), "", disk == 0 ? "" : SizeText.of(disk << 20)));
+                new Resource("Disk", meter.disk(), "", disk == 0 ? "" : SizeText.onDisk(disk << 20)));
     }
 
     private static String cpus(long nanos) {

@@ -25,7 +25,7 @@ public record PruneView(String title, String note, List<Row> rows) {
         }
         return new PruneView(
                 "Remove " + Words.count(plan.getItemsCount(), "item", "items") + " from " + host + "?",
-                "This frees about " + SizeText.of(plan.getBytes()) + "." + shared(plan.getItemsList())
+                "This frees about " + SizeText.onDisk(plan.getBytes()) + "." + shared(plan.getItemsList())
                         + " Items that come into use in the meantime are skipped."
                         + (plan.getMore() > 0 ? " Clean up again for " + plan.getMore() + " more." : ""),
                 plan.getItemsList().stream()
@@ -36,7 +36,7 @@ public record PruneView(String title, String note, List<Row> rows) {
     public static PruneView of(String host, PruneNodeResponse result) {
         return new PruneView(
                 Words.count(result.getRemovedCount(), "item is", "items are") + " removed from " + host + ".",
-                "This has freed " + SizeText.of(result.getBytes()) + "." + shared(result.getRemovedList())
+                "This has freed " + SizeText.onDisk(result.getBytes()) + "." + shared(result.getRemovedList())
                         + (result.getSkippedCount() > 0
                                 ? " " + Words.count(result.getSkippedCount(), "item was", "items were") + " skipped."
                                 : ""),

@@ -143,7 +143,7 @@ public record VolumeCopies(
                 volume.getPolicy().getSchedule(),
                 volume.getPolicy().getLive(),
                 volume.getBackupsList().reversed().stream()
-                        .map(one -> new Backup(model.age(one.getAt()), one.getNode(), SizeText.of(one.getBytes())))
+                        .map(one -> new Backup(model.age(one.getAt()), one.getNode(), SizeText.onDisk(one.getBytes())))
                         .toList(),
                 Standby.of(model, volume),
                 Operations.all(state).reversed().stream()

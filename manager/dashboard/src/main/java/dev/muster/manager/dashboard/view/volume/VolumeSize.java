@@ -29,7 +29,7 @@ public record VolumeSize(String sentence, List<Fact> facts) {
         return new VolumeSize(
                 name + " on " + host
                         + (volume.hasBytes()
-                                ? " has " + SizeText.of(volume.getBytes()) + "."
+                                ? " has " + SizeText.onDisk(volume.getBytes()) + "."
                                 : " has more files than can be counted, or is not on the host's disk."),
                 facts);
     }
