@@ -7,7 +7,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { chromium } from "playwright-core";
-import { AXE_OPTIONS, inspectPages, POLL, VIEWPORT, WIDTHS } from "./pages.js";
+import { AXE_OPTIONS, choose, inspectPages, POLL, VIEWPORT, WIDTHS } from "./pages.js";
 
 const link = process.env.DASHBOARD_LINK ?? "";
 const site = new URL(link).origin;
@@ -75,6 +75,7 @@ test("a failing service shows the last lines of its task", async () => {
 
 test("a service is scaled by keyboard alone, and the page follows", async () => {
   await open("/services/web");
+  await page.getByLabel("More actions").press("Enter");
   await page.getByRole("button", { name: "Scale…" }).focus();
   await page.keyboard.press("Enter");
   await page.getByRole("spinbutton").focus();
@@ -135,7 +136,7 @@ test("a variable keeps its value, and a preview that is out of date is renewed",
 
 test("an update is paused, and goes on", async () => {
   await open("/services/slow");
-  await page.getByRole("button", { name: "Restart…" }).click();
+  await choose(page, "Restart…");
   await page.getByRole("button", { name: "Restart", exact: true }).click();
   await page.getByRole("button", { name: "Pause the update" }).click();
   await page.getByRole("button", { name: "Resume the update…" }).click();
@@ -152,22 +153,29 @@ test("a value of the environment is shown when it is asked for", async () => {
   await page.getByText("muster service update --env-add LEVEL=debug web", { exact: true }).waitFor();
   await page.getByRole("button", { name: "Save 1 change" }).click();
   await page.getByText("web is changed.").waitFor();
+  await open("/services/web/releases#definition");
   await page.getByRole("button", { name: "Show the value" }).click();
   await page.getByText("debug", { exact: true }).waitFor();
   await page.getByRole("button", { name: "Roll back to 1…" }).waitFor();
 });
 
 test("scaling to 0 asks first, and the label of the rollback follows while it has the focus", async () => {
-  await open("/services/lost");
-  await page.getByRole("button", { name: "Scale…" }).click();
+  await open("/services/lost/releases");
+  await choose(page, "Scale…");
   assert.equal(await page.getByRole("spinbutton").inputValue(), "1");
   await page.getByRole("spinbutton").fill("0");
   await page.getByRole("dialog").getByLabel("Yes, stop all of its tasks").check();
   await page.getByRole("button", { name: "Scale", exact: true }).click();
   await page.getByText("Scaled from 1 to 0").waitFor();
-  await page.getByRole("button", { name: "Roll back to 1 task…" }).click();
-  await page.getByRole("button", { name: "Roll back", exact: true }).click();
-  await page.locator("#open-back:focus", { hasText: "Roll back to 0 tasks…" }).waitFor();
+  await page.getByLabel("More actions").click();
+  await page.getByRole("button", { name: "Roll back to 1 task…" }).focus();
+  const colleague = await context.newPage();
+  await colleague.goto(page.url());
+  await choose(colleague, "Roll back to 1 task…");
+  await colleague.getByRole("button", { name: "Roll back", exact: true }).click();
+  await colleague.getByText("Scaled from 0 to 1").waitFor();
+  await colleague.close();
+  await page.locator("#back :focus", { hasText: "Roll back to 0 tasks…" }).waitFor();
 });
 
 test("services are found by their state, and several are restarted at once", async () => {
@@ -203,7 +211,7 @@ async function ask(shell, command, answer) {
 
 test("twenty shells run at once while pages load, and end with their windows", async () => {
   // Not web: its update is still replacing tasks.
-  await open("/services/book");
+  await open("/services/book/tasks");
   const [shell] = await Promise.all([
     context.waitForEvent("page"),
     page.getByRole("link", { name: "Shell" }).first().click(),
@@ -339,12 +347,12 @@ test("a search shows where lines have the text, and how their task ended", async
   await page.keyboard.press("/");
   await page.keyboard.type("payments_u.l");
   await page.keyboard.press("Enter");
-  await page.getByRole("heading", { name: "No line with “payments_u.l”." }).waitFor();
+  await page.locator("#log-state").getByText("No line with “payments_u.l”.").waitFor();
   await page.getByLabel("Text to find").fill("/payments_u.l/");
   await page.keyboard.press("Enter");
   await page.locator("#log mark", { hasText: "PAYMENTS_URL" }).first().waitFor();
   await page.locator("#log li", { hasText: "ended with exit code 1" }).first().waitFor();
-  assert.match(await page.locator("h1").innerText(), /^\d+ lines? with \/payments_u.l\/\.$/);
+  assert.match(await page.locator("#log-state").innerText(), /^\d+ lines? with \/payments_u.l\/\./);
   assert.match(page.url(), /q=.*&service=crash/);
 
   await page.getByLabel("Text to find").fill("/a(b/");
@@ -353,7 +361,9 @@ test("a search shows where lines have the text, and how their task ended", async
 });
 
 test("who scrolls up reads older lines, each once and in order, and goes on at the end", async () => {
-  await open("/logs?service=book");
+  await open("/services/book/logs");
+  // The first request for older lines is interrupted, and the list stays at its top: no scroll event follows.
+  await page.route(/before=/, (route) => route.fulfill({ body: '{"interrupted": "no leader"}\n' }), { times: 1 });
   const pages = page.locator("#log li", { hasText: "page" });
   await page.locator("#log .a1", { hasText: "last" }).first().waitFor();
   assert.equal(await pages.count(), 500);
@@ -381,7 +391,7 @@ test("who scrolls up reads older lines, each once and in order, and goes on at t
 
 test("logs can be downloaded, and shown without times", async () => {
   await open("/logs?service=book&node=node-1&node=node-2&node=node-3&node=node-4&q=page+1499");
-  await page.getByRole("heading", { name: "2 lines with “page 1499”." }).waitFor();
+  await page.locator("#log-state").getByText("2 lines with “page 1499”.").waitFor();
   const [file] = await Promise.all([
     page.waitForEvent("download"),
     page.getByRole("button", { name: "Download" }).click(),
@@ -389,7 +399,7 @@ test("logs can be downloaded, and shown without times", async () => {
   const text = readFileSync(await file.path(), "utf8");
   assert.match(text, /^20\S+Z book\.[12] \| page 1496\n/);
   assert.equal(text.match(/\| page 1499\n/g)?.length, 2);
-  await page.getByLabel("times").uncheck();
+  await page.getByLabel("Times").uncheck();
   await page.waitForURL(/times=off/);
   await page.locator("#log time").first().waitFor({ state: "hidden" });
 });
@@ -408,7 +418,7 @@ test("filters are in the address, and back goes back", async () => {
 test("a viewer signs in with a password, and sees what the role allows", async () => {
   const other = await browser.newContext({ ignoreHTTPSErrors: true });
   const theirs = await other.newPage();
-  await theirs.goto(`${site}/services/web`);
+  await theirs.goto(`${site}/services/web/tasks`);
   await theirs.getByLabel("Name").fill("ann");
   await theirs.getByLabel("Password").fill("not the password");
   await theirs.getByRole("button", { name: "Sign in" }).click();
@@ -417,6 +427,7 @@ test("a viewer signs in with a password, and sees what the role allows", async (
   await theirs.getByLabel("Password").fill("correct horse battery");
   await theirs.getByRole("button", { name: "Sign in" }).click();
   await theirs.getByRole("link", { name: "ann viewer" }).waitFor();
+  await theirs.getByLabel("More actions").click();
   assert.ok(await theirs.getByRole("button", { name: "Scale…" }).isDisabled());
   assert.equal(await theirs.getByRole("link", { name: "Shell" }).count(), 0);
   await other.close();

@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { appendFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { chromium } from "playwright-core";
+import { choose } from "./pages.js";
 
 const link = process.env.DASHBOARD_LINK ?? "";
 const site = new URL(link).origin;
@@ -39,7 +40,7 @@ after(async () => await browser?.close());
 
 test("a change of leader is over by itself, and then changes work", async () => {
   next("kill the leader");
-  await page.getByRole("button", { name: "Scale…" }).click();
+  await choose(page, "Scale…");
   await page.getByRole("spinbutton").fill("2");
   // Until another one leads, the button may wait too.
   await page.getByRole("button", { name: "Scale", exact: true }).click();
@@ -51,7 +52,7 @@ test("without a majority it says since when, where else to look, and that nothin
   next("kill the other one");
   await bannerShows("This manager has had no contact with other managers since");
   await bannerShows("2 of 3 managers do not respond");
-  assert.ok(await page.getByRole("button", { name: "Scale…" }).isDisabled());
+  assert.ok(await page.locator("[data-dialog=scale]").isDisabled());
   await page.locator("body.stale #live", { hasText: "As of" }).waitFor();
   await page.getByRole("link", { name: "Health", exact: true }).click();
   await page.getByRole("heading", { name: "1 of 3 managers responds." }).waitFor();
@@ -61,13 +62,13 @@ test("without a majority it says since when, where else to look, and that nothin
   assert.match((await other.getAttribute("href")) ?? "", /^https:\/\/.*:9377$/);
   next("start both");
   await bannerIsHidden();
-  await page.locator("#open-scale:not([disabled])").waitFor();
+  await page.locator("[data-dialog=scale]:enabled").waitFor({ state: "attached" });
 });
 
 test("when its own manager is gone the page stays, names the others, and goes on when it is back", async () => {
   next("kill this one");
   await bannerShows("This manager has not responded since");
-  assert.ok(await page.getByRole("button", { name: "Scale…" }).isVisible());
+  assert.ok(await page.getByLabel("More actions").isVisible());
   assert.ok((await page.locator("#banner a").count()) > 0);
   next("start this one");
   await bannerIsHidden();

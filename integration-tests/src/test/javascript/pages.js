@@ -47,6 +47,16 @@ const PAGES = {
 };
 
 /**
+ * Opens the menu of the page's actions, and clicks one of them.
+ * @param {import("playwright-core").Page} page
+ * @param {string} action
+ */
+export async function choose(page, action) {
+  await page.getByLabel("More actions").click();
+  await page.locator("#menu").getByText(action).click();
+}
+
+/**
  * Shows a page with its log lines, in the document that is loaded. A new document costs five times as much, and axe
  * would have to be loaded again.
  * @param {Page} page

@@ -1,6 +1,7 @@
 /** A service is created, broken and mended in its form. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { choose } from "../pages.js";
 import { open, page } from "./browser.js";
 
 /** @param {string} name */
@@ -34,14 +35,16 @@ test("a service is created with a failing health check, and mended", async () =>
   await page.getByRole("link", { name: "Create a service" }).click();
   assert.equal(await page.getByLabel("Value", { exact: true }).inputValue(), "debug");
   await apply("Create");
+  await page.getByRole("link", { name: "Releases" }).click();
+  await page.locator("#definition summary").click();
   await page.locator("#definition").getByText("echo not ready; exit 1").waitFor();
 
-  await page.getByRole("link", { name: "Edit: Health check" }).click();
+  await open("/services/formed/settings#health");
   await page.getByLabel("Health command").fill("true");
   await apply("Save 1 change");
-  await page.getByRole("heading", { level: 1, name: /formed is healthy/ }).waitFor();
+  await page.getByText("formed is healthy.").waitFor();
 
-  await button("Remove…").click();
+  await choose(page, "Remove…");
   await page.locator("#remove [name=name]").fill("formed");
   await button("Remove").click();
   await page.locator("#remove").waitFor({ state: "hidden" });

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { choose } from "../pages.js";
 import { open, page } from "./browser.js";
 
 test("a task shows its states and files, and is replaced", async () => {
@@ -22,7 +23,7 @@ test("a task shows its states and files, and is replaced", async () => {
   await page.waitForSelector("#task-lines li:has-text('begun')");
   const old = await page.locator("dt:text-is('ID') + dd").innerText();
 
-  await page.getByRole("link", { name: "Files", exact: true }).click();
+  await choose(page, "Browse the files");
   await page.getByRole("link", { name: "etc/", exact: true }).click();
   await page.getByRole("link", { name: "hosts", exact: true }).click();
   await page.waitForSelector("#task-file pre:has-text('localhost')");
@@ -31,13 +32,13 @@ test("a task shows its states and files, and is replaced", async () => {
   assert.match(await readFile(await (await download).path(), "utf8"), /localhost/);
 
   await open(`/tasks/${old}`);
-  await page.click("#open-replace");
+  await choose(page, "Replace this task…");
   await page.click("#replace .primary");
   await page.waitForSelector(`dt:text-is('Replaces') + dd:has-text('${old}')`);
-  await page.waitForSelector("h1:has-text('has been running')");
+  await page.waitForSelector(".sentence:has-text('has been running')");
 
   await open("/services/single");
-  await page.click("#open-remove");
+  await choose(page, "Remove…");
   await page.fill("#remove [name=name]", "single");
   await page.click("#remove .primary");
   await page.waitForSelector("#remove", { state: "hidden" });

@@ -2,23 +2,16 @@
 @import dev.muster.manager.dashboard.view.service.ReleasesView
 @param ReleasesView view
 @param boolean may
-<section class="section" id="definition">
-  <header>
-    <h2>Definition</h2>
-    @if(!view.head().stack().isEmpty())
-      <p>part of the stack <a href="/stacks/${view.head().stack()}">${view.head().stack()}</a></p>
-    @endif
-  </header>
+<details class="panel group" id="definition">
+  <summary>
+    <b>Definition</b>
+    <span>Every field that is set now, as stack files name it</span>
+    @template.icon(name = "down")
+  </summary>
   <div class="definition">
     @for(var group : view.definition().groups())
       <div>
-        <header>
-          <h3>${group.topic().title()}</h3>
-          @if(may && !group.topic().anchor().isEmpty())
-            <a href="/services/${view.head().health().name()}/settings#${group.topic().anchor()}"
-               aria-label="Edit: ${group.topic().title()}">Edit</a>
-          @endif
-        </header>
+        <h2>${group.topic().title()}</h2>
         <dl class="diff">
           @for(var fact : group.facts())
             @if(group.topic() == Topic.ENVIRONMENT)
@@ -47,9 +40,9 @@
           @endif
         </dl>
         @if(group.more() > 0)
-          <p class="muted">and ${group.more()} more: <code>muster service inspect ${view.head().health().name()}</code></p>
+          <p class="muted">and ${group.more()} more: <code>muster service inspect ${view.head().name()}</code></p>
         @endif
       </div>
     @endfor
   </div>
-</section>
+</details>

@@ -60,7 +60,10 @@
   @endif
   @if(!view.routes().isEmpty())
     <section class="section">
-      @template.heading(title = "Routes")
+      <header>
+        <h2>Routes</h2>
+        <a class="end" href="/services/${view.head().name()}/settings#routes">Change the routes</a>
+      </header>
       @template.routeTable(routes = view.routes(), withService = false)
     </section>
   @endif

@@ -10,7 +10,7 @@
   @template.action(
     frame = frame, role = item.role(), text = item.text(), css = css, dialog = item.id(), blocked = item.blocked())
 @elseif(item.opens() == Opens.SETTINGS)
-  !{var href = "/services/" + head.name() + "/settings#" + item.target();}
+  !{var href = "/services/" + head.name() + "/settings" + (item.target().isEmpty() ? "" : "#" + item.target());}
   @template.action(frame = frame, role = item.role(), text = item.text(), css = css, href = href)
 @else
   <form id="${item.id()}" data-dialog-from="${item.opens() == Opens.PLAN ? item.target() : null}"

@@ -1,52 +1,48 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.service.ReleasesView
-@import dev.muster.manager.monitoring.health.Mark
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param ReleasesView view
 @template.serviceHead(frame = frame, head = view.head(), tab = "Releases", content = @`
-  <section class="section">
-    @template.heading(title = "Revisions")
-    <table class="revisions responsive">
-      <tbody>
-        @for(var revision : view.revisions())
-          <tr>
-            <th scope="row">
-              ${revision.number()}
-              @if(revision.current())
-                <span class="muted">now</span>
-              @endif
-            </th>
-            <td class="nowrap">
+  <div class="panel">
+    @template.table(css = "releases responsive", head = @`
+      <th>Revision</th>
+      <th>Changes</th>
+      <th>Result</th>
+      <td></td>
+    `, rows = @`
+      @for(var revision : view.revisions())
+        <tr>
+          <th scope="row">
+            ${revision.number()}
+            @if(revision.current())<span class="tag">Current</span>@endif
+            <small>
               @template.clock(time = revision.made())
-              @if(!revision.by().isEmpty())
-                <span class="muted">by ${revision.by()}</span>
-              @endif
-            </td>
-            <td class="wide">
-              @if(revision.fields().isEmpty())
-                <span class="muted">
-                  ${revision.number() == 1 ? "created" : "the revision that it replaced is not kept"}
-                </span>
-              @else
-                @template.differences(fields = revision.fields())
-              @endif
-              @if(!revision.rejection().isEmpty())
-                <p>@template.status(mark = Mark.BAD, text = revision.rejection())</p>
-              @endif
-            </td>
-            <td>@if(!revision.current())
-              <form id="to${revision.number()}" data-dialog-from="/do/plan-rollback">
-                @template.fields(fields = revision.back())
-                <button class="plain"
-                        disabled="${!frame.may(UserRole.RESPONDER)}">Roll back to ${revision.number()}…</button>
-              </form>
-            @endif</td>
-          </tr>
-        @endfor
-      </tbody>
-    </table>
-  </section>
+              @if(!revision.by().isEmpty())by ${revision.by()}@endif
+            </small>
+          </th>
+          <td class="wide">
+            @if(revision.fields().isEmpty())
+              ${revision.number() == 1 ? "Created with" : "Its changes are no longer known. It has"} ${revision.image()}
+            @else
+              @template.differences(fields = revision.fields())
+            @endif
+          </td>
+          <td class="wide">
+            @template.status(mark = revision.result().mark(), text = revision.result().word())
+            @if(!revision.result().detail().isEmpty())<small>${revision.result().detail()}</small>@endif
+          </td>
+          <td class="wide num">@if(!revision.current())
+            <form id="to${revision.number()}" data-dialog-from="/do/plan-rollback">
+              @template.fields(fields = revision.back())
+              @template.action(frame = frame, role = UserRole.RESPONDER, text = revision.action())
+            </form>
+          @endif</td>
+        </tr>
+      @endfor
+    `)
+  </div>
+  @template.definition(view = view, may = frame.may(UserRole.OPERATOR))
   @if(!view.timeline().events().isEmpty())
     <section class="section">
       @template.heading(title = "Timeline")
@@ -65,5 +61,4 @@
       </ol>
     </section>
   @endif
-  @template.definition(view = view, may = frame.may(UserRole.OPERATOR))
 `)

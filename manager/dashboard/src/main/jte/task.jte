@@ -4,81 +4,101 @@
 @import java.util.Map
 @param Frame frame
 @param TaskView view
+!{var shell = view.runs() && frame.may(UserRole.OPERATOR);}
+!{var logs = "/logs?task=" + view.id();}
 @template.frame(
   frame = frame,
   name = view.name(),
   crumb = @`
     @if(!view.service().isEmpty())
-      <li><a href="/services/${view.service()}">${view.service()}</a></li>
+      <li><a href="/services/${view.service()}/tasks">${view.service()}</a></li>
     @endif
     <li>${view.name()}</li>
   `,
+  about = @`
+    @if(!view.node().isEmpty())
+      <span>@template.icon(name = "nodes")<a href="/nodes/${view.task().getNodeId()}">${view.node()}</a></span>
+    @endif
+    <span>@template.icon(name = "images")${view.image()}</span>
+    <span>@template.icon(name = "audit")Revision ${view.revision()}</span>
+  `,
   actions = @`
-    @if(view.hasContainer())
-      <a class="btn" href="/logs?task=${view.id()}">Logs</a>
-    @endif
-    @if(view.runs() && frame.may(UserRole.OPERATOR))
-      <a class="btn" href="/shell/${view.id()}" target="_blank">Shell</a>
-      <a class="btn" href="/tasks/${view.id()}/files">Files</a>
-    @endif
-    <button id="open-replace" data-dialog="replace"
-            disabled="${!view.refusal().isEmpty() || !frame.may(UserRole.RESPONDER)}">Replace this task…</button>
-    @if(!view.refusal().isEmpty())
-      <span class="muted">${view.refusal()}</span>
-    @elseif(!frame.may(UserRole.RESPONDER))
-      <span class="muted">this needs the role responder</span>
+    @if(shell)
+      <a class="btn primary" href="/shell/${view.id()}" target="_blank">Open a shell</a>
+    @elseif(view.hasContainer())
+      <a class="btn primary" href="${logs}">Read the logs</a>
     @endif
   `,
+  menu = @`
+    !{var idle = view.runs() ? "" : "Its container does not run";}
+    @if(shell)
+      <a class="btn" href="${logs}">Read the logs</a>
+    @else
+      @template.action(frame = frame, role = UserRole.OPERATOR, text = "Open a shell", blocked = idle)
+    @endif
+    @template.action(
+      frame = frame, role = UserRole.OPERATOR, text = "Browse the files", href = "/tasks/" + view.id() + "/files",
+      blocked = idle)
+    <hr>
+    @template.action(
+      frame = frame, role = UserRole.RESPONDER, text = "Replace this task…", dialog = "replace",
+      blocked = view.refusal())
+  `,
   content = @`
-    <section class="section">
-      @template.heading(title = "Task")
-      <dl class="diff">
-        <dt>ID</dt>
-        <dd class="mono">${view.id()}</dd>
-        @if(!view.node().isEmpty())
-          <dt>Node</dt>
-          <dd><a href="/nodes/${view.task().getNodeId()}">${view.node()}</a></dd>
-        @endif
-        <dt>Image</dt>
-        <dd>${view.image()}</dd>
-        <dt>Revision</dt>
-        <dd>${view.revision()}</dd>
-        @if(view.before().isPresent())
-          <dt>Replaces</dt>
-          <dd>
-            <a class="mono" href="/tasks/${view.before().get().id()}">${view.before().get().id()}</a>
-            <span class="muted">${view.before().get().state()}</span>
-          </dd>
-        @elseif(!view.task().getReplaces().isEmpty())
-          <dt>Replaces</dt>
-          <dd class="muted">a task that is no longer kept</dd>
-        @endif
-        @if(view.after().isPresent())
-          <dt>Replaced by</dt>
-          <dd>
-            <a class="mono" href="/tasks/${view.after().get().id()}">${view.after().get().id()}</a>
-            <span class="muted">${view.after().get().state()}</span>
-          </dd>
-        @endif
-      </dl>
-    </section>
-    <section class="section">
-      @template.heading(title = "States", note = "and how long each took")
-      <div class="stack">
-        <ol class="timeline" id="states">
-          @for(var step : view.steps().steps())
-            <li>
-              @template.clock(time = step.at())
-              <i class="mark ${step.mark().css()}"></i>
-              <span>${step.name()} <span class="muted">${step.took()}</span></span>
-            </li>
+    <div class="halves">
+      <section class="section">
+        @template.heading(title = "Task")
+        <dl class="diff">
+          <dt>ID</dt>
+          <dd class="mono">${view.id()}</dd>
+          @if(view.before().isPresent())
+            <dt>Replaces</dt>
+            <dd>
+              <a class="mono" href="/tasks/${view.before().get().id()}">${view.before().get().id()}</a>
+              <span class="muted">${view.before().get().state()}</span>
+            </dd>
+          @elseif(!view.task().getReplaces().isEmpty())
+            <dt>Replaces</dt>
+            <dd class="muted">a task that is no longer kept</dd>
+          @endif
+          @if(view.after().isPresent())
+            <dt>Replaced by</dt>
+            <dd>
+              <a class="mono" href="/tasks/${view.after().get().id()}">${view.after().get().id()}</a>
+              <span class="muted">${view.after().get().state()}</span>
+            </dd>
+          @endif
+          @for(var address : view.addresses())
+            <dt>${view.runs() ? "Address" : "Address, not in use"}</dt>
+            <dd>
+              <span class="mono">${address.addresses()}</span>
+              in <a href="/networks/${address.network()}">${address.network()}</a>
+            </dd>
           @endfor
-        </ol>
-        @if(!view.steps().note().isEmpty())
-          <p class="muted">${view.steps().note()}</p>
-        @endif
-      </div>
-    </section>
+          @for(var port : view.ports())
+            <dt>${view.runs() ? "Host port" : "Host port, not in use"}</dt>
+            <dd class="mono">${port}</dd>
+          @endfor
+        </dl>
+      </section>
+      <section class="section">
+        @template.heading(title = "States", note = "and how long each took")
+        <div class="stack">
+          <ol class="timeline" id="states">
+            @for(var step : view.steps().steps())
+              <li>
+                @template.clock(time = step.at())
+                <i class="mark ${step.mark().css()}"></i>
+                <span>${step.name()} <span class="muted">${step.took()}</span></span>
+              </li>
+            @endfor
+          </ol>
+          @if(!view.steps().note().isEmpty())
+            <p class="muted">${view.steps().note()}</p>
+          @endif
+        </div>
+      </section>
+    </div>
     @if(view.hasContainer())
       <section class="section">
         @template.heading(title = "Health check", note = "newest first")
@@ -89,7 +109,7 @@
       <section class="section">
         <header>
           <h2>Last lines</h2>
-          <p><a href="/logs?task=${view.id()}">All lines</a></p>
+          <a class="end" href="${logs}">All lines</a>
         </header>
         <ol class="well lines" id="task-lines" tabindex="0" aria-label="Last lines of the task"
             data-lines="/lines?${view.runs() ? "follow=1&" : ""}tail=20&amp;task=${view.id()}"></ol>
@@ -97,21 +117,6 @@
     @endif
     @if(view.charts().isPresent())
       @template.charts(title = "Usage", panel = view.charts().get(), note = @`in the last 15 minutes`)
-    @endif
-    @if(!view.addresses().isEmpty() || !view.ports().isEmpty())
-      <section class="section">
-        @template.heading(title = "Addresses", note = view.runs() ? "" : "not in use now")
-        <dl class="diff">
-          @for(var address : view.addresses())
-            <dt><a href="/networks/${address.network()}">${address.network()}</a></dt>
-            <dd class="mono">${address.addresses()}</dd>
-          @endfor
-          @for(var port : view.ports())
-            <dt>Host port</dt>
-            <dd class="mono">${port}</dd>
-          @endfor
-        </dl>
-      </section>
     @endif
     @if(view.refusal().isEmpty() && frame.may(UserRole.RESPONDER))
       @template.dialog(

@@ -7,22 +7,21 @@
   frame = frame,
   crumb = @`<li><a href="/tasks/${view.task()}">${view.name()}</a></li><li>Files</li>`,
   content = @`
-    <section class="section">
-      @template.heading(title = "Path")
-      @if(frame.may(UserRole.OPERATOR))
-        <div class="stack files">
+    @if(frame.may(UserRole.OPERATOR))
+      <section class="section files">
+        <header>
           <nav class="mono" aria-label="Path">
             <a href="${TaskFilesView.address(view.task(), "/")}">root</a>
             @for(var step : view.trail())
               / <a href="${step.address()}">${step.name()}</a>
             @endfor
           </nav>
-          <div class="stack" id="task-file" data-keep="${view.part()}" data-task-part="${view.part()}">
-            <p class="muted">Asking the node…</p>
-          </div>
+        </header>
+        <div class="stack" id="task-file" data-keep="${view.part()}" data-task-part="${view.part()}">
+          <p class="muted">Asking the node…</p>
         </div>
-      @else
-        <p>Reading a task's files needs the role operator.</p>
-      @endif
-    </section>
+      </section>
+    @else
+      <p>Reading a task's files needs the role operator.</p>
+    @endif
   `)

@@ -20,14 +20,6 @@ function fill(dialog, name, value) {
   for (const place of dialog.querySelectorAll(`[data-text="${name}"]`)) place.textContent = value;
 }
 
-/** Enables the buttons for selected rows only while a row is selected. */
-function enable() {
-  const none = !marked().length;
-  for (const button of document.querySelectorAll('[data-marked]')) {
-    if (button instanceof HTMLButtonElement) button.disabled = none;
-  }
-}
-
 /** @param {HTMLElement} button */
 async function reveal(button) {
   const place = button.parentElement;
@@ -82,6 +74,4 @@ document.addEventListener('change', event => {
   const box = /** @type {HTMLInputElement} */ (event.target);
   // Take the version that is shown now: polls do not update the checkbox itself.
   if (box.matches('[data-mark]')) box.value = box.closest('tr')?.dataset.service || box.value;
-  enable();
 });
-document.addEventListener('shown', enable);

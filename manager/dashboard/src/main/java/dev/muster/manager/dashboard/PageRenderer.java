@@ -133,7 +133,7 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
     }
 
     String serviceTasks() {
-        return render(JteserviceTasksGenerated::render, ServiceTasksView.of(model, service()));
+        return render(JteserviceTasksGenerated::render, ServiceTasksView.of(model, service(), request.query()));
     }
 
     String serviceLogs() {

@@ -133,22 +133,23 @@ class ReleasePagesTest {
                         "v1, revision 1",
                         ">95%<",
                         "the service has no route");
-        assertThat(tasks()).contains("canary, slot 2");
+        assertThat(tasks()).containsPattern("(?s)\\(canary\\).*\\(canary\\).*v1, revision 1");
         assertThat(page("")).contains("2 of 2 canaries running");
         assertThatThrownBy(() -> press(outdated, "promote-service")).hasMessageContaining("updated again");
 
         press(shown, "promote-service");
         assertThat(web()).contains("web is healthy.");
         assertThat(releases()).contains("Promoted, by ann");
-        assertThat(tasks()).contains("standby, slot 1", "kept for a rollback");
+        assertThat(tasks()).contains("(standby)", "kept for a rollback");
     }
 
     @Test
     void anAutomaticRollbackIsShownWithItsReason() throws IOException {
         create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=1"));
         update("bad");
-        assertThat(releases()).contains("Rolled back (automatic): failure");
-        assertThat(web()).contains("rolled back because slot 1 (canary) failed").doesNotContain("Promote…");
+        assertThat(releases())
+                .contains("Rolled back (automatic): failure", "rolled back because slot 1 (canary) failed");
+        assertThat(web()).contains("Revision 2 has failed: a new task failed").doesNotContain("Promote…");
     }
 
     @Test

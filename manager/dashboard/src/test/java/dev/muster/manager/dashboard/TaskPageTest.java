@@ -59,7 +59,7 @@ class TaskPageTest {
                 .doesNotContain("<b>late");
         assertThat(get("/view/services/web/tasks")).contains("href=\"/tasks/t1\"");
         assertThat(get("/view/tasks/t1/files?path=/etc")).contains("/task/t1/file?path=/etc");
-        assertThat(get("/view/tasks/web.2")).contains("There is no task web.2.", "href=\"/services/web\"");
+        assertThat(get("/view/tasks/web.2")).contains("There is no task web.2.", "href=\"/services/web/tasks\"");
     }
 
     @Test

@@ -31,6 +31,11 @@ public record Page<T>(List<T> rows, int found, int number, String filter) {
         return new Page<>(found.subList(from, Math.min(found.size(), from + ROWS)), found.size(), shown, filter);
     }
 
+    /** The same page with other rows. Only the rows that are shown are computed. */
+    public <R> Page<R> map(Function<T, R> row) {
+        return new Page<>(rows.stream().map(row).toList(), found, number, filter);
+    }
+
     public boolean hasNext() {
         return number * ROWS < found;
     }

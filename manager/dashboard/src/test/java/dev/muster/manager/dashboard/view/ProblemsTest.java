@@ -73,10 +73,12 @@ class ProblemsTest {
                 .containsExactly("/registries?registry=r.example%3A5000", "/services/web/settings#image");
         assertThat(problem("web").task()).isEmpty();
         ServiceView web = page("web");
+        var tasks = ServiceTasksView.of(model(), cluster.service("web"), new Query(new TreeMap<>()));
         assertThat(web.why().orElseThrow().original()).isEqualTo(error);
         assertThat(web.summary().toString()
                         + web.why().orElseThrow().what()
-                        + ServiceTasksView.of(model(), cluster.service("web")).slots()
+                        + tasks.current()
+                        + tasks.ended()
                         + ReleasesView.of(model(), cluster.service("web")).timeline())
                 .containsOnlyOnce("refuses the image")
                 .doesNotContain("access denied");

@@ -8,7 +8,6 @@ import dev.muster.api.TaskStates;
 import dev.muster.manager.dashboard.view.Meter;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;
-import dev.muster.manager.dashboard.view.task.SlotView;
 import dev.muster.manager.dashboard.view.task.TaskMark;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
@@ -84,7 +83,7 @@ public record TaskGrid(List<Column> columns, List<Row> rows, Meter.Host total, i
             for (Task task : slot.values()) {
                 if (ended || TaskStates.active(task)) {
                     TaskMark dot =
-                            TaskStates.active(task) ? SlotView.dot(state, task, slot.values()) : TaskMark.of(task);
+                            TaskStates.active(task) ? TaskMark.inSlot(state, task, slot.values()) : TaskMark.of(task);
                     byNode.computeIfAbsent(task.getNodeId(), _ -> new ArrayList<>())
                             .add(new Square(task.getId(), dot.mark(), dot.word()));
                 }

@@ -1,6 +1,5 @@
 package dev.muster.manager.dashboard.view.service;
 
-import dev.muster.api.Explained;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
@@ -14,7 +13,6 @@ import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Repository;
 import dev.muster.manager.dashboard.view.Stacks;
-import dev.muster.manager.monitoring.health.UpdateTexts;
 import dev.muster.manager.node.usage.ServiceLoad;
 import dev.muster.manager.service.placement.RebalanceRule;
 import dev.muster.manager.text.Age;
@@ -36,10 +34,6 @@ public record Automation(
         var spec = service.getSpec();
         var range = AutoscaleSpec.LABEL.of(spec);
         var facts = new Facts()
-                .add(
-                        "Last update",
-                        UpdateTexts.message(model.state(), Explained.ofRollback(service.getUpdateStatus()))
-                                .replaceFirst("^update ", ""))
                 .add(
                         "Next run",
                         JobRuns.next(service)

@@ -9,7 +9,6 @@ import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.dashboard.view.Facts.Fact;
-import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NetworkUse;
 import dev.muster.manager.text.Words;
@@ -26,54 +25,47 @@ import java.util.regex.Pattern;
 /**
  * Every field that is set in a service's spec, in groups, under its name in stack files. Pure. The values of environment
  * variables and of mounts' driver options are left out.
- *
- * @param replicas -1 if the service's mode has no replica count
  */
-public record Definition(List<Group> groups, List<Port> ports, String image, long replicas) {
+public record Definition(List<Group> groups, List<Port> ports) {
     private static final int MAX_ROWS = 100;
     private static final int MAX_CHARACTERS = 2000;
 
     /** The groups, in the order of the page. */
     public enum Topic {
         /** Has the fields that no other topic has, so also those that are added to specs. */
-        CONTAINER("Container", "image", "$^"),
-        ENVIRONMENT("Environment", "environment", "environment\\."),
-        HEALTH("Health check", "health", "healthcheck\\."),
-        HOOKS("Hooks", "", "(?=pre_start|post_start|pre_stop)"),
-        PORTS("Ports", "ports", "ports\\."),
-        NETWORKS("Networks", "networks", "networks\\.|deploy\\.(?=endpoint_mode)|(?=dns|extra_hosts|addresses)"),
-        MOUNTS("Mounts", "mounts", "volumes\\."),
-        SECRETS("Secrets", "secrets", "secrets\\."),
-        CONFIGS("Configs", "configs", "configs\\."),
-        PLACEMENT("Placement", "placement", "deploy\\.placement\\."),
-        RESOURCES("Resources", "resources", "deploy\\.resources\\."),
-        RESTART("Restart policy", "restart", "deploy\\.restart_policy\\."),
-        UPDATE("Update policy", "update", "deploy\\.update_config\\."),
-        ROLLBACK("Rollback policy", "", "deploy\\.rollback_config\\."),
-        DEPENDENCIES("Depends on", "", "depends_on\\."),
-        LOGGING("Logging", "", "logging\\."),
-        SECURITY("Security", "", "security\\.|(?=cap_|privileged|devices|sysctls|ulimits)"),
-        LABELS("Labels of the service", "labels", "deploy\\.labels\\."),
-        CONTAINER_LABELS("Labels of the containers", "labels", "labels\\.");
+        CONTAINER("Container", "$^"),
+        ENVIRONMENT("Environment", "environment\\."),
+        HEALTH("Health check", "healthcheck\\."),
+        HOOKS("Hooks", "(?=pre_start|post_start|pre_stop)"),
+        PORTS("Ports", "ports\\."),
+        NETWORKS("Networks", "networks\\.|deploy\\.(?=endpoint_mode)|(?=dns|extra_hosts|addresses)"),
+        MOUNTS("Mounts", "volumes\\."),
+        SECRETS("Secrets", "secrets\\."),
+        CONFIGS("Configs", "configs\\."),
+        PLACEMENT("Placement", "deploy\\.placement\\."),
+        RESOURCES("Resources", "deploy\\.resources\\."),
+        RESTART("Restart policy", "deploy\\.restart_policy\\."),
+        UPDATE("Update policy", "deploy\\.update_config\\."),
+        ROLLBACK("Rollback policy", "deploy\\.rollback_config\\."),
+        DEPENDENCIES("Depends on", "depends_on\\."),
+        LOGGING("Logging", "logging\\."),
+        SECURITY("Security", "security\\.|(?=cap_|privileged|devices|sysctls|ulimits)"),
+        LABELS("Labels of the service", "deploy\\.labels\\."),
+        CONTAINER_LABELS("Labels of the containers", "labels\\.");
 
         private final String title;
-        private final String anchor;
+
         private final Pattern prefix;
 
         /** @param prefix the start of its fields' names, which is not shown */
-        Topic(String title, String anchor, String prefix) {
+        Topic(String title, String prefix) {
             this.title = title;
-            this.anchor = anchor;
+
             this.prefix = Pattern.compile("^(?:" + prefix + ")");
         }
 
         public String title() {
             return title;
-        }
-
-        /** Its section in the form; empty if the form has none. */
-        public String anchor() {
-            return anchor;
         }
 
         private static Topic of(String field) {
@@ -113,9 +105,7 @@ public record Definition(List<Group> groups, List<Port> ports, String image, lon
                                 topic.getValue().stream().limit(MAX_ROWS).toList(),
                                 Math.max(0, topic.getValue().size() - MAX_ROWS)))
                         .toList(),
-                ports(state, service.getEndpoint().getPortsList()),
-                Images.name(spec.getTask().getContainer().getImage()),
-                Replicas.isReplicated(spec) ? Replicas.of(spec) : -1);
+                ports(state, service.getEndpoint().getPortsList()));
     }
 
     private static Map<String, String> fields(ClusterState state, Service service) {

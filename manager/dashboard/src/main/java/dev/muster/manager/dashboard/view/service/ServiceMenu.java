@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.Canaries;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.manager.monitoring.health.ServiceHealth;
@@ -52,10 +53,10 @@ public record ServiceMenu(Item main, List<List<Item>> groups) {
 
     static ServiceMenu of(Service service, ServiceHealth health, Optional<UpdateView> update, Automation automation) {
         var groups = List.of(release(service, update), tasks(service, automation), ending(service, automation));
-        Item main = likeliest(health, update)
+        Item main = likeliest(service, health, update)
                 .flatMap(id -> groups.stream().flatMap(List::stream).filter(item -> item.id.equals(id)))
                 .findFirst()
-                .orElseThrow();
+                .orElse(Item.settings("", "Change the settings…", UserRole.OPERATOR));
         return new ServiceMenu(
                 main,
                 groups.stream()
@@ -66,11 +67,21 @@ public record ServiceMenu(Item main, List<List<Item>> groups) {
                         .toList());
     }
 
-    /** The ids of actions, the likeliest first. The last one is always there. */
-    private static Stream<String> likeliest(ServiceHealth health, Optional<UpdateView> update) {
-        return update.isPresent() && health.mark().isTrouble()
-                ? Stream.of("start", "back", "resume", "image")
-                : Stream.of("start", "promote", "resume", "pause", "run", "image");
+    /** The ids of actions, the likeliest first.  */
+    private static Stream<String> likeliest(Service service, ServiceHealth health, Optional<UpdateView> update) {
+        if (!health.mark().isTrouble() || health.cause().is(Code.ON_REQUEST)) {
+            return Stream.of("start", "promote", "resume", "pause", "run", "image");
+        }
+        // A rollback does not bring back a node, and one that only changes the number of tasks fixes no task.
+        boolean ownFault = health.cause()
+                        .is(
+                                Code.EXITED,
+                                Code.UNHEALTHY,
+                                Code.OUT_OF_MEMORY,
+                                Code.IMAGE_NOT_FOUND,
+                                Code.COMMAND_NOT_FOUND)
+                && service.getPreviousRevision() != service.getRevision();
+        return update.isPresent() || ownFault ? Stream.of("run", "back", "resume") : Stream.of("run");
     }
 
     private static List<Item> release(Service service, Optional<UpdateView> update) {

@@ -20,15 +20,15 @@ public final class ServiceSummaries {
         String is = health.name() + " is " + health.status() + ".";
         return switch (health.mark()) {
             case BAD, WARN -> trouble(health, runs, risk);
-            case RUN -> new Summary(Mark.RUN, is, others(health), runs);
+            case RUN -> new Summary(Mark.RUN, is, "", runs);
             case OFF, NEUTRAL -> new Summary(Mark.OFF, is, whyIdle(health), runs);
-            case OK -> new Summary(Mark.OK, is, health.status().equals("healthy") ? others(health) : "", health.name());
+            case OK -> new Summary(Mark.OK, is, "", health.name());
         };
     }
 
     private static String whyIdle(ServiceHealth health) {
         if (health.desired() > 0) {
-            return others(health) + " Tasks that end are not started again.";
+            return "Tasks that end are not started again.";
         }
         return health.status().equals(ServiceHealth.UNMATCHED)
                 ? "No node meets its constraints."
@@ -86,11 +86,7 @@ public final class ServiceSummaries {
         return new Summary(
                 health.mark(),
                 fits ? health.reason() : runs + ".",
-                ((fits ? others(health) : health.reason()) + " " + risk).strip(),
+                ((fits ? "" : health.reason()) + " " + risk).strip(),
                 runs);
-    }
-
-    private static String others(ServiceHealth health) {
-        return health.counts() + ".";
     }
 }

@@ -18,10 +18,12 @@ import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -37,7 +39,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
     private static final Set<String> KNOWN = Set.of("q", "state", "stack", "node", "label", "sort", "page");
 
     /** The values of the state filter, with their display texts. */
-    public static final Map<String, String> STATES = Map.of(
+    public static final Map<String, String> STATES = Collections.unmodifiableMap(new TreeMap<>(Map.of(
             "failing",
             "need attention",
             "updating",
@@ -45,7 +47,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
             "below",
             "have too few replicas",
             "stopped",
-            "are stopped");
+            "are stopped")));
 
     /**
      * A service.

@@ -14,7 +14,6 @@ import dev.muster.host.DurationText;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;
-import dev.muster.manager.dashboard.view.task.SlotView;
 import dev.muster.manager.dashboard.view.task.TaskMark;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.UpdateTexts;
@@ -112,7 +111,7 @@ public record UpdateView(
                     image.equals(service.getSpec().getTask().getContainer().getImage());
             return new Slot(name, Mark.NEUTRAL, sameImage ? "as before" : "still " + Images.version(image));
         }
-        TaskMark dot = SlotView.dot(state, newest, tasks);
+        TaskMark dot = TaskMark.inSlot(state, newest, tasks);
         return new Slot(
                 name,
                 dot.mark(),

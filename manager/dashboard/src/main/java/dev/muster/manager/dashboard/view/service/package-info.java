@@ -1,4 +1,4 @@
-/** The list of services, a service's page, its form and its previews. Start at {@link ServiceView}. */
+/** The list of services, a service's pages, its form and its previews. Start at {@link ServiceHead}. */
 @NullMarked
 package dev.muster.manager.dashboard.view.service;
 

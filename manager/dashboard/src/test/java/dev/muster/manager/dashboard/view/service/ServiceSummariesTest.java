@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServiceSummariesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        OK   | 4 | 4 | healthy  | ''                          | ''                  | web is healthy.             | 4 of 4 running.
-        RUN  | 2 | 4 | starting | ''                          | ''                  | web is starting.            | 2 of 4 running.
-        WARN | 3 | 4 | ''       | Slot 2 fails: exit code 1.  | It rolls back next. | Slot 2 fails: exit code 1.  | 3 of 4 running. It rolls back next.
-        BAD  | 0 | 4 | ''       | 4 tasks wait: no suitable node. | ''                  | 4 tasks wait: no suitable node. | 0 of 4 running.
+        OK   | 4 | 4 | healthy  | ''                          | ''                  | web is healthy.             | ''
+        RUN  | 2 | 4 | starting | ''                          | ''                  | web is starting.            | ''
+        WARN | 3 | 4 | ''       | Slot 2 fails: exit code 1.  | It rolls back next. | Slot 2 fails: exit code 1.  | It rolls back next.
+        BAD  | 0 | 4 | ''       | 4 tasks wait: no suitable node. | ''                  | 4 tasks wait: no suitable node. | ''
         OFF  | 0 | 0 | stopped  | ''                          | ''                  | web is stopped.             | No task is desired.
         """)
     void saysHowItIs(
