@@ -3,7 +3,7 @@
 import { BLOCKED, connect } from './socket.js';
 
 const MAX_LINES = 5000;
-const LANES = 8;
+const MAX_NAME = 32;
 const GAP_SECONDS = 10;
 const DAY_SECONDS = 86400;
 const RETRY_MS = 2000;
@@ -18,27 +18,29 @@ const NEAR_END_PX = 40;
  *   apart?: boolean, end?: string, warning?: string, interrupted?: string, left?: number, older?: boolean }} Line
  */
 
-/** @type {Map<string, AbortController>} */
+/** The reader of each list. @type {Map<HTMLElement, { address: string, stop: AbortController }>} */
 const readers = new Map();
 
 /**
- * The state of the logs page: `older` and `newer` say whether there are such lines that are not loaded; `tasks` are in
- * the order of their lanes. It also holds the part that their names have in common.
+ * The state of the main list, `#log`. `older` and `newer` say whether there are such lines that are not loaded, `end` is
+ * where the script last scrolled to, and `width` is the length of the longest name.
+ * @param {HTMLElement | null} list
  */
-const log = {
-  address: '',
-  stack: '',
+const freshState = list => ({
+  list,
+  address: list?.dataset.lines || '',
   paused: false,
   loading: false,
   older: false,
   newer: false,
   read: false,
+  end: 0,
+  width: 0,
   interruptions: 0,
-  /** @type {string[]} */
-  tasks: [],
   /** @type {Set<string>} */
   warnings: new Set(),
-};
+});
+let log = freshState(null);
 
 const key = () => ({ 'Muster-Key': localStorage.getItem('muster-key') || 'none' });
 const follows = () => document.querySelector('[data-pause]') !== null;
@@ -52,20 +54,27 @@ function element(tag, text, name) {
   return made;
 }
 
-/** @param {string} who */
-function lane(who) {
-  if (!log.tasks.includes(who)) log.tasks.push(who);
-  return (log.tasks.indexOf(who) % LANES) + 1;
+/**
+ * A task's name. A long one keeps its end, which has the slot. All names take the room of the longest.
+ * @param {string} who
+ */
+function taskName(who) {
+  const name = element('span', who.length > MAX_NAME ? `…${who.slice(1 - MAX_NAME)}` : who, 'task');
+  if (who.length > MAX_NAME) name.title = who;
+  if (Math.min(who.length, MAX_NAME) > log.width) {
+    log.width = Math.min(who.length, MAX_NAME);
+    log.list?.style.setProperty('--name', `${log.width}ch`);
+  }
+  return name;
 }
 
-/** @param {Line} line @param {boolean} lanes */
-function row(line, lanes) {
+/** @param {Line} line @param {boolean} named */
+function row(line, named) {
   const item = document.createElement('li');
-  const who = line.who || '';
-  if (lanes) item.append(element('i', '', `lane n${lane(who)} ${line.end || ''}`));
   item.append(element('time', line.time || ''));
-  if (lanes) item.append(element('span', who.startsWith(log.stack) ? who.slice(log.stack.length) : who, 'task'));
+  if (named) item.append(taskName(line.who || ''));
   const text = document.createElement('span');
+  if (named && line.end) text.append(element('i', '', `mark ${line.end}`), ' ');
   for (const [piece, css, hit] of line.text || []) {
     text.append(css || hit ? element(hit ? 'mark' : 'span', piece, css) : piece);
   }
@@ -112,7 +121,7 @@ function separate(item) {
  */
 function put(list, item) {
   let above = list.lastElementChild;
-  while (above && !above.matches('.lanes') && (!placeOf(above) || placeOf(above) > placeOf(item))) {
+  while (above && (!placeOf(above) || placeOf(above) > placeOf(item))) {
     above = above.previousElementSibling;
   }
   if (item.dataset.end && placeOf(above) === placeOf(item)) return;
@@ -126,48 +135,25 @@ function put(list, item) {
   }
 }
 
-/** The head of the list: a number for each lane. */
-function updateHeader() {
-  const count = Math.max(1, Math.min(LANES, log.tasks.length));
-  const head = element('li', '', 'lanes');
-  const numbers = element('span', '', 'lane-numbers');
-  for (let i = 1; i <= count; i++) numbers.append(element('span', String(i)));
-  head.append(numbers, element('span', 'UTC', 'utc'), element('span', 'Task'), element('span', ''));
-  const list = document.getElementById('log');
-  if (!list) return;
-  list.className = `log l${count}`;
-  if (list.firstElementChild?.matches('.lanes')) list.firstElementChild.replaceWith(head);
-  else list.prepend(head);
-}
-
-/** Writes into the page's first sentence what was found and what is missing. Polls reset that sentence. */
-function updateSummary() {
-  const list = document.getElementById('log');
-  const main = document.getElementById('main');
-  const sentence = main?.querySelector('.sentence > .mark + *');
+/** Says below the main list what was found, what is missing, and whether more will come. */
+function updateState() {
   const state = document.querySelector('#log-state span');
-  if (!list || !main || !sentence || !state) return;
+  const mark = document.querySelector('#log-state .mark');
+  if (!log.list || !state || !mark) return;
+  const parts = [];
   if (log.read && words()) {
-    const found = list.querySelectorAll(':scope > [data-place]:not(.context, .separator)').length;
-    const lines = found === 1 ? 'line' : 'lines';
-    const count = found ? `${log.older ? 'The newest ' : ''}${found} ${lines}` : 'No line';
-    sentence.textContent = `${count} ${words()}.`;
-    main.dataset.title = `${count} ${words()}${(main.dataset.title || '').replace(/^.* · /, ' · ')}`;
+    const found = log.list.querySelectorAll(':scope > [data-place]:not(.context, .separator)').length;
+    const count = `${log.older ? 'The newest ' : ''}${found} ${found === 1 ? 'line' : 'lines'}`;
+    parts.push(`${found ? count : 'No line'} ${words()}.`);
   }
-  if (log.warnings.size) {
-    document.getElementById('explanation')?.replaceChildren(`Lines are missing: ${[...log.warnings].join(', ')}.`);
-    main.dataset.mark = 'warn';
-    const mark = main.querySelector('.sentence > .mark');
-    if (mark) mark.className = 'mark warn';
-  }
+  if (log.warnings.size) parts.push(`Lines are missing: ${[...log.warnings].join(', ')}.`);
+  if (log.paused) parts.push('Paused. New lines wait.');
+  else if (!log.read) parts.push('Reading…');
+  else parts.push(follows() ? 'New lines appear here.' : 'These are the last lines of that time.');
+  if (state.textContent !== parts.join(' ')) state.textContent = parts.join(' ');
+  mark.className = `mark ${log.warnings.size ? 'warn' : log.paused || (log.read && !follows()) ? 'off' : 'run'}`;
   const button = document.querySelector('[data-pause]');
   if (button?.firstChild) button.firstChild.textContent = log.paused ? 'Continue ' : 'Pause ';
-  let now = follows() ? 'New lines appear here.' : 'These are the last lines of that time.';
-  if (!log.read) now = 'Reading …';
-  if (log.paused) now = 'Paused. New lines wait.';
-  if (state.textContent !== now) state.textContent = now;
-  const mark = document.querySelector('#log-state .mark');
-  if (mark) mark.className = `mark ${log.paused || (log.read && !follows()) ? 'off' : 'run'}`;
 }
 
 /**
@@ -177,18 +163,12 @@ function updateSummary() {
  * @param {Set<string>} warnings
  */
 function begin(list, lines, warnings) {
-  const lanes = list.id === 'log';
-  if (lanes) {
-    const tasks = new Set(lines.map(line => line.who || ''));
-    log.tasks = [...tasks].sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
-    const stack = /^[^_]+_/.exec(log.tasks[0] || '')?.[0] || '';
-    log.stack = log.tasks.every(task => task.startsWith(stack)) ? stack : '';
-  }
+  const main = list === log.list;
   const page = document.createDocumentFragment();
-  for (const line of lines) put(page, row(line, lanes));
+  for (const line of lines) put(page, row(line, main));
   list.replaceChildren(page);
-  const textContent = warnings.size ? `Its log cannot be read: ${[...warnings].join(', ')}.` : 'Its log is empty.';
-  if (!lanes && lines.every(line => line.end)) list.replaceChildren(Object.assign(document.createElement('li'), { textContent, className: 'note' }));
+  const note = warnings.size ? `Its log cannot be read: ${[...warnings].join(', ')}.` : 'Its log is empty.';
+  if (!main && lines.every(line => line.end)) list.replaceChildren(element('li', note, 'note'));
 }
 
 /**
@@ -196,14 +176,29 @@ function begin(list, lines, warnings) {
  * @param {HTMLElement} list
  */
 function trimAndScroll(list) {
-  if (list.id !== 'log') return;
   while (list.childElementCount > MAX_LINES) {
-    list.children[1].remove();
-    log.older = true;
+    list.firstElementChild?.remove();
+    if (list === log.list) log.older = true;
   }
-  if (log.tasks.length && list.querySelectorAll('.lane-numbers span').length !== Math.min(LANES, log.tasks.length)) updateHeader();
-  if (!log.paused) list.scrollTop = list.scrollHeight;
-  updateSummary();
+  if (list !== log.list) return;
+  list.scrollTop = list.scrollHeight;
+  log.end = list.scrollTop;
+  updateState();
+}
+
+/** @param {HTMLElement} list */
+const isAtEnd = list => list.scrollTop + list.clientHeight >= list.scrollHeight - NEAR_END_PX;
+
+/**
+ * Acts on where the user has scrolled to: pauses above the end, and loads older lines near the top. Scroll events are
+ * not enough for this. They come a frame late, when a new line may have moved the list back, and none comes while the
+ * list stays at its top.
+ */
+function checkPosition() {
+  const { list } = log;
+  if (!list || !log.read || isAtEnd(list)) return;
+  if (list.scrollTop < log.end) pause(true);
+  if (list.scrollTop < NEAR_BEGIN_PX) readOlder(list);
 }
 
 /**
@@ -211,11 +206,7 @@ function trimAndScroll(list) {
  * @param {(lines: Line[]) => void} take
  */
 async function lines(answer, take) {
-  if (!answer.ok || !answer.body) {
-    log.warnings.add((await answer.json()).message);
-    updateSummary();
-    return;
-  }
+  if (!answer.ok || !answer.body) return take([{ warning: (await answer.json()).message }]);
   const text = answer.body.pipeThrough(new TextDecoderStream()).getReader();
   const parse = parser(take);
   for (let part = await text.read(); !part.done; part = await text.read()) parse(part.value);
@@ -267,11 +258,12 @@ async function read(list, address, signal) {
   const warnings = new Set();
   /** @param {Line[]} all */
   const take = all => {
+    if (list === log.list) checkPosition();
     if (signal.aborted) return;
     for (const line of all) {
       if (line.interrupted) {
-        if (list.id === 'log' && ++log.interruptions >= QUIET_RETRIES) log.warnings.add('the managers have no leader');
-        updateSummary();
+        if (list === log.list && ++log.interruptions >= QUIET_RETRIES) log.warnings.add('the managers have no leader');
+        updateState();
         // The lines that are shown stay until the next reader replaces them.
         throw new Error(line.interrupted);
       }
@@ -279,94 +271,95 @@ async function read(list, address, signal) {
       else if (line.older !== undefined) {
         begin(list, page || [], warnings);
         page = undefined;
-        if (list.id === 'log') Object.assign(log, { older: line.older, newer: false, read: true, interruptions: 0 });
+        if (list === log.list) Object.assign(log, { older: line.older, newer: false, read: true, interruptions: 0 });
       } else if (line.left) {
         const note = element('li', `${line.left.toLocaleString('en')} lines left out`, 'separator');
         note.dataset.place = `${placeOf(list.lastElementChild)}~`;
         list.append(note);
       } else if (page) page.push(line);
-      else put(list, row(line, list.id === 'log'));
+      else put(list, row(line, list === log.list));
     }
-    if (list.id === 'log') log.warnings = warnings;
+    if (list === log.list) log.warnings = warnings;
     if (all.length) trimAndScroll(list);
   };
   if (address.includes('?follow=1&')) await live(address, signal, take);
   else await lines(await fetch(address, { signal, headers: key() }), take);
 }
 
-/** Loads older lines above the oldest one, and keeps the scroll position. */
-async function readOlder() {
-  const list = document.getElementById('log');
-  const oldest = placeOf(list?.querySelector(':scope > [data-place]') || null);
-  if (!list || !oldest || !log.older || log.loading) return;
-  log.loading = true;
-  const { address } = log;
+/**
+ * Loads older lines above the oldest one, and keeps the scroll position.
+ * @param {HTMLElement} list
+ */
+async function readOlder(list) {
+  const state = log;
+  const first = list.querySelector(':scope > [data-place]');
+  const oldest = placeOf(first);
+  if (!oldest || !state.older || state.loading) return;
+  state.loading = true;
   /** @type {Line[]} */
   const page = [];
-  try {
-    const before = `${address.replace('follow=1&', '')}&before=${encodeURIComponent(oldest)}`;
-    await lines(await fetch(before, { headers: key() }), all => page.push(...all));
-    if (page.some(line => line.interrupted)) return;
-    if (address !== log.address || placeOf(list.querySelector(':scope > [data-place]')) !== oldest) return;
-    const older = document.createDocumentFragment();
-    const height = list.scrollHeight;
-    for (const line of page) {
-      if (line.older !== undefined) log.older = line.older;
-      else if (line.place && line.place < oldest) put(older, row(line, true));
-    }
-    const first = list.querySelector(':scope > [data-place]');
-    list.firstElementChild?.after(older);
-    separate(first);
-    list.scrollTop += list.scrollHeight - height;
-    for (const line of page) if (line.place && line.place > oldest) put(list, row(line, true));
-    while (list.childElementCount > MAX_LINES) {
-      list.lastElementChild?.remove();
-      log.newer = true;
-    }
-    updateHeader();
-    updateSummary();
-    // If the user is at the top again by then, no scroll event will fire.
-    requestAnimationFrame(() => list.scrollTop < NEAR_BEGIN_PX && readOlder());
-  } finally {
-    log.loading = false;
+  const before = `${state.address.replace('follow=1&', '')}&before=${encodeURIComponent(oldest)}`;
+  await fetch(before, { headers: key() }).then(answer => lines(answer, all => page.push(...all))).catch(() => {});
+  state.loading = false;
+  if (state !== log) return;
+  for (const { warning } of page) if (warning) log.warnings.add(warning);
+  updateState();
+  const last = page.find(line => line.older !== undefined);
+  if (!last || page.some(line => line.interrupted) || list.querySelector(':scope > [data-place]') !== first) {
+    setTimeout(checkPosition, RETRY_MS);
+    return;
   }
+  log.older = !!last.older;
+  const older = document.createDocumentFragment();
+  const height = list.scrollHeight;
+  for (const line of page) if (line.place && line.place < oldest) put(older, row(line, true));
+  list.prepend(older);
+  separate(first);
+  list.scrollTop += list.scrollHeight - height;
+  for (const line of page) if (line.place && line.place > oldest) put(list, row(line, true));
+  while (list.childElementCount > MAX_LINES) {
+    list.lastElementChild?.remove();
+    log.newer = true;
+  }
+  updateState();
+}
+
+/** @param {HTMLElement} list */
+function stopReader(list) {
+  readers.get(list)?.stop.abort();
+  readers.delete(list);
 }
 
 /** Starts readers for the lists that are on the page now, and stops the others. */
 function follow() {
-  const wanted = new Set();
-  for (const list of document.querySelectorAll('[data-lines]')) {
-    if (!(list instanceof HTMLElement) || document.hidden) continue;
+  const main = document.getElementById('log');
+  if (main !== log.list || (main && main.dataset.lines !== log.address)) log = freshState(main);
+  const wanted = [...document.querySelectorAll('[data-lines]')]
+    .filter(list => list instanceof HTMLElement)
+    .filter(list => !document.hidden && !(list === main && log.paused));
+  for (const [list, { address }] of readers) {
+    if (!wanted.includes(list) || list.dataset.lines !== address) stopReader(list);
+  }
+  for (const list of wanted.filter(one => !readers.has(one))) {
     const address = list.dataset.lines || '';
-    if (list.id === 'log' && address !== log.address) {
-      Object.assign(log, { address, paused: false, older: false, read: false, warnings: new Set() });
-    }
-    if (list.id === 'log' && log.paused) continue;
-    wanted.add(address);
-    if (readers.has(address)) continue;
-    const reader = new AbortController();
-    readers.set(address, reader);
+    const stop = new AbortController();
+    readers.set(list, { address, stop });
     const again = () => {
-      if (reader.signal.aborted) return;
-      reader.abort();
-      readers.delete(address);
+      if (stop.signal.aborted) return;
+      stopReader(list);
       setTimeout(follow, RETRY_MS);
     };
     // A stream of new lines ends only if its manager has stopped or is no longer the leader.
-    read(list, address, reader.signal).then(() => list.id === 'log' && follows() && again(), again);
+    read(list, address, stop.signal).then(() => list === main && follows() && again(), again);
   }
-  for (const [address, reader] of readers) {
-    if (wanted.has(address)) continue;
-    reader.abort();
-    readers.delete(address);
-  }
-  updateSummary();
+  updateState();
 }
 
 /** @param {boolean} paused */
 function pause(paused) {
-  if (!follows() || log.paused === paused) return;
+  if (!log.list || !follows() || log.paused === paused) return;
   log.paused = paused;
+  if (!paused) trimAndScroll(log.list);
   follow();
 }
 
@@ -374,7 +367,7 @@ async function download() {
   const answer = await fetch(`${log.address}&download=1`, { headers: key() });
   if (!answer.ok) {
     log.warnings.add((await answer.json()).message);
-    return updateSummary();
+    return updateState();
   }
   const link = document.createElement('a');
   link.href = URL.createObjectURL(await answer.blob());
@@ -386,16 +379,15 @@ async function download() {
 document.addEventListener('shown', follow);
 document.addEventListener('visibilitychange', follow);
 document.addEventListener('scroll', event => {
-  const list = event.target;
-  if (!(list instanceof HTMLElement) || list.id !== 'log') return;
-  const atEnd = list.scrollTop + list.clientHeight >= list.scrollHeight - NEAR_END_PX;
-  pause(!atEnd);
-  if (atEnd && log.newer && !log.loading) {
-    readers.get(log.address)?.abort();
-    readers.delete(log.address);
+  const { list } = log;
+  if (!list || event.target !== list) return;
+  checkPosition();
+  if (!isAtEnd(list)) return;
+  pause(false);
+  if (log.newer && !log.loading) {
+    log.newer = false;
+    stopReader(list);
     follow();
-  } else if (list.scrollTop < NEAR_BEGIN_PX && !atEnd) {
-    readOlder();
   }
 }, true);
 document.addEventListener('click', event => {

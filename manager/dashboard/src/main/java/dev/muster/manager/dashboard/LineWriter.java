@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.LogMessage;
 import dev.muster.api.LogPlace;
 import dev.muster.api.LogStream;
+import dev.muster.api.ReleaseText;
 import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
 import dev.muster.api.log.LogOrder;
@@ -108,7 +109,7 @@ final class LineWriter {
         out.write('\n');
     }
 
-    /** {@code web.2}, for a global service with its node. */
+    /** {@code web.2} or {@code web.2 (canary)}; for a global service with its node. */
     static String who(ClusterState state, String taskId) {
         Task task = state.task(taskId).orElse(Task.getDefaultInstance());
         if (task.getId().isEmpty()) {
@@ -117,6 +118,6 @@ final class LineWriter {
         String place = task.getSlot() > 0
                 ? Long.toString(task.getSlot())
                 : state.node(task.getNodeId()).map(Nodes::name).orElse("");
-        return task.getServiceName() + "." + place;
+        return task.getServiceName() + (place.isEmpty() ? "" : "." + place) + ReleaseText.suffix(task);
     }
 }

@@ -65,9 +65,11 @@ public record LogSearch(
         return values.isEmpty() ? "" : values.getLast().strip();
     }
 
-    /** The same search on a service's tab: in all its tasks, unless it names some. */
+    /** The same search on a service's tab: in all its tasks, unless it names services or tasks. */
     LogSearch within(String service) {
-        return new LogSearch(tasks.isEmpty() ? List.of(service) : List.of(), tasks, nodes, text, since, until, errors);
+        return services.isEmpty() && tasks.isEmpty()
+                ? new LogSearch(List.of(service), tasks, nodes, text, since, until, errors)
+                : this;
     }
 
     /** Whether the query names no source of logs. */

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The logs page. Pure.
+ * The logs page, and the logs of a service's tab. Pure.
  *
- * @param services the services to choose from; likewise the nodes
+ * @param services the services to choose from, none on a tab; likewise the nodes
  * @param chips the active filters, each with a link that removes it
  * @param wrap whether long lines are broken
  * @param times whether each line has its time
@@ -61,17 +61,21 @@ public record LogsView(
     /** @param service whose tab this is; empty on the page of all logs */
     public static LogsView of(PageModel model, String service, LogSearch asked, Query options) {
         LogSearch query = service.isEmpty() ? asked : asked.within(service);
-        boolean wrap = !options.text("wrap").equals("off");
+        boolean wrap = options.text("wrap").equals("on");
         boolean times = !options.text("times").equals("off");
         ClusterState state = model.state();
         Optional<String> unknown = unknown(state, query);
-        String problem = query.problem(model.now()).orElse("");
+        String problem = query.problem(model.now())
+                // A service's tab has the service's summary, which does not say it.
+                .or(() -> unknown.filter(_ -> !service.isEmpty()).map(name -> "There is no " + name + "."))
+                .orElse("");
         boolean readable = !query.isEmpty() && unknown.isEmpty() && problem.isEmpty();
         return new LogsView(
                 summary(query, unknown),
                 query,
                 chips(asked, displayOptions(wrap, times)),
                 model.services().stream()
+                        .filter(_ -> service.isEmpty())
                         .map(ServiceHealth::name)
                         .sorted()
                         .limit(MAX_CHOICES)
@@ -94,8 +98,8 @@ public record LogsView(
 
     private static List<LogSearch.Field> displayOptions(boolean wrap, boolean times) {
         var fields = new ArrayList<LogSearch.Field>();
-        if (!wrap) {
-            fields.add(new LogSearch.Field("wrap", "off"));
+        if (wrap) {
+            fields.add(new LogSearch.Field("wrap", "on"));
         }
         if (!times) {
             fields.add(new LogSearch.Field("times", "off"));
@@ -127,10 +131,7 @@ public record LogsView(
                 Stream.concat(query.services().stream(), query.tasks().stream()).toList();
         String subject = who.isEmpty() ? "the tasks" : Words.list(who);
         String location = query.nodes().isEmpty() ? "" : " on " + Words.list(query.nodes());
-        String verb = who.size() == 1 ? " says" : " say";
-        return query.words().isEmpty()
-                ? new Summary(Mark.OK, "What " + subject + location + verb + ".", "", "logs")
-                : new Summary(Mark.OK, "Lines of " + subject + location + " " + query.words() + ".", "", "logs");
+        return new Summary(Mark.NEUTRAL, "Logs of " + subject + location, "", "logs");
     }
 
     /** The first name in the query that matches no object. */

@@ -53,8 +53,8 @@ class LogsViewTest {
                 .findFirst()
                 .orElseThrow()
                 .getId();
-        assertThat(view.summary().sentence())
-                .isEqualTo("Lines of shop_cart and web.2 on node1 with “a b” in the last 1h.");
+        assertThat(view.summary().sentence()).isEqualTo("Logs of shop_cart and web.2 on node1");
+        assertThat(view.words()).isEqualTo("with “a b” in the last 1h");
         assertThat(view.lines())
                 .isEqualTo("/lines?follow=1&tail=500&service=shop_cart&task=" + task + "&node=node1&since=1h&q=a+b");
         assertThat(view.chips())
