@@ -229,7 +229,7 @@ groups:
           summary: 'Old backups cannot be pruned'
           description: >-
             The backup target keeps growing, or its data is damaged. "muster backup target" shows the reason.
-          dashboard: '{{ $externalLabels.muster_dashboard }}/health'
+          dashboard: '{{ $externalLabels.muster_dashboard }}/settings#backups'
       - alert: MusterRouteDown
         for: 10m
         expr: 'muster_route_works == 0'

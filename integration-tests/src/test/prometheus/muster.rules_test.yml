@@ -304,7 +304,7 @@ tests:
               summary: 'Old backups cannot be pruned'
               description: >-
                 The backup target keeps growing, or its data is damaged. "muster backup target" shows the reason.
-              dashboard: https://manager:9377/health
+              dashboard: https://manager:9377/settings#backups
   # Saving has stopped without a failure.
   - interval: 1m
     external_labels: {muster_dashboard: 'https://manager:9377'}

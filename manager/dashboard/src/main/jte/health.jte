@@ -4,7 +4,8 @@
 @param Frame frame
 @param HealthView view
 !{var lags = view.managers().stream().anyMatch(manager -> !manager.lag().isEmpty());}
-@template.frame(frame = frame, content = @`
+!{gg.jte.Content backUp = @`<a class="btn primary" href="/settings#backups">Back up the state</a>`;}
+@template.frame(frame = frame, actions = view.backup().mark().isTrouble() ? backUp : null, content = @`
   @template.problems(frame = frame, problems = view.problems())
   <section class="section">
     <header>
@@ -43,10 +44,7 @@
       <div class="diagnosis"><i class="mark ${view.size().mark().css()}"></i><p>${view.size().text()}</p></div>
       <div class="diagnosis"><i class="mark ${view.backup().mark().css()}"></i><p>${view.backup().text()}</p></div>
       <div class="diagnosis"><i class="mark neutral"></i><p>${view.saved()}</p></div>
-      @if(view.backup().mark().isTrouble())
-        <div class="actions"><a class="btn" href="/settings#backups">Set up backups</a></div>
-      @endif
-    </div>
+      </div>
   </section>
   <section class="section">
     <header>

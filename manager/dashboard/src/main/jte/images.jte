@@ -12,15 +12,11 @@
     @if(view.isEmpty())
       <section class="section">
         @template.heading(title = "Share an image")
-        <div class="steps">
-          <div>
-            <p>Take it from Docker, Podman or the node. Services then use it by its name.</p>
-            @template.command(text = "muster image share app:1")
-          </div>
-          <div>
-            <p>Or build, share and deploy the services of a Compose file that have <code>build:</code>.</p>
-            @template.command(text = "muster stack deploy --build -c compose.yml shop")
-          </div>
+        <div class="stack">
+          <p>Take it from Docker, Podman or the node. Services then use it by its name.</p>
+          @template.command(text = "muster image share app:1")
+          <p>Or build, share and deploy the services of a Compose file that have <code>build:</code>.</p>
+          @template.command(text = "muster stack deploy --build -c compose.yml shop")
         </div>
       </section>
     @else

@@ -4,7 +4,7 @@
 @param Frame frame
 @param SettingsView view
 !{var may = frame.may(UserRole.ADMIN);}
-@template.frame(frame = frame, name = "The cluster's settings", content = @`
+@template.frame(frame = frame, name = "The cluster's settings", crumb = @``, content = @`
   @template.problems(frame = frame, problems = view.problems())
   <div class="groups cluster-settings">
     @template.settingsGroup(id = "certificates", title = "Certificates", status = view.issued().status(), content = @`
@@ -28,12 +28,13 @@
         The leader posts each problem, and its end, to one URL in Slack's format. Without a leader, nothing is sent.
       `)
       @if(view.notifies())
-        <form id="test-notification" class="part actions" data-path="/do/test-notification">
+        <form id="test-notification" class="part actions" data-path="/do/test-notification"
+              data-keep="${notifications.key()}">
           @template.action(frame = frame, role = UserRole.ADMIN, text = "Send a test")
           @template.action(
             frame = frame, role = UserRole.ADMIN, text = "Remove the receiver…", dialog = "silence", css = "danger")
           <span class="muted working">Waiting for the result…</span>
-          <p class="error mistake" role="alert" data-keep="${notifications.key()}" hidden></p>
+          <p class="error mistake" role="alert" hidden></p>
         </form>
       @endif
     `)

@@ -13,12 +13,12 @@
       The state is sent within a minute of each change, and every six hours.
       <a href="/volumes">Volumes</a> shows the backups of each volume.
     </p>
-    <form id="back-up-state" class="actions" data-path="/do/back-up-state">
+    <form id="back-up-state" class="actions" data-path="/do/back-up-state" data-keep="${key}">
       @template.action(frame = frame, role = UserRole.ADMIN, text = "Back up the state now")
       @template.action(
         frame = frame, role = UserRole.ADMIN, text = "Remove the target…", dialog = "remove-target", css = "danger")
       <span class="muted working">Waiting for the result…</span>
-      <p class="error mistake" role="alert" data-keep hidden></p>
+      <p class="error mistake" role="alert" hidden></p>
     </form>
   </div>
 @endif

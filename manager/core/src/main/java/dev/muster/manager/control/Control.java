@@ -131,7 +131,7 @@ public record Control(
                 new Clusters(transactions, new RootUpdate(outside, secureRandom, clock), clock, secureRandom),
                 new BackupTargets(transactions, repositories, clock, secureRandom),
                 new StateRecords(transactions),
-                new Deliveries(transactions, senders),
+                new Deliveries(transactions, senders, clock),
                 new Nodes(transactions, clock),
                 new Services(transactions, pins, clock, random),
                 new Tasks(transactions),

@@ -24,7 +24,6 @@ import dev.muster.rpc.RpcFailure;
 import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.GoDuration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,9 +78,13 @@ record SettingsActions(Calls calls) {
         }
     }
 
-    private Edit edit(Form form, Function<ClusterSpec, SettingsForm> fields) {
+    private Cluster cluster() {
         var request = GetClusterRequest.newBuilder().setWithoutTokens(true).build();
-        var edit = new Edit(form, calls.call(ControlCalls.getCluster(), request).getCluster(), fields);
+        return calls.call(ControlCalls.getCluster(), request).getCluster();
+    }
+
+    private Edit edit(Form form, Function<ClusterSpec, SettingsForm> fields) {
+        var edit = new Edit(form, cluster(), fields);
         if (form.has("shown") && !form.text("shown").equals(edit.before().fingerprint())) {
             throw Form.changed();
         }
@@ -151,7 +154,9 @@ record SettingsActions(Calls calls) {
 
     private Outcome test() {
         calls.testNotification();
-        return new Done("The receiver has accepted the test message.");
+        boolean failed = !cluster().getNotifications().getError().isEmpty();
+        return new Done("The receiver has accepted the test message."
+                + (failed ? " The leader retries the waiting messages within 5 minutes." : ""));
     }
 
     /** Autolock is left to the command: a new key ends all sessions, also the one that would have to show it. */
@@ -219,7 +224,7 @@ record SettingsActions(Calls calls) {
             var back = FormFields.with(
                     edit.before().values(),
                     "shown",
-                    edit(new Form(Map.of()), edit.fields()).before().fingerprint());
+                    edit.fields().apply(cluster().getSpec()).fingerprint());
             return new Done(message, "Undo", "/do/" + after.action(), back);
         });
     }

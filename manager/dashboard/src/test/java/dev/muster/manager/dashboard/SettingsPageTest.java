@@ -285,6 +285,7 @@ class SettingsPageTest {
         receiverFailure = Optional.of(new SlackWebhook.Failure("status 404", false));
         assertThatThrownBy(() -> post("test-notification", Map.of())).hasMessageContaining("not delivered: status 404");
         assertThat(posted).containsExactly(URL, URL + "2");
+        assertThat(page()).contains("Not delivered: status 404", "Notifications need attention.");
         save("notifications", "notify", "");
         assertThat(page()).contains("No receiver");
     }

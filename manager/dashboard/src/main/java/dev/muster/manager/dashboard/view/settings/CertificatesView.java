@@ -37,8 +37,7 @@ public record CertificatesView(Status status, List<Row> rows, int more) {
     }
 
     private static Status status(List<Row> all, AcmeSettings acme) {
-        var source =
-                acme.getEmail().isEmpty() ? "None are ordered" : "From " + authority(acme) + ", as " + acme.getEmail();
+        var source = acme.getEmail().isEmpty() ? "ACME is off" : "From " + authority(acme) + ", as " + acme.getEmail();
         if (all.isEmpty()) {
             return new Status(
                     acme.getEmail().isEmpty() ? Mark.OFF : Mark.NEUTRAL, source + " · no route needs one yet");
@@ -61,7 +60,10 @@ public record CertificatesView(Status status, List<Row> rows, int more) {
     private static Row row(PageModel model, HostCertificate certificate) {
         var end = model.age(certificate.getExpiresAt());
         // The form below takes the place of the command.
-        var problem = certificate.getProblem().replaceFirst(": run `muster swarm update .*", "");
+        var problem = certificate
+                .getProblem()
+                .replaceFirst(": run `muster swarm update .*", "")
+                .replaceFirst("`muster swarm update --acme-dns .*", "a DNS provider");
         Status status;
         if (certificate.getChainPem().isEmpty()) {
             status = problem.isEmpty() ? new Status(Mark.RUN, "is being issued") : new Status(Mark.BAD, "not issued");
@@ -73,7 +75,7 @@ public record CertificatesView(Status status, List<Row> rows, int more) {
         var next = model.age(problem.isEmpty() ? certificate.getRenewAt() : certificate.getNextAttempt());
         return new Row(
                 HostCertificates.host(certificate.getId()),
-                certificate.getId().startsWith(HostCertificates.INTERNAL) ? "the cluster's private CA" : "ACME",
+                certificate.getId().startsWith(HostCertificates.INTERNAL) ? "private CA" : "ACME",
                 status,
                 problem.isEmpty() ? "" : Words.sentence(problem),
                 next.at().isAfter(model.now()) ? "in " + next.ahead() : "");

@@ -15,8 +15,14 @@ import java.util.stream.Stream;
  * Some of the cluster's settings as the fields of a form, each with its flag of {@code swarm update}. Pure.
  *
  * @param action saves it
+ * @param common how many entries come first, and are always shown
+ * @param rare the title under which the others are folded
  */
-public record SettingsForm(String action, List<Entry> entries) {
+public record SettingsForm(String action, int common, String rare, List<Entry> entries) {
+    public SettingsForm(String action, List<Entry> entries) {
+        this(action, entries.size(), "", entries);
+    }
+
     public enum Type {
         /** One value. */
         LINE,
@@ -44,6 +50,10 @@ public record SettingsForm(String action, List<Entry> entries) {
                     ? "certificate " + digest(value).substring(0, 8)
                     : value.isEmpty() ? "none" : value.replace("\n", ", ");
         }
+    }
+
+    public List<Entry> rareEntries() {
+        return entries.subList(common, entries.size());
     }
 
     public Map<String, String> values() {

@@ -30,6 +30,8 @@ public final class SpecForms {
         var acme = spec.getRoutes().getAcme();
         return new SettingsForm(
                 "certificates",
+                2,
+                "Root certificate, external account and DNS challenge",
                 List.of(
                         flag("acme-email", "Email address", LINE, acme.getEmail(), "None: no certificates are ordered"),
                         flag("acme-url", "ACME directory", LINE, acme.getUrl(), "Let's Encrypt"),
@@ -76,6 +78,8 @@ public final class SpecForms {
         long headers = routes.getMaxHeaderBytes();
         return new SettingsForm(
                 "route-settings",
+                4,
+                "Nodes and load balancers",
                 List.of(
                         new Entry(
                                 "http", "HTTP port", LINE, "route-ports", Integer.toString(routes.getHttpPort()), "80"),
