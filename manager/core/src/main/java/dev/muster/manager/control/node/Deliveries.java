@@ -22,6 +22,8 @@ public record Deliveries(Transactions transactions, Senders senders, InstantSour
     private static final String TEST = "This is a test of Muster's notifications.";
 
     /**
+     * The ways out of this manager.
+     *
      * @param webhook {@link SlackWebhook#post}
      * @param state sends the cluster's state to the backup target
      */

@@ -17,7 +17,7 @@ import java.util.List;
 public record CertificatesView(Status status, List<Row> rows, int more) {
     private static final int MAX_ROWS = 20;
 
-    /** @param next when it is renewed, or tried again; empty if that is not planned */
+    /** One certificate. {@code next} is when it is renewed or tried again, and empty if that is not planned. */
     public record Row(String host, String issuer, Status status, String problem, String next) {}
 
     static CertificatesView of(PageModel model, AcmeSettings acme) {

@@ -37,6 +37,8 @@ public record SettingsForm(String action, int common, String rare, List<Entry> e
     }
 
     /**
+     * One field.
+     *
      * @param flag without dashes; fields that share one are joined by commas
      * @param hint an example, or what holds while it is empty
      */

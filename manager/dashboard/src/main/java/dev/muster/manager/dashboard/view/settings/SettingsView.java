@@ -47,7 +47,7 @@ public record SettingsView(
         implements PageView {
     private static final int MAX_FOLLOWED = 20;
 
-    /** @param key names the form. The browser keeps what is typed until it changes, as it does with each save. */
+    /** A group with a form. The browser keeps what is typed until {@code key} changes, as it does with each save. */
     public record Group(Status status, List<Facts.Fact> facts, SettingsForm form, String key) {}
 
     public record Followed(String stack, String source, Status status) {}

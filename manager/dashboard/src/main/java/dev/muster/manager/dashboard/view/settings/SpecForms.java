@@ -11,7 +11,6 @@ import dev.muster.api.ClusterSpec;
 import dev.muster.api.ExternalCa;
 import dev.muster.host.DurationText;
 import dev.muster.manager.dashboard.view.settings.SettingsForm.Entry;
-import dev.muster.manager.dashboard.view.settings.SettingsForm.Type;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.manager.text.Words;
@@ -200,7 +199,7 @@ public final class SpecForms {
         return Words.shortDuration(DurationText.compact(duration));
     }
 
-    private static Entry flag(String flag, String label, Type type, String value, String hint) {
+    private static Entry flag(String flag, String label, SettingsForm.Type type, String value, String hint) {
         return new Entry(flag, label, type, flag, value, hint);
     }
 
@@ -208,7 +207,7 @@ public final class SpecForms {
         return flag(flag, label, LIST, String.join("\n", values), hint);
     }
 
-    private static Entry content(String name, String label, Type type, String secret, String hint) {
+    private static Entry content(String name, String label, SettingsForm.Type type, String secret, String hint) {
         return new Entry(name, label, type, "", "", secret.isEmpty() ? hint : "Stored. Leave it empty to keep it.");
     }
 }

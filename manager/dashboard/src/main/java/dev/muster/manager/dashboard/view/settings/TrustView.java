@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param warnings where unsigned images can still start
  */
 public record TrustView(List<Row> rules, List<String> warnings) {
-    /** @param pem its public keys */
+    /** One rule, with its public keys as {@code pem}. */
     public record Row(String pattern, String keys, String pem, UsedBy users) {}
 
     public static String pem(TrustRule rule) {
