@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +47,7 @@ public record SettingsView(
         Map<String, String> fields)
         implements PageView {
     private static final int MAX_FOLLOWED = 20;
+    private static final Set<String> ESSENTIAL = Set.of("certificates", "backups", "notifications");
 
     /** A group with a form. The browser keeps what is typed until {@code key} changes, as it does with each save. */
     public record Group(Status status, List<Facts.Fact> facts, SettingsForm form, String key) {}
@@ -104,11 +106,14 @@ public record SettingsView(
     }
 
     private static Summary summary(Map<String, Status> parts) {
-        var troubled = parts.keySet().stream()
-                .filter(name -> parts.get(name).mark().isTrouble())
+        var troubled = parts.entrySet().stream()
+                .filter(part -> part.getValue().mark().isTrouble())
+                .map(Map.Entry::getKey)
                 .toList();
-        var missing = Stream.of("certificates", "backups", "notifications")
-                .filter(name -> parts.get(name).mark() == Mark.OFF)
+        var missing = parts.entrySet().stream()
+                .filter(part ->
+                        ESSENTIAL.contains(part.getKey()) && part.getValue().mark() == Mark.OFF)
+                .map(Map.Entry::getKey)
                 .toList();
         var open = missing.isEmpty() ? "" : Words.capitalized(Words.list(missing)) + " are not set up.";
         if (!troubled.isEmpty()) {
