@@ -1,3 +1,4 @@
+@import dev.muster.manager.dashboard.view.Query
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.volume.VolumeCopies
 @import dev.muster.manager.monitoring.health.Mark
@@ -8,6 +9,7 @@
 @param boolean hasActions
 !{var may = frame.may(UserRole.OPERATOR);}
 !{var where = copies.id().equals(name) || copies.home().isEmpty() ? "" : "of the data on " + copies.home();}
+!{var settings = "/volumes/" + Query.encoded(name) + "/settings";}
 <section class="section">
   @template.heading(title = "Copies", note = where)
   <div class="stack">
@@ -19,9 +21,9 @@
       <p>@template.status(mark = Mark.WARN, text = gap)</p>
     @endfor
     @if(copies.schedule().isEmpty())
-      <p class="muted">No backups are scheduled. The volume's label <code>muster.backup</code> schedules them.</p>
+      <p class="muted">No backups are scheduled. <a href="${settings}">Back up regularly…</a></p>
     @else
-      <p>Backups are made on the schedule <code>${copies.schedule()}</code>.</p>
+      <p>Backups are made on the schedule <code>${copies.schedule()}</code>. <a href="${settings}">Change…</a></p>
     @endif
     @if(hasActions)
       @template.fixes(frame = frame, fixes = copies.actions())

@@ -19,6 +19,7 @@ let shown = { form: /** @type {Element | null} */ (null), key: '' };
 let later;
 /** Counts the edits, so that a late answer does not replace a newer one. */
 let latest = 0;
+let saving = false;
 
 const theForm = () => /** @type {HTMLFormElement | null} */ (document.getElementById('service-form'));
 /** @param {string} selector */
@@ -158,6 +159,31 @@ function addAskedRow(form) {
   fieldsIn(addRow(button))[0].focus();
 }
 
+/**
+ * live.js sends the plan. Until the answer comes, the saved settings must not be taken for somebody else's change.
+ * @param {HTMLElement} sent
+ */
+function awaitSaved(sent) {
+  const key = theForm()?.dataset.draft || '';
+  saving = true;
+  inPlan('[data-save]').disabled = true;
+  sent.addEventListener('answered', event => {
+    const error = /** @type {CustomEvent<string>} */ (event).detail;
+    const form = theForm();
+    saving = false;
+    if (!error) discardDraft(key);
+    if (form?.dataset.draft !== key) return;
+    if (error) {
+      restoreDraft(form);
+      notify(error);
+      return;
+    }
+    history.pushState(null, '', sent.dataset.next);
+    dispatchEvent(new PopStateEvent('popstate'));
+    scrollTo(0, 0);
+  }, { once: true });
+}
+
 /** @param {Event} event */
 function formOf(event) {
   return /** @type {Element} */ (event.target).closest('#service-form') ? theForm() : null;
@@ -166,6 +192,7 @@ function formOf(event) {
 document.addEventListener('shown', () => {
   const form = theForm();
   const before = shown;
+  if (saving) return;
   shown = { form, key: form?.parentElement?.dataset.keep || '' };
   if (!form) return;
   if (before.form !== form || before.key !== shown.key) restoreDraft(form);
@@ -207,27 +234,11 @@ document.addEventListener('click', event => {
 // Review, or Enter in a field.
 document.addEventListener('submit', async event => {
   const form = formOf(event);
-  if (/** @type {Element} */ (event.target).id === 'form-save') inPlan('[data-save]').disabled = true;
+  const sent = /** @type {HTMLElement} */ (event.target);
+  if (sent.id === 'form-save') awaitSaved(sent);
   if (!form) return;
   await plan(form);
   const place = /** @type {HTMLElement | null} */ (form.querySelector('[aria-invalid]') || document.getElementById('form-plan'));
   place?.focus({ preventScroll: true });
   place?.scrollIntoView({ block: place.id === 'form-plan' ? 'nearest' : 'center' });
-});
-
-// live.js has sent the plan.
-document.addEventListener('answered', event => {
-  const form = theForm();
-  const sent = /** @type {HTMLElement} */ (event.target);
-  const error = /** @type {CustomEvent<string>} */ (event).detail;
-  if (!form || sent.id !== 'form-save') return;
-  if (error) {
-    notify(error);
-    edited(form, 0);
-    return;
-  }
-  discardDraft(form.dataset.draft || '');
-  history.pushState(null, '', sent.dataset.next);
-  dispatchEvent(new PopStateEvent('popstate'));
-  scrollTo(0, 0);
 });

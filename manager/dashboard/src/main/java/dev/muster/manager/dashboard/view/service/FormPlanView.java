@@ -63,16 +63,16 @@ public record FormPlanView(
                         .distinct()
                         .toList(),
                 all.stream()
-                        .filter(one -> !one.plan().followed() && !one.form().looksUp())
+                        .filter(one -> !one.plan().followed()
+                                && !lines(one, networkNames).isEmpty())
                         .map(one -> Stacks.of(one.form().spec().getAnnotations()))
                         .filter(stack -> !stack.isEmpty())
                         .distinct()
                         .toList(),
                 all.stream()
-                        .map(one ->
-                                StackLines.of(one.form().before(), one.form().spec(), networkNames))
+                        .map(one -> lines(one, networkNames))
                         .distinct()
-                        .collect(Collectors.joining("# In another stack:\n")),
+                        .collect(Collectors.joining("# For other services:\n")),
                 all.stream().map(one -> one.form().command()).collect(Collectors.joining("\n")),
                 all.stream()
                         .flatMap(one -> one.form().notes().stream())
@@ -82,6 +82,10 @@ public record FormPlanView(
                         ? "Create"
                         : stops ? "Save and stop all tasks" : "Save " + Words.count(count, "change", "changes"),
                 save);
+    }
+
+    private static String lines(Planned one, UnaryOperator<String> networkNames) {
+        return StackLines.of(one.form().before(), one.form().spec(), networkNames);
     }
 
     /** @param named whether the service has to be named, because there are several */
