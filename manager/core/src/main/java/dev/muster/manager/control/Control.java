@@ -31,6 +31,7 @@ import dev.muster.manager.control.route.Routes;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.control.service.LoginResolver;
+import dev.muster.manager.control.service.RecentLookups;
 import dev.muster.manager.control.service.Services;
 import dev.muster.manager.control.service.SharedResolver;
 import dev.muster.manager.control.service.Tasks;
@@ -63,6 +64,8 @@ import java.util.random.RandomGenerator;
  * The cluster's control API, in process: a method for every call in {@link dev.muster.api.ControlCalls}. Any thread;
  * calls block until their change is committed, so make them on virtual threads. If a call throws
  * {@link ControlFailure}, nothing has changed.
+ *
+ * @param previews only for plans: it takes recent answers of registries instead of asking them
  */
 public record Control(
         Clusters clusters,
@@ -71,6 +74,7 @@ public record Control(
         Deliveries deliveries,
         Nodes nodes,
         Services services,
+        Services previews,
         Tasks tasks,
         Secrets secrets,
         Configs configs,
@@ -126,6 +130,7 @@ public record Control(
         var transactions = new Transactions(proposer, states, images.signatures(), clock);
         var pins = new ImagePins(new SharedResolver(new LoginResolver(images, states, proposer, clock), states, clock));
         var users = new Users(transactions, new Passwords(secureRandom), clock, random, secureRandom);
+        var recent = new RecentLookups(clock);
         var stacks = new Stacks(transactions, pins, clock, random);
         return new Control(
                 new Clusters(transactions, new RootUpdate(outside, secureRandom, clock), clock, secureRandom),
@@ -133,7 +138,8 @@ public record Control(
                 new StateRecords(transactions),
                 new Deliveries(transactions, senders, clock),
                 new Nodes(transactions, clock),
-                new Services(transactions, pins, clock, random),
+                new Services(transactions, pins.through(recent, false), clock, random),
+                new Services(transactions, pins.through(recent, true), clock, random),
                 new Tasks(transactions),
                 new Secrets(transactions, clock, random),
                 new Configs(transactions, clock, random),

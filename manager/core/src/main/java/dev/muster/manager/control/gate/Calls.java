@@ -204,13 +204,15 @@ public record Calls(Control control, HttpCaller caller) {
     /** The plan of {@code CreateService}, for a form that asks after each edit. */
     public PreparedChange.Plan preview(CreateServiceRequest request) {
         check(ControlCalls.createService());
-        return control.services().preview(request);
+        return control.previews().prepare(request).plan();
     }
 
     /** The same for {@code UpdateService}. */
     public PreparedChange.Plan preview(UpdateServiceRequest request) {
         check(ControlCalls.updateService());
-        return control.services().preview(ResponderUpdate.allowed(caller, control, request));
+        return control.previews()
+                .prepare(ResponderUpdate.allowed(caller, control, request))
+                .plan();
     }
 
     public void logs(ServiceLogsRequest request, Responses<ServiceLogsResponse> responses) throws IOException {

@@ -49,7 +49,7 @@ public final class ImagePins {
     }
 
     /** See {@link RecentLookups#around}. */
-    ImagePins through(RecentLookups recent, boolean reuses) {
+    public ImagePins through(RecentLookups recent, boolean reuses) {
         return new ImagePins(recent.around(resolver, reuses));
     }
 

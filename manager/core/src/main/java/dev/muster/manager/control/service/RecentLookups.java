@@ -14,7 +14,7 @@ import java.util.SequencedMap;
  * The latest answers of registries. A form asks for its plan after each edit, and registries limit their requests. Only
  * previews take an answer from here: a change asks again, and its answer replaces the old one. Any thread.
  */
-final class RecentLookups {
+public final class RecentLookups {
     /** Short, because a user who is told that an image is missing pushes it and tries again. */
     private static final Duration MAX_AGE = Duration.ofSeconds(30);
 
@@ -25,7 +25,7 @@ final class RecentLookups {
     private final SequencedMap<List<String>, Answer> answers = new LinkedHashMap<>();
     private final InstantSource clock;
 
-    RecentLookups(InstantSource clock) {
+    public RecentLookups(InstantSource clock) {
         this.clock = clock;
     }
 

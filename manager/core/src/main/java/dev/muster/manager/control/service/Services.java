@@ -56,15 +56,12 @@ public final class Services {
 
     private final Transactions transactions;
     private final ImagePins pins;
-    private final ImagePins previewPins;
     private final InstantSource clock;
     private final RandomGenerator random;
 
     public Services(Transactions transactions, ImagePins pins, InstantSource clock, RandomGenerator random) {
         this.transactions = transactions;
-        var recent = new RecentLookups(clock);
-        this.pins = pins.through(recent, false);
-        this.previewPins = pins.through(recent, true);
+        this.pins = pins;
         this.clock = clock;
         this.random = random;
     }
@@ -79,15 +76,6 @@ public final class Services {
     }
 
     public PreparedChange prepare(CreateServiceRequest request) {
-        return prepare(request, pins);
-    }
-
-    /** The plan, for which a registry's recent answer is good enough. */
-    public PreparedChange.Plan preview(CreateServiceRequest request) {
-        return prepare(request, previewPins).plan();
-    }
-
-    private PreparedChange prepare(CreateServiceRequest request, ImagePins images) {
         var authorized = withAuth(request.getSpec(), request.getRegistryAuth());
         // An invalid request is refused before a registry is asked.
         var before = transactions.read();
@@ -95,7 +83,7 @@ public final class Services {
         ControlFailure.check(() -> ServiceSpecCheck.check(named));
         check(before, named, "");
         NewSharers.refuseRename(before, named);
-        var pinned = images.decide(authorized, Optional.empty(), request.getResolveImage(), request.getRegistryAuth());
+        var pinned = pins.decide(authorized, Optional.empty(), request.getResolveImage(), request.getRegistryAuth());
         var id = Ids.create(random);
         return new PreparedChange(
                 transactions,
@@ -204,15 +192,6 @@ public final class Services {
     }
 
     public PreparedChange prepare(UpdateServiceRequest request) {
-        return prepare(request, pins);
-    }
-
-    /** The plan, for which a registry's recent answer is good enough. */
-    public PreparedChange.Plan preview(UpdateServiceRequest request) {
-        return prepare(request, previewPins).plan();
-    }
-
-    private PreparedChange prepare(UpdateServiceRequest request, ImagePins images) {
         if (request.getRollback()) {
             return prepareRollback(request);
         }
@@ -222,7 +201,7 @@ public final class Services {
         ControlFailure.check(() -> ServiceSpecCheck.checkChange(request.getSpec(), Optional.of(before.getSpec())));
         var authorized = withKeptAuth(before, request);
         var pinned =
-                images.decide(authorized, Optional.of(before.getSpec()), request.getResolveImage(), auth(authorized));
+                pins.decide(authorized, Optional.of(before.getSpec()), request.getResolveImage(), auth(authorized));
         var warnings = PreparedChange.requestWarnings(read, authorized, pinned.warning());
         return new PreparedChange(transactions, clock, "UpdateService", read, warnings, (state, changes) -> {
             var service = Lookup.service(state, before.getId());
