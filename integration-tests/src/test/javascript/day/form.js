@@ -31,7 +31,7 @@ test("a service is created with a failing health check, and mended", async () =>
   await page.locator("[name=health-interval]").fill("300ms");
   assert.doesNotMatch(await page.evaluate(() => JSON.stringify(sessionStorage)), /debug/);
 
-  await page.getByRole("link", { name: "services", exact: true }).click();
+  await page.locator("#nav").getByRole("link", { name: "Services" }).click();
   await page.getByRole("link", { name: "Create a service" }).click();
   assert.equal(await page.getByLabel("Value", { exact: true }).inputValue(), "debug");
   await apply("Create");

@@ -12,10 +12,10 @@
             <b>${section.title()}</b><span>${section.summary()}</span><small class="edited">Edited</small>
             @template.icon(name = "down")
           </summary>
-          @if(section.id().equals("backups") && !form.hasTarget())
+          @if(form.notices().containsKey(section.id()))
+            !{var notice = form.notices().get(section.id());}
             <p class="line tint warn">
-              <i class="mark warn"></i><span>The cluster has no backup target, so no backup can be made.</span>
-              <a href="/settings#backups">Set a backup target</a>
+              <i class="mark warn"></i><span>${notice.text()}</span> <a href="${notice.link()}">${notice.action()}</a>
             </p>
           @endif
           @for(var block : section.blocks())

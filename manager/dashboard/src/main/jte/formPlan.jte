@@ -30,7 +30,7 @@
 </div>
 @for(var stack : plan.stacks())
   <p class="tint warn">
-    <b>The next deploy of ${stack} will undo this.</b> To keep it, add the lines below to
+    <b>The next deploy of ${stack} will undo this.</b> To keep it, make the changes below in
     <a href="/stacks/${Query.encoded(stack)}/deploy">the stack's file</a>.
   </p>
 @endfor

@@ -9,7 +9,9 @@
     @for(var input : view.settings())
       !{var id = "setting-" + input.name();}
       <div class="actions">
-        <p><b>${input.label()}: ${input.word(input.value())}.</b> <span class="muted">${input.style().help()}.</span></p>
+        <p>
+          <b>${input.label()}: ${input.word(input.value())}.</b> <span class="muted">${input.style().help()}.</span>
+        </p>
         @template.action(frame = frame, role = IngressLabel.LABEL.role(), text = "Change…", dialog = id)
       </div>
       @if(frame.may(IngressLabel.LABEL.role()))

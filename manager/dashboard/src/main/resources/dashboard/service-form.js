@@ -235,7 +235,7 @@ document.addEventListener('click', event => {
 document.addEventListener('submit', async event => {
   const form = formOf(event);
   const sent = /** @type {HTMLElement} */ (event.target);
-  if (sent.id === 'form-save') awaitSaved(sent);
+  if (sent.matches('#form-save')) awaitSaved(sent);
   if (!form) return;
   await plan(form);
   const place = /** @type {HTMLElement | null} */ (form.querySelector('[aria-invalid]') || document.getElementById('form-plan'));

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
+import dev.muster.api.Cluster;
 import dev.muster.api.CreateConfigRequest;
 import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
@@ -22,6 +24,8 @@ import dev.muster.manager.control.gate.ControlRoutes;
 import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.dashboard.form.Input;
 import dev.muster.manager.dashboard.form.ServiceForm;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.text.difference.Differences;
 import dev.muster.stack.grammar.ShellWords;
@@ -108,6 +112,15 @@ class FormCommandTest {
 
     @BeforeEach
     void start() throws TextFormat.ParseException {
+        var started = ClusterReducer.apply(
+                states.current(),
+                new ChangeSetBuilder(Instant.EPOCH, "test")
+                        .create(Cluster.newBuilder()
+                                .setId("c1")
+                                .setFeatureLevel(FeatureLevel.CURRENT)
+                                .build())
+                        .build());
+        states.publish(started.state(), started.touched());
         Stream.of(TEXTS.split("; |\n", -1))
                 .map(text -> text.split(" ", 2))
                 .forEach(pair -> texts.put(pair[0], pair[1]));
@@ -190,6 +203,10 @@ class FormCommandTest {
 
     private void compare(ServiceForm.Result read, String name, ServiceSpec byForm) {
         String command = read.command();
+        if (command.isEmpty()) {
+            softly.assertThat(read.spec()).as("a change without a command").isEqualTo(read.before());
+            return;
+        }
         var words = new ArrayList<>(ShellWords.split(command));
         words.add(3, "--detach");
         var output = new ByteArrayOutputStream();
@@ -221,9 +238,9 @@ class FormCommandTest {
     @Test
     void theCommandSetsAndRemovesTheLabelsOfTheServiceAndItsVolumes() throws TextFormat.ParseException {
         ServiceSpec before = create(TextFormat.parse(
-                "annotations { name: 'web' } task { container { image: 'nginx:1' mounts { type: VOLUME source: 'a' target: '/a' } } }",
+                "annotations { name: 'web' } task { container { image: 'nginx:1' mounts { type: VOLUME source: 'data' target: '/a' } } }",
                 ServiceSpec.class));
-        String volume = "volume.61.muster.";
+        String volume = "volume." + Integer.toHexString("data".hashCode()) + ".muster.";
         for (var edit : List.of(
                 Map.of(
                         "route.new1.host",

@@ -225,7 +225,8 @@ class LabelFormsTest {
         assertThat(volumeLabels("db"))
                 .isEqualTo(Map.of("muster.backup", "@daily", "muster.backup.keep", "daily=7,weekly=4,monthly=6"))
                 .isEqualTo(volumeLabels("report"));
-        assertThat(get("/view/services/db/settings")).contains("/settings#backups", "also mounted by report");
+        assertThat(get("/view/services/db/settings"))
+                .contains("/settings#backups", "Automatic certificates are off", "also mounted by report");
     }
 
     @Test

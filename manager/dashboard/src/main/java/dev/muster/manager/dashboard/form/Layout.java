@@ -112,7 +112,7 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
                                 Settings.mode().wide())
                         : List.of(Settings.image().wide(), new NewestImage()));
         parts.addAll(List.of(Settings.arguments().wide(), Settings.entrypoint().wide()));
-        return group("image", "Container", "A name and an image are enough", block("", parts));
+        return group("image", "Container", "", block("", parts));
     }
 
     private Group release() {

@@ -43,7 +43,7 @@ final class RouteAccess {
         }
         Route now = after.get();
         if (before.isEmpty()) {
-            return List.of(new Effect(address + " opens for " + audience(now) + ".", false));
+            return List.of(new Effect(address + " is routed to this service, for " + audience(now) + ".", false));
         }
         Route old = before.get();
         List<Effect> effects = new ArrayList<>();

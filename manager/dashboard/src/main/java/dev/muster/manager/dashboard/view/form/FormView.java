@@ -4,9 +4,12 @@ import dev.muster.api.Mount;
 import dev.muster.api.NestedMounts;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.dashboard.form.Input;
+import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.service.placement.HomeVolumes;
+import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -20,7 +23,7 @@ import java.util.function.Predicate;
  * @param objects the names to choose from, by kind. A kind that has too many is missing: its names are typed
  * @param editable whether the reader may change the field or row of this name
  * @param advice what the plan says while nothing is edited
- * @param hasTarget whether the cluster has a backup target
+ * @param notices what the cluster lacks for a section, by its id
  * @param volumes what there is to know about each volume, by its name
  * @param loads the present values of targets, by the name of the target's field
  */
@@ -34,7 +37,7 @@ public record FormView(
         Map<String, List<String>> objects,
         Predicate<String> editable,
         String advice,
-        boolean hasTarget,
+        Map<String, Notice> notices,
         Map<String, VolumeNote> volumes,
         Map<String, Load> loads) {
 
@@ -43,6 +46,32 @@ public record FormView(
 
     /** @param value the number that the text begins with; empty if it is not measured */
     public record Load(String value, String text) {}
+
+    /** @param action the text of the link to the page that fixes it */
+    public record Notice(String text, String action, String link) {}
+
+    public static Map<String, Notice> notices(ClusterState state) {
+        Map<String, Notice> notices = new TreeMap<>();
+        if (!StorageHealth.hasTarget(state)) {
+            notices.put(
+                    "backups",
+                    new Notice(
+                            "The cluster has no backup target, so no backup can be made.",
+                            "Set a backup target",
+                            "/settings#backups"));
+        }
+        if (state.cluster()
+                .filter(one -> !one.getSpec().getRoutes().getAcme().getEmail().isEmpty())
+                .isEmpty()) {
+            notices.put(
+                    "routes",
+                    new Notice(
+                            "Automatic certificates are off, so a route with TLS auto gets none.",
+                            "Set up certificates",
+                            "/settings#certificates"));
+        }
+        return notices;
+    }
 
     public boolean may(String field) {
         return editable.test(field);

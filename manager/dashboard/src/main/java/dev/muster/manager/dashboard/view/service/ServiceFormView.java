@@ -20,7 +20,6 @@ import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.dashboard.view.form.FormView;
 import dev.muster.manager.dashboard.view.payload.Payload;
 import dev.muster.manager.monitoring.health.Mark;
-import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.node.usage.ServiceLoad;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.UserRole;
@@ -59,7 +58,7 @@ public record ServiceFormView(Summary summary, Optional<ServiceHead> head, FormV
                         may
                                 ? "The plan appears here as you type. Nothing is created until you confirm it."
                                 : "This needs the role operator.",
-                        StorageHealth.hasTarget(model.state()),
+                        FormView.notices(model.state()),
                         Map.of(),
                         Map.of()));
     }
@@ -83,7 +82,7 @@ public record ServiceFormView(Summary summary, Optional<ServiceHead> head, FormV
                         field -> role.includes(UserRole.OPERATOR)
                                 || (role.includes(UserRole.DEPLOYER) && FOR_DEPLOYERS.contains(field)),
                         advice(state, service, role),
-                        StorageHealth.hasTarget(state),
+                        FormView.notices(state),
                         volumes(state, service, sections),
                         loads(model, service)));
     }

@@ -9,7 +9,6 @@ import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.dashboard.view.form.FormView;
 import dev.muster.manager.monitoring.health.Mark;
-import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.service.placement.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.UserRole;
@@ -111,7 +110,7 @@ public record VolumeSettingsView(Summary summary, String name, Optional<FormView
                 may
                         ? "The plan appears here as you edit. Nothing changes until you save it."
                         : "This needs the role operator.",
-                StorageHealth.hasTarget(state),
+                FormView.notices(state),
                 Map.of(source, new FormView.VolumeNote(note, "")),
                 Map.of());
     }
