@@ -193,7 +193,7 @@ async function preview() {
   const [plan, inputs] = [document.getElementById('plan'), document.getElementById('inputs')];
   if (!form || !plan || !inputs || form.querySelector('[data-preview]:disabled')) return;
   const complete = files().every(area => area.value);
-  let html = draftOf(stack()) ? '<p hidden data-mark="warn" data-summary="Paste or choose the stack file."></p>' : '';
+  let html = `<p hidden data-mark="${draftOf(stack()) ? 'warn' : 'neutral'}" data-summary="Paste or choose the stack file."></p>`;
   try {
     if (complete) {
       const body = JSON.stringify(Object.fromEntries(new FormData(form)));
@@ -217,8 +217,14 @@ async function preview() {
 
 /** Previews, and leads to the result: the changes, or else the first thing that the user has yet to give. */
 async function showChanges() {
-  if (!editor()?.reportValidity()) return;
+  const button = editor()?.querySelector('[data-preview]');
+  if (!button || !editor()?.reportValidity()) return;
+  // Registries are asked, which may take seconds.
+  button.textContent = 'Checking…';
+  const request = latest + 1;
   await preview();
+  button.textContent = 'Show the changes';
+  if (request !== latest) return;
   const needed = document.querySelector('#inputs [data-needed]');
   const shown = document.querySelector('#plan > section:not([hidden])');
   const target = shown ? document.getElementById('plan') : needed;
