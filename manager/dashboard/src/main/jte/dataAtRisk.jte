@@ -37,9 +37,9 @@
               <small>${note}</small>
             @endfor
           </td>
-          <td class="row-action">@if(row.backs() && frame.may(UserRole.OPERATOR))
-            <button data-remote-dialog="backup" data-from="${row.link()}">Back up now</button>
-          @elseif(row.backs())
+          <td class="row-action">@if(!row.backup().isEmpty() && frame.may(UserRole.OPERATOR))
+            <button data-remote-dialog="${row.backup()}" data-from="${row.link()}">Back up now</button>
+          @elseif(!row.backup().isEmpty())
             @template.action(frame = frame, role = UserRole.OPERATOR, text = "Back up now")
           @elseif(row.needsTarget())
             <a class="btn" href="/settings#backups">Set a backup target</a>

@@ -51,5 +51,6 @@
     @if(!view.isEmpty())
       @template.tasksByNode(view = view)
     @endif
+    @template.recentDeploys(deploys = view.deploys())
   </div>
 `)

@@ -27,7 +27,7 @@
       @else
         <header>
           <h2>Routes</h2>
-          <p>Problems first</p>
+          <p>${view.versions().isEmpty() ? "" : "Served by HAProxy " + view.versions()}</p>
           <div class="end">@template.filter(filter = view.routes().filter(), what = "address, service")</div>
         </header>
         <div class="stack">

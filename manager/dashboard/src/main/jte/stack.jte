@@ -57,7 +57,7 @@
     @if(!view.addresses().isEmpty() || !view.targets().names().isEmpty())
       @template.addresses(frame = frame, addresses = view.addresses(), targets = view.targets())
     @endif
-    @template.problems(frame = frame, problems = view.problems())
+    @template.problems(frame = frame, problems = view.problems(), here = "/stacks/" + view.name())
     @if(!view.changed().isEmpty())
       @template.notice(text = @`
         <b>Changed manually since the last deploy: ${dev.muster.manager.text.Words.few(view.changed())}.</b>

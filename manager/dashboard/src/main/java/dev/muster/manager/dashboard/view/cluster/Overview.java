@@ -15,6 +15,7 @@ import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.chart.TimeAxis;
 import dev.muster.manager.dashboard.view.service.UpdateView;
+import dev.muster.manager.dashboard.view.stack.DeployRow;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.Problems;
 import dev.muster.manager.monitoring.health.ServiceHealth;
@@ -51,7 +52,8 @@ public record Overview(
         String nodes,
         Query query,
         List<String> unknown,
-        List<SetupStep> steps)
+        List<SetupStep> steps,
+        List<DeployRow> deploys)
         implements PageView {
 
     private static final Set<String> KNOWN = Set.of("service", "group", "all", TimeAxis.PARAMETER);
@@ -98,7 +100,8 @@ public record Overview(
                 ready + " of " + Words.count(state.nodes().size(), "node ready", "nodes ready"),
                 query,
                 unknown,
-                model.services().isEmpty() ? SetupStep.all(state) : List.of());
+                model.services().isEmpty() ? SetupStep.all(state) : List.of(),
+                DeployRow.recent(model));
     }
 
     public boolean isEmpty() {

@@ -15,11 +15,13 @@ import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The list of routes: whether each address answers and, if not, why. Pure.
  *
  * @param proxies the problems of the first nodes whose proxy has one
+ * @param versions of HAProxy on the nodes; empty if none has told
  * @param root the private root, as PEM; empty if there is none
  */
 public record RoutesView(
@@ -27,6 +29,7 @@ public record RoutesView(
         Page<RouteHealth> routes,
         List<Problem> proxies,
         RouteTargets targets,
+        String versions,
         boolean ordersCertificates,
         String root,
         boolean isEmpty)
@@ -56,9 +59,19 @@ public record RoutesView(
                         })
                         .toList(),
                 RouteTargets.of(state, model.services()),
+                versions(state),
                 !RouteNodes.settings(state).getAcme().getEmail().isEmpty(),
                 HostCertificates.issuer(state, HostCertificates.INTERNAL).getRootPem(),
                 model.routes().isEmpty());
+    }
+
+    private static String versions(ClusterState state) {
+        return RouteNodes.serving(state).stream()
+                .map(node -> node.getDescription().getProxy().getVersion())
+                .filter(version -> !version.isEmpty())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 
     private static Summary summary(List<RouteHealth> routes) {

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.view.stack;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.CopyStatus;
 import dev.muster.api.Service;
+import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.manager.dashboard.view.PageModel;
@@ -19,7 +20,6 @@ import dev.muster.manager.text.Words;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param link empty if it has no page
  * @param node where the data is; empty if Muster keeps no track of that, or there is no data
  * @param notes what is wrong with its copies, and what they lack
- * @param backs whether a backup can be made now
+ * @param backup the id of the dialog on its page that makes a backup; empty if none can be made now
  */
 public record DataAtRisk(
         String name,
@@ -38,7 +38,7 @@ public record DataAtRisk(
         Loss nodeFails,
         Loss damaged,
         List<String> notes,
-        boolean backs,
+        String backup,
         boolean needsTarget) {
     private static final int MAX_ROWS = 100;
 
@@ -63,14 +63,14 @@ public record DataAtRisk(
                 .filter(status -> status.getServicesList().stream().anyMatch(users::contains))
                 .limit(MAX_ROWS)
                 .sorted(Comparator.comparing(status -> status.getNode().isEmpty()))
-                .map(status -> of(model, status, record(model.state(), status, records)))
+                .map(status -> of(model, status, records.getOrDefault(status.getName(), List.of())))
                 .toList();
     }
 
     /** Several nodes may each have a volume of the name. One without a record has no copies. */
-    private static Volume record(ClusterState state, CopyStatus status, Map<String, List<Volume>> records) {
+    private static Volume record(ClusterState state, CopyStatus status, List<Volume> records) {
         String node = status.getNode().split(" ", 2)[0];
-        return records.getOrDefault(status.getName(), List.of()).stream()
+        return records.stream()
                 .filter(volume -> volume.getHome().isEmpty()
                         ? node.isEmpty()
                         : node.equals(volume.getHomeName()) || node.equals(NodeName.of(state, volume.getHome())))
@@ -78,8 +78,9 @@ public record DataAtRisk(
                 .orElse(Volume.getDefaultInstance());
     }
 
-    private static DataAtRisk of(PageModel model, CopyStatus status, Volume volume) {
+    private static DataAtRisk of(PageModel model, CopyStatus status, List<Volume> records) {
         var state = model.state();
+        Volume volume = record(state, status, records);
         var newest = NewestCopy.of(state, volume);
         boolean target = StorageHealth.hasTarget(state);
         boolean lost = !volume.getHome().isEmpty() && NodeEligibility.unreachable(state.node(volume.getHome()));
@@ -118,11 +119,18 @@ public record DataAtRisk(
                 status.getNode(),
                 nodeFails,
                 damaged,
-                Stream.concat(status.getProblemsList().stream(), status.getNotesList().stream())
+                Stream.concat(
+                                status.getProblemsList().stream(),
+                                status.getNotesList().stream()
+                                        // The loss names the next backup already.
+                                        .filter(note ->
+                                                !note.contains(StorageOperations.time(volume.getBackupDueAt()))))
                         .map(Words::sentence)
                         .filter(note -> !damaged.copy().contains(note))
                         .toList(),
-                target && !lost && !status.getNode().isEmpty(),
+                target && !lost && (records.isEmpty() || records.contains(volume))
+                        ? "backup" + volume.getId().replaceFirst("^[^@]*", "")
+                        : "",
                 !target);
     }
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The list of stacks. Pure. */
 public record StacksView(Summary summary, Page<Row> stacks, FollowView following) implements PageView {
@@ -70,7 +71,9 @@ public record StacksView(Summary summary, Page<Row> stacks, FollowView following
 
     private static Row row(PageModel model, String name, List<ServiceHealth> services) {
         Optional<Stack> record = Optional.ofNullable(model.state().stacks().get(name));
-        Optional<Problem> problem = model.problems(name, Topic.DEPLOY, Topic.STACK).stream()
+        Optional<Problem> problem = Stream.concat(
+                        model.problems(name, Topic.DEPLOY, Topic.STACK).stream(),
+                        services.stream().flatMap(one -> model.problems(one.id(), Topic.UPDATE).stream()))
                 .findFirst()
                 .filter(_ -> !mark(services).isTrouble());
         return new Row(
