@@ -59,7 +59,7 @@ test("a stack gets its files and variables by upload, and keeps them for the nex
   await greeting.fill("hello-there");
   await heading("This creates 4 objects.");
 
-  await page.getByRole("link", { name: "stacks", exact: true }).click();
+  await page.locator("#nav").getByRole("link", { name: "Stacks" }).click();
   await file.waitFor({ state: "detached" });
   await page.goBack();
   await heading("This creates 4 objects.");

@@ -3,9 +3,16 @@
 !{var empty = plan.previewed().isEmpty() && plan.changes().isEmpty() && plan.notes().isEmpty()
   && plan.lost().isEmpty();}
 <section class="section" data-mark="${plan.mark().css()}" data-summary="${plan.sentence()}" hidden="${empty}">
-  @template.heading(title = "Changes")
+  <header>
+    <h2>Changes</h2>
+    @if(!plan.previewed().isEmpty())
+      <button class="primary end" name="previewed" value="${plan.previewed()}">Deploy</button>
+    @endif
+  </header>
   <div class="stack">
-    @template.planChanges(plan = plan)
+    @if(plan.changes().isEmpty() && !plan.previewed().isEmpty())
+      <p class="muted">No object changes.</p>
+    @endif
     @for(var variable : plan.lost())
       <div class="diagnosis" data-lost="${variable.name()}">
         <i class="mark warn"></i>
@@ -20,8 +27,6 @@
       </div>
     @endfor
     @template.planNotes(plan = plan)
-    @if(!plan.previewed().isEmpty())
-      <div class="actions"><button class="primary" name="previewed" value="${plan.previewed()}">Deploy</button></div>
-    @endif
+    @template.planChanges(plan = plan)
   </div>
 </section>

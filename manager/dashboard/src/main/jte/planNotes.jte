@@ -13,8 +13,6 @@
         <a href="/registries" target="_blank">Add a login</a>
       @elseif(note.text().contains("muster backup target"))
         <a href="/settings#backups" target="_blank">Set a backup target</a>
-      @elseif(note.text().contains("node.labels."))
-        <a href="/nodes" target="_blank">Label a node</a>
       @elseif(note.text().contains("--route-ports"))
         <a href="/settings#certificates" target="_blank">Change the ports of routes</a>
       @elseif(note.text().matches("(?s).*secrets? not found.*"))

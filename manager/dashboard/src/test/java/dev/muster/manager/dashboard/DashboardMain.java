@@ -39,6 +39,7 @@ public final class DashboardMain {
             "/nodes",
             "/nodes/n0",
             "/stacks",
+            "/stacks/stack0",
             "/routes",
             "/networks",
             "/volumes",

@@ -89,6 +89,9 @@ public final class LargeCluster {
 
     private static ServiceSpec.Builder spec(int number) {
         var spec = Specs.on(Specs.replicated(name(number), REPLICAS), networkOf(number));
+        if (number < 20) {
+            spec.getAnnotationsBuilder().putLabels("com.docker.stack.namespace", "stack0");
+        }
         return number % 2 == 0 ? Specs.published(spec, 80, FIRST_PORT + number / 2) : spec;
     }
 
