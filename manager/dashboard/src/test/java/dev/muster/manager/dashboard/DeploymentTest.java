@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Actor;
 import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
@@ -61,6 +62,20 @@ class DeploymentTest {
                 () -> cluster.control
                         .services()
                         .create(CreateServiceRequest.newBuilder().setSpec(spec).build()));
+    }
+
+    @Test
+    void theEditorOffersToCreateTheExternalSecretsThatAreMissing() {
+        fields.put(
+                "file",
+                "{services: {web: {image: nginx, secrets: [a, b]}}, secrets: {a: {external: true}, b: {external: true}}}");
+        var secret = Secret.newBuilder().setId("s1");
+        secret.getSpecBuilder().getAnnotationsBuilder().setName("a");
+        cluster.log.propose(
+                new ChangeSetBuilder(cluster.now, "test").create(secret.build()).build());
+
+        assertThat(deployment.preview(new Form(fields)).secrets()).containsExactly("b");
+        assertThat(preview()).isEqualTo(PlanView.waiting("The stack needs the secret b."));
     }
 
     @Test

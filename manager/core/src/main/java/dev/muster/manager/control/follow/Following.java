@@ -79,7 +79,7 @@ public final class Following {
     /** The newest commit, what its files describe, and what deploying it would change. */
     public record Preview(String commit, StackSpec specs, ApplyStackResponse plan) {}
 
-    /** @param planId of a {@link #preview}: refuses to do anything else. Empty if there was none */
+    /** The same, but only if it does what the {@link #preview} with this plan id has shown. An empty id allows anything. */
     public FollowStackResponse follow(FollowStackRequest request, HttpCaller caller, String planId) {
         var before = transactions.read();
         var wanted = wanted(before, request, caller);
