@@ -1,3 +1,4 @@
+@import dev.muster.manager.dashboard.view.PageText
 @import dev.muster.manager.monitoring.health.RouteHealth
 @import java.util.List
 @param List<RouteHealth> routes
@@ -45,7 +46,7 @@
     @if(!row.reason().isEmpty())
       <tr class="former">
         <td></td>
-        <td colspan="${edits ? 5 : 4}" class="wide"><p>${row.reason()}</p></td>
+        <td colspan="${edits ? 5 : 4}" class="wide"><p>${PageText.of(row.reason())}</p></td>
       </tr>
     @endif
   @endfor

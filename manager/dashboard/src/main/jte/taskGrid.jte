@@ -34,7 +34,7 @@
       <tr class="${row.highlighted() ? "highlighted" : null}">
         !{var name = row.service().name();}
         <th scope="row"><a href="/services/${name}" title="${name}">${name}</a></th>
-        <td class="num ${row.service().mark().isTrouble() ? "" : "muted"}">
+        <td class="num ${row.service().isShort() ? "bold" : "muted"}">
           ${row.service().running()} / ${row.service().desired()}
         </td>
         @for(int n = 0; n < row.cells().size(); n++)

@@ -23,7 +23,7 @@
     @if(copies.schedule().isEmpty())
       <p class="muted">No backups are scheduled. <a href="${settings}">Back up regularly…</a></p>
     @else
-      <p>Backups are made on the schedule <code>${copies.schedule()}</code>. <a href="${settings}">Change…</a></p>
+      <p>The schedule of its backups is <code>${copies.schedule()}</code>. <a href="${settings}">Change…</a></p>
     @endif
     @if(hasActions)
       @template.fixes(frame = frame, fixes = copies.actions())

@@ -110,8 +110,8 @@
         <p>${copies.home()} has joined again as a new node. The tasks start there, with the data on its disk.</p>
       @else
         <p>
-          The cluster forgets that the data is on ${copies.home()}, and deletes nothing. Once that node is removed, the
-          tasks start with an <strong>empty volume</strong>, unless another node has one of this name.
+          The cluster forgets that the data is on ${copies.home()}, and deletes nothing there. The tasks start with an
+          <strong>empty volume</strong>, unless another node has one of this name.
         </p>
       @endif
       @template.confirmation()

@@ -192,6 +192,22 @@ class StoragePagesTest {
     }
 
     @Test
+    void aMissingTargetIsNotBlamedOnALostNode() {
+        var cluster = managers.state().cluster().orElseThrow().toBuilder().clearBackupTarget();
+        var elm = managers.state().node("elm").orElseThrow().toBuilder();
+        elm.getStatusBuilder().setState(NodeState.NODE_DOWN);
+        managers.log.propose(
+                changes().update(cluster.build()).update(elm.build()).build());
+        db.setBackupDueAt(Timestamps.of(managers.now));
+        record();
+
+        assertThat(page(""))
+                .contains("1 failure and 1 warning", "Set a backup target…")
+                .doesNotContain("Caused by");
+        assertThat(page("volumes/db")).contains("Fail over to oak…").doesNotContain("/do/forget-volume");
+    }
+
+    @Test
     void failuresAreProblemsWithTheirReasons() {
         db.setBackupFailure(failure("wrong password")).setStandbyFailure(failure("no rsync"));
         record();

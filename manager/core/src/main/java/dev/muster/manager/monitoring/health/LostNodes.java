@@ -74,6 +74,7 @@ record LostNodes(ClusterState state, List<Node> lost) {
                         .findFirst();
             case BACKUP, STANDBY ->
                 Optional.ofNullable(state.volumes().get(problem.getId()))
+                        .filter(_ -> problem.getReason().getCode() != Code.NO_BACKUP_TARGET)
                         .flatMap(volume -> state.node(volume.getHome()))
                         .filter(home -> !NodeHealth.isConnected(home))
                         .map(Node::getId);

@@ -45,7 +45,8 @@ record Fixes(PageModel model, HealthProblem problem) {
                         Fix.change(problem.getName(), "Change the service…", "image"),
                         Fix.link("See the releases", "/services/" + problem.getName() + "/releases"));
             case BACKUP -> backup(Objects.requireNonNull(model.state().volumes().get(id)));
-            case STANDBY -> standby();
+            case STANDBY ->
+                standby(Objects.requireNonNull(model.state().volumes().get(id)));
             case SENT_STATE -> List.of(new Fix("Send it now", "/settings", "back-up-state", UserRole.ADMIN), TARGET);
             case PRUNING -> List.of(TARGET);
             case SHARED_IMAGE -> List.of(Fix.link("See the image", Problem.link(problem)));
@@ -187,15 +188,23 @@ record Fixes(PageModel model, HealthProblem problem) {
         if (problem.getReason().getCode() == Code.NO_BACKUP_TARGET) {
             return List.of(Fix.SET_TARGET);
         }
-        if (!StorageHealth.hasTarget(model.state())
-                || Operations.obstacle(model.state(), volume.getHome()).isPresent()) {
-            return List.of(
-                    Fix.recovery(model.state(), volume).orElse(Fix.link("See the volume", Problem.link(problem))));
-        }
-        return List.of(Fix.onVolume("Back up now…", volume, "backup"), TARGET);
+        return isReadable(volume) && StorageHealth.hasTarget(model.state())
+                ? List.of(Fix.onVolume("Back up now…", volume, "backup"), TARGET)
+                : unreadable(volume);
     }
 
-    private List<Fix> standby() {
+    private boolean isReadable(Volume volume) {
+        return Operations.obstacle(model.state(), volume.getHome()).isEmpty();
+    }
+
+    private List<Fix> unreadable(Volume volume) {
+        return List.of(Fix.link("See the volume", "/volumes/" + Query.encoded(volume.getName())));
+    }
+
+    private List<Fix> standby(Volume volume) {
+        if (!isReadable(volume)) {
+            return unreadable(volume);
+        }
         var page = Problem.link(problem);
         return List.of(
                 model.state().nodes().size() > 1 ? Fix.link("See the copies", page) : Fix.ADD_NODE,

@@ -12,6 +12,7 @@ import dev.muster.manager.monitoring.health.Problems;
 import dev.muster.manager.monitoring.health.SlotHealth;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
+import dev.muster.rpc.UserRole;
 import java.util.List;
 
 /**
@@ -143,9 +144,10 @@ public record Problem(
         return new Problem(since, mark, name, link, text, reason, fixes, "", dismissal, effects, moreEffects);
     }
 
-    /** @param all worst first */
+    /** @param all worst first; warnings are only counted while something fails */
     public Problem withEffects(PageModel model, List<HealthProblem> all) {
         var shown = all.stream()
+                .filter(effect -> Problems.isFailing(effect) == Problems.isFailing(all.getFirst()))
                 .limit(MAX_EFFECTS)
                 .map(effect -> of(model, effect).withoutLine())
                 .toList();
@@ -156,7 +158,8 @@ public record Problem(
     /** This one or an effect: what has stopped is brought back before the lost node is dealt with. */
     public Problem mostUrgent() {
         return effects.stream()
-                .filter(effect -> effect.mark == Mark.BAD)
+                .filter(effect ->
+                        effect.mark == Mark.BAD && effect.fixes.getFirst().role() != UserRole.VIEWER)
                 .findFirst()
                 .orElse(this);
     }

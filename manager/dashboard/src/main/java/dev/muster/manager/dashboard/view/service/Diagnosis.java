@@ -11,6 +11,7 @@ import dev.muster.manager.dashboard.view.Fix;
 import dev.muster.manager.dashboard.view.MissingLabel;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.PageText;
 import dev.muster.manager.dashboard.view.Problem;
 import dev.muster.manager.monitoring.health.Cause;
 import dev.muster.manager.monitoring.health.ExitTexts;
@@ -61,7 +62,7 @@ public record Diagnosis(
         return Optional.of(new Diagnosis(
                 task.filter(Problem::hasRun).map(Task::getId).orElse(""),
                 task.map(one -> where(model, one)).orElse(""),
-                Words.sentence((shown ? cause.brief() : cause.text()) + often),
+                Words.sentence((shown ? cause.brief() : PageText.of(cause.text())) + often),
                 hint(state, service, health),
                 cause.stored().text().equals(cause.text()) ? "" : cause.stored().text(),
                 Fix.of(state, service, slot, cause),

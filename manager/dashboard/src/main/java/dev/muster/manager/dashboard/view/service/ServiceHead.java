@@ -98,7 +98,7 @@ public record ServiceHead(
                 .toList();
     }
 
-    /** What is wrong beside its tasks: a rollback of its update or of its deploy, or its shared image. */
+    /** What is wrong beside its tasks: a rollback of its update or of its deploy, its shared image, or a route. */
     private static List<Problem> problems(PageModel model, Service service) {
         var stack = StackDeploys.stackOf(service);
         var image = StackDeploys.image(service.getSpec());
@@ -110,6 +110,10 @@ public record ServiceHead(
         return Stream.of(
                         model.problems(image, Topic.SHARED_IMAGE),
                         model.problems(service.getId(), Topic.UPDATE),
+                        model.problems(problem -> problem.getTopic() == Topic.ROUTE
+                                && model.state().routes().ofService(service.getId()).stream()
+                                        .anyMatch(
+                                                route -> problem.getName().equals(route.getHost() + route.getPath()))),
                         affected ? model.problems(stack, Topic.DEPLOY) : List.<Problem>of())
                 .flatMap(List::stream)
                 .toList();

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.view.stack;
 import dev.muster.api.Route;
 import dev.muster.api.Service;
 import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.PageText;
 import dev.muster.manager.dashboard.view.service.Definition;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.RouteHealth;
@@ -62,7 +63,7 @@ public record Address(
                         open ? "public" : "restricted"),
                 health.mark(),
                 Words.capitalized(health.predicate().replaceFirst("^is ", "")),
-                health.reason(),
+                PageText.of(health.reason()),
                 traffic(model, route),
                 Optional.of(route));
     }

@@ -80,10 +80,10 @@ public record VolumeCopies(
             boolean lost = NodeEligibility.unreachable(state.node(volume.getHome()));
             boolean target = StorageHealth.hasTarget(state);
             var copies = NewestCopy.of(state, volume);
-            boolean empty = lost
-                    && !volume.getHome().isEmpty()
-                    && copies.standby().isEmpty()
-                    && state.volumes().containsKey(volume.getId());
+            // Tasks wait for a node that is only down, also without a record.
+            boolean empty = !volume.getHome().isEmpty()
+                    && state.node(volume.getHome()).isEmpty()
+                    && copies.standby().isEmpty();
             return new Offers(
                     target && readable,
                     target && volume.getBackupsCount() > 0,
