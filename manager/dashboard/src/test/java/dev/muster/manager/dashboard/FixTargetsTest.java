@@ -1,0 +1,346 @@
+package dev.muster.manager.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.Annotations;
+import dev.muster.api.Cluster;
+import dev.muster.api.DeployRecord;
+import dev.muster.api.Explained;
+import dev.muster.api.FollowFailure;
+import dev.muster.api.FollowedStack;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Listening;
+import dev.muster.api.LowDisk;
+import dev.muster.api.NodeRole;
+import dev.muster.api.NodeState;
+import dev.muster.api.NodeUsage;
+import dev.muster.api.Reachability;
+import dev.muster.api.Reason.Code;
+import dev.muster.api.SavedState;
+import dev.muster.api.Secret;
+import dev.muster.api.SecretSpec;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.SharedImage;
+import dev.muster.api.StandbyCopy;
+import dev.muster.api.StorageFailure;
+import dev.muster.api.UpdateConfig;
+import dev.muster.api.Volume;
+import dev.muster.api.VolumeBackup;
+import dev.muster.http.HttpCaller;
+import dev.muster.http.Router;
+import dev.muster.manager.control.gate.AskedExchange;
+import dev.muster.manager.control.gate.Gate;
+import dev.muster.manager.control.gate.Views;
+import dev.muster.manager.dashboard.view.Contacts;
+import dev.muster.manager.dashboard.view.Fix;
+import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.Query;
+import dev.muster.manager.dashboard.view.Stacks;
+import dev.muster.manager.dashboard.view.cluster.Overview;
+import dev.muster.manager.dashboard.view.cluster.SetupStep;
+import dev.muster.manager.node.usage.ClusterUsage;
+import dev.muster.manager.node.usage.NoLeader;
+import dev.muster.manager.node.usage.UsageStore;
+import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.service.placement.NewestCopy;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.simulation.ToyAgents;
+import dev.muster.manager.state.StackDeploys;
+import dev.muster.rpc.UserRole;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Every problem has a button, and the page, section or dialog to which it leads exists. */
+class FixTargetsTest {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final String DIGEST = "sha256:" + "a".repeat(64);
+    private static final StorageFailure FAILURE =
+            StorageFailure.newBuilder().setMessage("<b>\"& broke").build();
+
+    private final Simulation cluster = new Simulation(1);
+    private final Map<String, String> pages = new HashMap<>();
+    private UsageView usage = UsageView.NOTHING;
+
+    @BeforeEach
+    void nodes() {
+        cluster.nodes(3);
+    }
+
+    private String page(UserRole role, String address) {
+        var views = new Views(
+                cluster::state, new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), cluster::now, () -> 0));
+        var contact = Contacts.withLeader("node1");
+        var context = new DashboardContext(views, Map::of, () -> null, "node1", () -> contact, cluster::now);
+        var exchange = new AskedExchange("GET", "/view" + address, Map.of(), "");
+        try {
+            new Pages(new PageCache(context), context)
+                    .addTo(new Router(new Gate(_ -> new HttpCaller("ann", role, "192.0.2.1"))))
+                    .handle(exchange);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return exchange.answer();
+    }
+
+    private PageModel model() {
+        return PageModel.of(cluster.state(), usage, cluster.now());
+    }
+
+    /** Checks the fixes of all problems, and returns the label of each first one, by the problem's name. */
+    private Map<String, String> checkedFixes() {
+        pages.clear();
+        var first = new TreeMap<String, String>();
+        var model = model();
+        for (var found : model.health().problems()) {
+            var problem = model.problems(found.getId(), found.getTopic()).getFirst();
+            assertThat(problem.reason()).doesNotContainPattern("muster [a-z]+ ");
+            problem.fixes().forEach(this::checkTarget);
+            first.putIfAbsent(problem.name(), problem.fixes().getFirst().label());
+        }
+        return first;
+    }
+
+    private void checkTarget(Fix fix) {
+        var address = fix.address().split("#", -1);
+        var page = pages.computeIfAbsent(fix.role() + address[0], _ -> page(fix.role(), address[0]));
+        assertThat(page.contains("<main") && !page.contains("There is no page"))
+                .as("the page of %s", fix)
+                .isTrue();
+        if (address.length > 1) {
+            assertThat(page.contains(" id=\"" + address[1] + "\""))
+                    .as("the section of %s", fix)
+                    .isTrue();
+        }
+        if (!fix.dialog().isEmpty()) {
+            assertThat(Pattern.compile("<(dialog|form) id=\"" + fix.dialog() + "\"")
+                            .matcher(page)
+                            .find())
+                    .as("the dialog of %s", fix)
+                    .isTrue();
+        }
+    }
+
+    private void changeCluster(Consumer<Cluster.Builder> change) {
+        var changed = cluster.state().cluster().orElseThrow().toBuilder();
+        change.accept(changed);
+        cluster.replace(changed.build());
+    }
+
+    private static Volume.Builder volume(String name, String home) {
+        return Volume.newBuilder().setId(name).setName(name).setHome(home).setHomeName(home);
+    }
+
+    private void waitsWith(String service, Explained error) {
+        var task = cluster.tasks(service).getFirst().toBuilder();
+        error.into(task.getStatusBuilder());
+        cluster.replace(task.build());
+    }
+
+    private void createWaiting(String name) {
+        cluster.create(Specs.constrained(Specs.service(name), "node.labels.disk==ssd"));
+    }
+
+    @Test
+    void everyReasonOfAServiceHasAFix() {
+        createWaiting("web");
+        cluster.put(volume("web", "node1").build());
+        cluster.run(MINUTE);
+
+        // These waits end by themselves, and are no problem.
+        var normal = EnumSet.of(Code.WAITS_FOR_SERVICE, Code.WAITS_FOR_PRE_START, Code.VOLUME_HELD, Code.UNRECOGNIZED);
+        for (var code : EnumSet.complementOf(normal)) {
+            waitsWith("web", Explained.of(code, "web", "it waits"));
+
+            assertThat(checkedFixes()).as("%s", code).containsKey("web");
+        }
+    }
+
+    @Test
+    void everyTopicHasAFix() {
+        cluster.agents().image("bad", new ToyAgents.Behaviour.IsRejected());
+        cluster.create(Specs.service("web")
+                .setUpdate(
+                        Specs.update(1, Duration.ofSeconds(5)).setFailureAction(UpdateConfig.FailureAction.ROLLBACK)));
+        var shared = routed("shop_app", "a.test");
+        shared.getAnnotationsBuilder().putLabels(Stacks.LABEL, "shop");
+        cluster.create(Specs.image(shared, "app@" + DIGEST));
+        createWaiting("db");
+        cluster.run(MINUTE);
+        cluster.update("web", spec -> Specs.image(spec, "bad"));
+        cluster.nodeState("node3", NodeState.NODE_DOWN);
+        cluster.run(MINUTE);
+        cluster.node("node1", node -> {
+            node.getManagerStatusBuilder().setReachability(Reachability.REACHABILITY_REACHABLE);
+            node.getSpecBuilder().setRole(NodeRole.ROLE_MANAGER);
+            return node;
+        });
+        cluster.put(SharedImage.newBuilder().setId(DIGEST).build());
+        cluster.put(volume("data", "node1")
+                .setBackupFailure(FAILURE)
+                .setStandbyFailure(FAILURE)
+                .build());
+        cluster.put(volume("cache", "node1")
+                .setId("cache@node1")
+                .setBackupFailure(FAILURE)
+                .build());
+        cluster.put(FollowedStack.newBuilder()
+                .setId("blog")
+                .setFailure(FollowFailure.newBuilder().setError("refused"))
+                .build());
+        for (int number = 1; number <= 2; number++) {
+            cluster.put(DeployRecord.newBuilder()
+                    .setId(StackDeploys.id("shop", number))
+                    .setStack("shop")
+                    .setNumber(number)
+                    .setResult(number == 1 ? DeployRecord.Result.SUCCEEDED : DeployRecord.Result.ROLLED_BACK)
+                    .build());
+        }
+        changeCluster(one -> {
+            one.setMostManagers(3)
+                    .putSavedStates(
+                            "node1", SavedState.newBuilder().setFailure(FAILURE).build());
+            one.getBackupTargetBuilder()
+                    .setAddress("/backups")
+                    .setStateFailure(FAILURE)
+                    .setPruneFailure(FAILURE);
+            one.getSpecBuilder().setNotifySecret("hook");
+            one.getNotificationsBuilder().setError("refused");
+        });
+        usage = new UsageView(
+                Map.of(
+                        "node2",
+                        NodeUsage.newBuilder()
+                                .setLowDisk(LowDisk.getDefaultInstance())
+                                .build()),
+                Map.of(),
+                Map.of());
+
+        assertThat(model().health().problems())
+                .map(HealthProblem::getTopic)
+                .containsAll(EnumSet.complementOf(EnumSet.of(Topic.UNRECOGNIZED)));
+        assertThat(checkedFixes())
+                .containsEntry("data", "Back up now…")
+                .containsEntry("blog", "Check now")
+                .containsEntry("node2", "Clean up…")
+                .containsEntry("The cluster", "Promote a worker…");
+        assertThat(page(UserRole.VIEWER, "/"))
+                .contains(
+                        "disabled>Back up now… <small>Needs the role operator",
+                        "disabled>Dismiss <small>Needs the role responder",
+                        "&lt;b&gt;")
+                .doesNotContain("<b>\"&", "data-remote-dialog");
+        assertThat(page(UserRole.ADMIN, "/")).containsOnlyOnce("fix primary");
+    }
+
+    private static ServiceSpec.Builder routed(String name, String route) {
+        var spec = Specs.service(name);
+        spec.getAnnotationsBuilder().putLabels("muster.route", route);
+        return spec;
+    }
+
+    private void proxies(String problem) {
+        for (var id : cluster.state().nodes().keySet()) {
+            cluster.node(id, node -> {
+                node.getDescriptionBuilder().getProxyBuilder().setRunning(true).setProblem(problem);
+                return node;
+            });
+        }
+    }
+
+    @Test
+    void everyReasonOfARouteHasAFix() {
+        proxies("");
+        cluster.put(Secret.newBuilder()
+                .setId("s1")
+                .setSpec(SecretSpec.newBuilder()
+                        .setAnnotations(Annotations.newBuilder().setName("pem")))
+                .build());
+        cluster.create(routed("off", "off.test"));
+        cluster.create(routed("own", "own.test,tls=secret:pem"));
+        cluster.create(routed("users", "users.test,tls=off,users=none"));
+        cluster.create(routed("closed", "closed.test,tls=off"));
+        cluster.create(routed("idle", "idle.test,tls=off,weight=0"));
+        cluster.create(routed("late", "late.test,tls=internal"));
+        cluster.run(MINUTE.multipliedBy(3));
+        var closed = cluster.tasks("closed").getFirst().toBuilder();
+        closed.getStatusBuilder().setListening(Listening.LISTENING_CLOSED).clearOpenRoutePorts();
+        cluster.replace(closed.build());
+
+        assertThat(checkedFixes())
+                .isEqualTo(Map.of(
+                        "off.test", "Turn on certificates…",
+                        "own.test", "Replace the secret…",
+                        "users.test", "Create the secret…",
+                        "closed.test", "Change the route…",
+                        "idle.test", "Change the route…",
+                        "late.test", "Check the settings…"));
+
+        proxies("install haproxy");
+        assertThat(checkedFixes()).containsEntry("closed.test", "See the node");
+
+        cluster.create(Specs.published(Specs.service("old"), 80, 80));
+        assertThat(checkedFixes()).containsEntry("closed.test", "Change its ports…");
+
+        changeCluster(one -> one.getSpecBuilder()
+                .getRoutesBuilder()
+                .setDashboard("admin.test")
+                .addConstraints("node.labels.no==where"));
+        assertThat(checkedFixes())
+                .containsEntry("closed.test", "Choose the nodes…")
+                .containsKey("admin.test");
+    }
+
+    @Test
+    void aLostVolumeOffersItsBestCopyAndNamesNoCommand() {
+        var backup = VolumeBackup.getDefaultInstance();
+        var volumes = List.of(
+                volume("copied", "node3").setStandby(StandbyCopy.newBuilder().setNodeId("node2")),
+                volume("saved", "node3").addBackups(backup),
+                volume("lost", "removed"));
+        volumes.forEach(volume -> createWaiting(volume.getName()));
+        cluster.nodeState("node3", NodeState.NODE_DOWN);
+        cluster.run(MINUTE);
+        changeCluster(one -> one.getBackupTargetBuilder().setAddress("/backups"));
+        for (var volume : volumes) {
+            cluster.put(volume.build());
+            var advice = NewestCopy.of(cluster.state(), volume.build()).advice().orElseThrow();
+            waitsWith(volume.getName(), Explained.of(Code.VOLUME_ELSEWHERE, volume.getName(), advice));
+        }
+
+        assertThat(checkedFixes())
+                .containsEntry("copied", "Fail over to node2…")
+                .containsEntry("saved", "Restore…")
+                .containsEntry("lost", "Start without its data…");
+    }
+
+    @Test
+    void aPausedUpdateIsRolledBackOrResumed() {
+        cluster.agents().image("bad", new ToyAgents.Behaviour.IsRejected());
+        cluster.create(Specs.replicated("web", 2));
+        cluster.run(MINUTE);
+        cluster.update("web", spec -> Specs.image(spec, "bad"));
+        cluster.run(MINUTE);
+
+        assertThat(checkedFixes()).containsEntry("web", "Roll back…");
+    }
+
+    @Test
+    void anEmptyClusterOffersItsNextSteps() {
+        var steps = Overview.of(model(), new Query(new TreeMap<>())).steps();
+
+        steps.forEach(step -> checkTarget(step.button()));
+        assertThat(steps).filteredOn(SetupStep::done).map(SetupStep::title).containsExactly("More nodes");
+    }
+}
