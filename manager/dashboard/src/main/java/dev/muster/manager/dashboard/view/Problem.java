@@ -144,7 +144,7 @@ public record Problem(
         return new Problem(since, mark, name, link, text, reason, fixes, "", dismissal, effects, moreEffects);
     }
 
-    /** @param all worst first; warnings are only counted while something fails */
+    /** With the first of these, which come worst first. While one fails, warnings are only counted. */
     public Problem withEffects(PageModel model, List<HealthProblem> all) {
         var shown = all.stream()
                 .filter(effect -> Problems.isFailing(effect) == Problems.isFailing(all.getFirst()))
