@@ -116,8 +116,10 @@ class StandaloneRealTest {
 
     @Test
     void managersLearnTheNetworksOfTheHostWithTheirRunningContainers() throws Exception {
-        create(spec("sleep", "1000")).start();
-        create(spec("sleep", "1000").setName("resting"));
+        var spec = spec("sleep", "1000");
+        spec.getNetworksBuilder(0).setTarget("bridge");
+        create(spec).start();
+        create(spec.setName("resting"));
 
         var bridge = worker.contents(
                         NodeContentsRequest.newBuilder().setNetworks(true).build())

@@ -11,6 +11,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import java.time.Duration;
+import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -65,7 +66,7 @@ class KeptRunsScenarioTest {
         check(cluster, RUNS, tasks, failed);
     }
 
-    private static void check(Simulation cluster, long latest, long tasks, TreeMap<Long, String> failed) {
+    private static void check(Simulation cluster, long latest, long tasks, NavigableMap<Long, String> failed) {
         var lastFailed = failed.descendingKeySet().stream().limit(5).toList();
         var expected = new TreeMap<Long, Long>();
         Stream.concat(LongStream.rangeClosed(Math.max(1, latest - 4), latest).boxed(), lastFailed.stream())
