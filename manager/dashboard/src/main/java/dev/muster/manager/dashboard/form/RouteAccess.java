@@ -34,7 +34,7 @@ final class RouteAccess {
                         || route.getHost().equals(wildcard))
                 .filter(route -> (asked.getPath() + "/").startsWith(route.getPath() + "/"))
                 .max(Comparator.comparing((Route route) -> route.getHost().equals(asked.getHost()))
-                        .thenComparing(route -> route.getPath().length()));
+                        .thenComparingInt(route -> route.getPath().length()));
     }
 
     private static List<Effect> effects(String address, Optional<Route> before, Optional<Route> after) {

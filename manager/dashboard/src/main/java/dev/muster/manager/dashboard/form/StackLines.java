@@ -25,7 +25,11 @@ public final class StackLines {
 
     private StackLines() {}
 
-    /** @param networkNames see {@link ServiceForm} */
+    /**
+     * Empty if the file would stay as it is.
+     *
+     * @param networkNames see {@link ServiceForm}
+     */
     public static String of(ServiceSpec before, ServiceSpec after, UnaryOperator<String> networkNames) {
         String name = after.getAnnotations().getName();
         var lines = new StackLines();

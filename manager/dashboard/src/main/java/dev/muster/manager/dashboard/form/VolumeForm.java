@@ -14,7 +14,11 @@ import java.util.TreeMap;
  * first service, and gives the edited labels to all. Pure.
  */
 public record VolumeForm(List<Use> uses) {
-    /** @param source the volume's name as the service's mount has it, perhaps with placeholders */
+    /**
+     * A service that mounts the volume.
+     *
+     * @param source the volume's name as the service's mount has it, perhaps with placeholders
+     */
     public record Use(ServiceSpec spec, String source) {
         public boolean isMounted() {
             return DeclaredSettings.volumes(spec).contains(source);

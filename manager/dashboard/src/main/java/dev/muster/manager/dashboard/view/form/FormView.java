@@ -41,13 +41,25 @@ public record FormView(
         Map<String, VolumeNote> volumes,
         Map<String, Load> loads) {
 
-    /** @param link to the volume's own settings; empty if they would add nothing */
+    /**
+     * A remark above a volume's fields.
+     *
+     * @param link to the volume's own settings; empty if they would add nothing
+     */
     public record VolumeNote(String text, String link) {}
 
-    /** @param value the number that the text begins with; empty if it is not measured */
+    /**
+     * The present load of each task.
+     *
+     * @param value the number that the text begins with; empty if it is not measured
+     */
     public record Load(String value, String text) {}
 
-    /** @param action the text of the link to the page that fixes it */
+    /**
+     * A warning above the fields of a section.
+     *
+     * @param action the text of the link to the page that fixes it
+     */
     public record Notice(String text, String action, String link) {}
 
     public static Map<String, Notice> notices(ClusterState state) {

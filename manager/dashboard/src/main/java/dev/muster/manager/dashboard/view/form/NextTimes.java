@@ -16,7 +16,11 @@ public record NextTimes(String zone, List<Time> times) {
     private static final int COUNT = 3;
     private static final DateTimeFormatter FORMAT = DateTimeFormatter.ofPattern("EEE d MMM, HH:mm", Locale.ENGLISH);
 
-    /** @param ahead how long it is until then */
+    /**
+     * A time in the schedule's zone.
+     *
+     * @param ahead how long it is until then
+     */
     public record Time(String local, String ahead) {}
 
     /** Has no times if the schedule or the zone is invalid: the plan says why. An empty zone is UTC. */

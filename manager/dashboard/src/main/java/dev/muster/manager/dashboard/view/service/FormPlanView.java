@@ -43,7 +43,11 @@ public record FormPlanView(
      */
     public record Save(String path, Map<String, String> fields, String next) {}
 
-    /** @param networkNames the name of a network, by its id */
+    /**
+     * The plan of the edits, for at least one service.
+     *
+     * @param networkNames the name of a network, by its id
+     */
     public static FormPlanView of(
             List<Change> edited, List<Planned> all, UnaryOperator<String> networkNames, Save save) {
         Planned first = all.getFirst();
