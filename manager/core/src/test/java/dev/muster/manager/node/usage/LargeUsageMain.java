@@ -2,9 +2,11 @@ package dev.muster.manager.node.usage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.muster.api.HeartbeatRequest;
+import dev.muster.api.LatencyHistogram;
 import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
 import dev.muster.api.NodeUsage;
+import dev.muster.api.RouteTraffic;
 import dev.muster.api.ServiceUsageRequest;
 import dev.muster.api.ServiceUsageResponse;
 import dev.muster.api.TaskUsageHistoryRequest;
@@ -16,6 +18,8 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** For {@code deploy/bench.sh}: what the usage of a large cluster costs its managers. Arguments: nodes, tasks. */
 public final class LargeUsageMain implements LeaderUsage {
@@ -32,6 +36,39 @@ public final class LargeUsageMain implements LeaderUsage {
     public static void main(String[] arguments) {
         int nodes = Integer.parseInt(arguments[0]);
         new LargeUsageMain().measure(nodes, Integer.parseInt(arguments[1]) / nodes);
+        measureServices();
+    }
+
+    /** The worst case: each service has requests, a trial, and three steps that are under way. */
+    private static void measureServices() {
+        var latencies = new LatencyHistogram();
+        LongStream.range(20, 200).forEach(millis -> latencies.add(millis, 1));
+        var report = RouteTraffic.newBuilder()
+                .setRequests(100)
+                .setLatencies(latencies.toMessage())
+                .setCanaryLatencies(latencies.toMessage());
+        report.getCanaryBuilder().getCountsBuilder().setRequests(10);
+        var traffic = report.build();
+        long before = heapBytes();
+        var records = Stream.generate(ServiceRecord::new)
+                .limit(ServiceRecords.MAX_SERVICES)
+                .toList();
+        for (var record : records) {
+            Stream.of(Measure.values()).forEach(measure -> record.put(measure, 0, 1));
+            record.addToTrial(traffic);
+            LongStream.range(0, 3).forEach(step -> record.add(step, traffic, 1));
+        }
+        long closeNanos = 0;
+        for (long step = 0; step < 20; step++) {
+            long begun = cpuNanos();
+            for (var record : records) {
+                record.close(step, true);
+                record.add(step + 3, traffic, 1);
+            }
+            closeNanos = cpuNanos() - begun;
+        }
+        print("services.step", closeNanos / 1e6, "ms", "the leader records the requests of 30 seconds");
+        print("services.heap", (heapBytes() - before) / 1e6, "MB", "at most, with " + records.size() + " services");
     }
 
     private void measure(int nodes, int tasksOfEach) {
