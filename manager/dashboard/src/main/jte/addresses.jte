@@ -1,11 +1,14 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.RouteTargets
+@import dev.muster.manager.dashboard.view.chart.Sparkline
 @import dev.muster.manager.dashboard.view.stack.Address
 @import java.util.List
+@import java.util.Map
 @param Frame frame
 @param List<Address> addresses
 @param RouteTargets targets
-!{var shown = addresses.stream().limit(24).toList();}
+@param Map<String, Sparkline> traffic
+!{var shown = addresses.stream().limit(Address.MAX_SHOWN).toList();}
 <section class="section">
   <header>
     <h2>Addresses</h2>
@@ -34,6 +37,13 @@
             <small>${address.note()}</small>
             <small>${address.traffic()}</small>
           </p>
+          !{var line = address.countedFor().map(traffic::get).orElse(null);}
+          @if(line != null)
+            <svg class="sparkline" viewBox="0 0 120 100" preserveAspectRatio="none" role="img">
+              <title>${line.description()}</title>
+              <path d="${line.path()}"/>
+            </svg>
+          @endif
         </li>
       @endfor
     </ol>

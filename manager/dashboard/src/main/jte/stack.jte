@@ -1,8 +1,11 @@
 @import dev.muster.manager.dashboard.view.Frame
+@import dev.muster.manager.dashboard.view.chart.Sparkline
 @import dev.muster.manager.dashboard.view.stack.StackView
 @import dev.muster.rpc.UserRole
+@import java.util.Map
 @param Frame frame
 @param StackView view
+@param Map<String, Sparkline> traffic
 !{var operator = UserRole.OPERATOR;}
 !{var following = view.following();}
 !{var trial = view.deploys().onTrial();}
@@ -55,7 +58,7 @@
   `,
   content = @`
     @if(!view.addresses().isEmpty() || !view.targets().names().isEmpty())
-      @template.addresses(frame = frame, addresses = view.addresses(), targets = view.targets())
+      @template.addresses(frame = frame, addresses = view.addresses(), targets = view.targets(), traffic = traffic)
     @endif
     @template.problems(frame = frame, problems = view.problems(), here = "/stacks/" + view.name())
     @if(!view.changed().isEmpty())

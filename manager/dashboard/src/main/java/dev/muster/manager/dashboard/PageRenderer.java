@@ -46,6 +46,7 @@ import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.chart.ChartPanel;
 import dev.muster.manager.dashboard.view.chart.ServiceCharts;
+import dev.muster.manager.dashboard.view.chart.Sparkline;
 import dev.muster.manager.dashboard.view.chart.UsageCharts;
 import dev.muster.manager.dashboard.view.cluster.HealthView;
 import dev.muster.manager.dashboard.view.cluster.Overview;
@@ -69,6 +70,7 @@ import dev.muster.manager.dashboard.view.service.ServiceTasksView;
 import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.dashboard.view.service.ServicesView;
 import dev.muster.manager.dashboard.view.settings.SettingsView;
+import dev.muster.manager.dashboard.view.stack.Address;
 import dev.muster.manager.dashboard.view.stack.StackView;
 import dev.muster.manager.dashboard.view.stack.StacksView;
 import dev.muster.manager.dashboard.view.task.MissingTaskView;
@@ -86,7 +88,9 @@ import dev.muster.manager.state.ObjectKey;
 import dev.muster.rpc.UserRole;
 import gg.jte.html.HtmlInterceptor;
 import gg.jte.html.HtmlTemplateOutput;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -167,7 +171,23 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
     String stacks() {
         return isList()
                 ? render(JtestacksGenerated::render, StacksView.of(model, request.query()))
-                : render(JtestackGenerated::render, "stack", StackView.of(model, request.name(), seesValues()));
+                : render(
+                        (out, html, frame, view) -> JtestackGenerated.render(out, html, frame, view, traffic(view)),
+                        "stack",
+                        StackView.of(model, request.name(), seesValues()));
+    }
+
+    /** By service id. */
+    private Map<String, Sparkline> traffic(StackView stack) {
+        var ids = stack.addresses().stream()
+                .limit(Address.MAX_SHOWN)
+                .flatMap(one -> one.countedFor().stream())
+                .distinct()
+                .toList();
+        var lines = new HashMap<String, Sparkline>();
+        cluster.serviceHistory(ids)
+                .forEach((id, usage) -> Sparkline.of(usage, model.now()).ifPresent(line -> lines.put(id, line)));
+        return lines;
     }
 
     String deploy() {

@@ -160,8 +160,10 @@ public final class ServiceCharts {
         return usage.values(measure, axis.range(), axis.end());
     }
 
-    private double[] sum(double[] stable, double[] canary) {
-        return each(i -> stable[i] + (Double.isNaN(canary[i]) ? 0 : canary[i]));
+    static double[] sum(double[] stable, double[] canary) {
+        return IntStream.range(0, stable.length)
+                .mapToDouble(i -> stable[i] + (Double.isNaN(canary[i]) ? 0 : canary[i]))
+                .toArray();
     }
 
     /** Without requests there is no rate. */

@@ -35,7 +35,16 @@ public record Address(
         String note,
         String traffic,
         Optional<Route> route) {
+    /** The most that a page shows. */
+    public static final int MAX_SHOWN = 24;
+
     private static final MathContext DIGITS = new MathContext(3);
+
+    /** The id of the service among whose requests its own are counted; empty if they are not counted. */
+    public Optional<String> countedFor() {
+        return route.filter(one -> !one.getPreview() && one.getRedirect().isEmpty())
+                .map(Route::getServiceId);
+    }
 
     /** The routes, the worst first, and then the ports. */
     static List<Address> of(PageModel model, List<ServiceHealth> services) {
