@@ -73,6 +73,15 @@ test("a failing service shows the last lines of its task", async () => {
   await page.locator("#last-lines").getByText("PAYMENTS_URL is not set").first().waitFor();
 });
 
+test("the charts share one cursor, and follow the range", async () => {
+  await open("/services/web?range=15m");
+  await page.locator(".plot canvas").nth(1).waitFor();
+  await page.locator(".charts").press("ArrowLeft");
+  await page.locator(".charts time").nth(1).getByText("UTC").waitFor();
+  await page.getByRole("link", { name: "24 h" }).click();
+  await page.getByRole("img", { name: "CPU per task in the last 24 hours" }).locator("canvas").waitFor();
+});
+
 test("a service is scaled by keyboard alone, and the page follows", async () => {
   await open("/services/web");
   await page.getByLabel("More actions").press("Enter");

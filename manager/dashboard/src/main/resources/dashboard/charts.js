@@ -65,7 +65,7 @@ function series(line, values) {
   const alone = values.flatMap((value, i) => value !== null && (values[i - 1] ?? values[i + 1] ?? null) === null ? [i] : []);
   const fill = (/** @type {Plot} */ plot) => {
     const fade = plot.ctx.createLinearGradient(0, plot.bbox.top, 0, plot.bbox.top + plot.bbox.height);
-    [0.14, 0.01].forEach((alpha, stop) => fade.addColorStop(stop, stroke.replace(/^rgb\((.*)\)$/, `rgba($1, ${alpha})`)));
+    for (const [stop, alpha] of [0.14, 0.01].entries()) fade.addColorStop(stop, stroke.replace(/^rgb\((.*)\)$/, `rgba($1, ${alpha})`));
     return fade;
   };
   return {
@@ -136,7 +136,7 @@ function draw(uPlot, panel, figure, target) {
     scales: { x: { time: false, range: span }, y: { range: [0, top] } },
     axes: [
       { ...axis, size: 24, grid: { show: false }, splits: () => hours, values: () => hours.map(time => clock(time)) },
-      { ...axis, size: 38, grid: { stroke: style.borderTopColor, width: 1 }, splits: () => ticks, values: () => labels },
+      { ...axis, size: 44, grid: { stroke: style.borderTopColor, width: 1 }, splits: () => ticks, values: () => labels },
     ],
     series: [{}, ...(lines.length ? lines.map((line, i) => series(line, values[i])) : [{}])],
     hooks: { ready: [(/** @type {Plot} */ ready) => { annotate(ready, figure, top, span); showCursor(); }] },
@@ -166,7 +166,7 @@ function showCursor() {
 }
 
 function load() {
-  const href = new URL('vendor/uplot.css', import.meta.url).href;
+  const href = new URL('vendor/uplot.css', /** @type {HTMLLinkElement} */ (all(document, 'link[rel=stylesheet]')[0]).href).href;
   const link = document.head.appendChild(Object.assign(document.createElement('link'), { rel: 'stylesheet', href }));
   return new Promise(done => { link.onload = link.onerror = done; }).then(() => import('./vendor/uplot.mjs'));
 }
@@ -176,7 +176,8 @@ async function update() {
   // Polls reset the legends, which must not show even for a moment.
   showCursor();
   if (!drawn.size && !document.querySelector('.charts')) return;
-  const uPlot = (await (library ??= load())).default;
+  library ??= load();
+  const uPlot = (await library).default;
   const [panel] = all(document, '.charts');
   const sources = new Map(all(document, '.charts .plot').map(target => [target, JSON.stringify([
     target.clientWidth,

@@ -13,10 +13,10 @@ public final class LatencyHistogram {
 
     private final float[] requests = new float[BUCKETS];
 
-    /** @param weight the number of requests that this one stands for */
+    /** Adds a request that stands for that many. */
     public void add(long millis, double weight) {
         int shift = Math.max(0, Long.numberOfLeadingZeros(PER_DOUBLING) - Long.numberOfLeadingZeros(millis));
-        requests[Math.clamp(shift * PER_DOUBLING + (millis >> shift), 0, BUCKETS - 1)] += (float) weight;
+        requests[Math.clamp((long) shift * PER_DOUBLING + (millis >> shift), 0, BUCKETS - 1)] += (float) weight;
     }
 
     /** Adds a share of the requests, from 0 to 1. Entries that make no sense are left out. */

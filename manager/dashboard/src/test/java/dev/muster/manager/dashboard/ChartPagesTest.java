@@ -41,6 +41,7 @@ class ChartPagesTest {
                 .setNanoCpus(1_000_000_000)
                 .setMemoryBytes(512 << 20);
         Specs.labelled(spec, "muster.autoscale", "min=2,max=2,cpu=0.5");
+        Specs.labelled(spec, "com.docker.stack.namespace", "shop");
         cluster.create(Specs.labelled(spec, "muster.route", "a.test,tls=off"));
         cluster.create(Specs.replicated("db", 1));
     }
@@ -127,6 +128,7 @@ class ChartPagesTest {
                 .doesNotContain("Add a route");
         assertThat(text("services/db")).contains("Add a route", "CPU per task").doesNotContain("Error rate");
         assertThat(text("")).contains("Traffic All routes", "All 100 Failed 2");
+        assertThat(page("stacks/shop")).contains("up to 100 per second").containsPattern("d=.M11[45] 0h0L");
         assertThat(text("nodes/node1")).contains("CPU 1.5 cores", "Total 4 cores", "Memory 2 GB", "Total 8 GB");
         var task =
                 cluster.state().tasksByService(cluster.service("web").getId()).getFirst();
@@ -166,7 +168,7 @@ class ChartPagesTest {
                         "Automatic promotion in",
                         "Stable 90 Canary 10",
                         "Stable 0% Canary 20% Canary limit 2.5%",
-                        "rev 2 (v2): on trial since");
+                        "rev 2 (version v2): on trial since");
 
         var web = cluster.service("web");
         cluster.control()

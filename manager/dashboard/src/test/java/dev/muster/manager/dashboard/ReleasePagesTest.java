@@ -128,11 +128,7 @@ class ReleasePagesTest {
         String shown = web();
         assertThat(shown)
                 .contains(
-                        "web is waiting for promotion.",
-                        "v3, revision 3",
-                        "v1, revision 1",
-                        ">95%<",
-                        "the service has no route");
+                        "web is waiting for promotion.", "v3, rev 3", "v1, rev 1", ">95%<", "the service has no route");
         assertThat(tasks()).containsPattern("(?s)\\(canary\\).*\\(canary\\).*v1, revision 1");
         assertThat(page("")).contains("2 of 2 canaries running");
         assertThatThrownBy(() -> press(outdated, "promote-service")).hasMessageContaining("updated again");

@@ -43,7 +43,7 @@ public final class UsageCopier implements AutoCloseable {
         this.leader = leader;
     }
 
-    /** @param recording adds to the store's own histories; it is called every few seconds */
+    /** Also runs {@code recording}, which adds to the store's own histories, every few seconds. */
     public void start(Runnable recording) {
         var _ = timer.scheduleWithFixedDelay(() -> safely(recording), 0, RECORDING_SECONDS, TimeUnit.SECONDS);
         var _ = timer.scheduleWithFixedDelay(() -> safely(this::copy), FIRST_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);

@@ -68,7 +68,8 @@ public record ChartMark(Instant at, Instant until, Mark mark, String label, Stri
     private static ChartMark of(
             PageModel model, Service service, ServiceRevision revision, TimeAxis axis, String label, String link) {
         var at = Timestamps.instant(revision.getMeta().getCreatedAt());
-        String version = "(" + Images.version(revision.getTask().getContainer().getImage()) + "): ";
+        String version =
+                "(version " + Images.version(revision.getTask().getContainer().getImage()) + "): ";
         String since = clock(model, at);
         for (var rejected : service.getRejectedList().reversed()) {
             if (rejected.getRevision() == revision.getRevision()) {
@@ -103,9 +104,12 @@ public record ChartMark(Instant at, Instant until, Mark mark, String label, Stri
                     version + "on trial from " + since + ", promoted at " + clock(model, end));
         }
         String text = version + "deployed at " + since;
+        if (Canaries.isOpen(service) && revision.getRevision() == service.getPreviousRevision()) {
+            return new ChartMark(at, at, Mark.OK, label, link, text + ", stable");
+        }
         // Of an earlier revision, it is not known whether it reached all tasks.
         return !current
-                ? new ChartMark(at, at, Mark.OFF, label, link, text + ", replaced since")
+                ? new ChartMark(at, at, Mark.OFF, label, link, text)
                 : switch (service.getUpdateStatus().getState()) {
                     case UPDATING -> new ChartMark(at, at, Mark.RUN, label, link, text + ", in progress");
                     case PAUSED -> new ChartMark(at, at, Mark.WARN, label, link, text + ", paused");

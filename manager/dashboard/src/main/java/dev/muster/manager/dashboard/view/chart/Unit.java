@@ -30,7 +30,7 @@ public record Unit(double size, String suffix, String word, double minTop) {
             return UNKNOWN;
         }
         if (equals(MILLIS)) {
-            return value < 1 ? "<1" : rounded(Math.round(value), DIGITS);
+            return value < 1 ? "<1" : rounded((double) Math.round(value), DIGITS);
         }
         return rounded(value / size, value < size ? new MathContext(2) : DIGITS) + suffix;
     }

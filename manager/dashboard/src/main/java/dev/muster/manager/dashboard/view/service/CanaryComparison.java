@@ -42,7 +42,7 @@ public record CanaryComparison(
 
     public record Cell(String value, String detail) {}
 
-    /** @param gauge how much of the gauge is filled, in percent; -1 if the row has none */
+    /** A row. {@code gauge} is how much of its gauge is filled, in percent; -1 if it has none. */
     public record Row(String name, Cell stable, Cell canary, String verdict, long gauge) {}
 
     public record Progress(String start, String end, long percent) {}
@@ -77,8 +77,7 @@ public record CanaryComparison(
     }
 
     private static String version(Service service) {
-        return Images.version(service.getSpec().getTask().getContainer().getImage()) + ", revision "
-                + service.getRevision();
+        return Images.version(service.getSpec().getTask().getContainer().getImage()) + ", rev " + service.getRevision();
     }
 
     /** The measured shares, or the planned ones until requests have been counted. */
@@ -160,7 +159,8 @@ public record CanaryComparison(
 
     private static String rule(Service service) {
         double points = CanarySpec.ofTrial(service.getSpec()).errorsPercent();
-        return "They are rolled back if their error rate passes " + Unit.PERCENT.text(ServiceCharts.errorLimit(service))
+        return "The canaries are rolled back if their error rate passes "
+                + Unit.PERCENT.text(ServiceCharts.errorLimit(service))
                 + ": the stable rate plus "
                 + Unit.PERCENT.text(points).replace("%", points == 1 ? " point." : " points.")
                 + (service.getCanary().getCounts().getRequests() < Canaries.MIN_REQUESTS
