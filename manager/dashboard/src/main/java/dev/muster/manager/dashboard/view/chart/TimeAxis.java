@@ -54,10 +54,7 @@ public record TimeAxis(Duration range, Duration step, Instant edge) {
 
     /** Such as {@code the last hour}. */
     public String text() {
-        return "the last "
-                + (range.equals(HOUR)
-                        ? "hour"
-                        : range.toHours() == 0 ? range.toMinutes() + " minutes" : range.toHours() + " hours");
+        return range.equals(HOUR) ? "the last hour" : range.equals(DAY) ? "the last 24 hours" : "the last 15 minutes";
     }
 
     int count() {
