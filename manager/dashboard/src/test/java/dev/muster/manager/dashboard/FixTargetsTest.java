@@ -167,8 +167,7 @@ class FixTargetsTest {
         }
     }
 
-    @Test
-    void everyTopicHasAFix() {
+    private void breakOneOfEachTopic() {
         cluster.agents().image("bad", new ToyAgents.Behaviour.IsRejected());
         cluster.create(Specs.service("web")
                 .setUpdate(
@@ -226,6 +225,11 @@ class FixTargetsTest {
                                 .build()),
                 Map.of(),
                 Map.of());
+    }
+
+    @Test
+    void everyTopicHasAFix() {
+        breakOneOfEachTopic();
 
         assertThat(model().health().problems())
                 .map(HealthProblem::getTopic)

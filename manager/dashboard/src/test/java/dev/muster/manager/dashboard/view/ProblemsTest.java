@@ -175,7 +175,7 @@ class ProblemsTest {
     }
 
     @Test
-    void whatStopsMoreComesFirstAndEachCauseCountsOnce() {
+    void theProblemThatStopsMostComesFirstAndEachCauseCountsOnce() {
         cluster.create(Specs.constrained(Specs.service("old"), "node.labels.disk==ssd"));
         cluster.create(Specs.constrained(Specs.service("db"), "node.id==node2"));
         cluster.run(MINUTE);
