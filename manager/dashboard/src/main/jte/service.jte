@@ -22,7 +22,7 @@
         <p>${update.since()}</p>
       </header>
       <div class="stack">
-        @if(update.paused())
+        @if(update.paused() && !update.message().equals(view.summary().sentence()))
           @template.notice(text = @`<b>${update.message()}</b>`)
         @endif
         <ol class="slots">
@@ -34,7 +34,17 @@
       </div>
     </section>
   @endif
-  @template.charts(title = "Metrics", panel = charts, note = !view.routes().isEmpty() ? null : @`
+  @if(!view.head().automation().facts().isEmpty())
+    <section class="section">
+      @template.heading(title = "Automation")
+      @template.facts(facts = view.head().automation().facts())
+    </section>
+  @endif
+  @if(!view.runs().isEmpty())
+    @template.runs(runs = view.runs())
+  @endif
+  !{var unrouted = view.routes().isEmpty() && !view.head().automation().scheduled();}
+  @template.charts(title = "Metrics", panel = charts, note = !unrouted ? null : @`
     Requests are counted on routes. <a href="/services/${view.head().name()}/settings#routes">Add a route</a>
   `)
   @if(view.sharedImage().isPresent())
@@ -48,15 +58,6 @@
         @endif
       </div>
     </section>
-  @endif
-  @if(!view.head().automation().facts().isEmpty())
-    <section class="section">
-      @template.heading(title = "Automation")
-      @template.facts(facts = view.head().automation().facts())
-    </section>
-  @endif
-  @if(!view.runs().isEmpty())
-    @template.runs(runs = view.runs())
   @endif
   @if(!view.routes().isEmpty())
     <section class="section">

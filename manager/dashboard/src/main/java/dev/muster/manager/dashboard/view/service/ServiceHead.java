@@ -13,6 +13,7 @@ import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.monitoring.health.DeployHealth;
 import dev.muster.manager.monitoring.health.RouteHealth;
 import dev.muster.manager.monitoring.health.ServiceHealth;
+import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.state.StackDeploys;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ public record ServiceHead(
                 addresses(model, service, routes),
                 Stacks.of(spec.getAnnotations()),
                 Images.name(spec.getTask().getContainer().getImage()),
-                health.counts()
+                counts(service, health)
                         + AutoscaleSpec.LABEL
                                 .of(spec)
                                 .map(range -> ", autoscaling from " + range.min() + " to " + range.max())
@@ -79,6 +80,13 @@ public record ServiceHead(
                 canary,
                 automation,
                 ServiceMenu.of(service, health, update, automation));
+    }
+
+    private static String counts(Service service, ServiceHealth health) {
+        if (health.desired() == 0 && health.running() == 0) {
+            return "No task runs";
+        }
+        return health.counts() + (Mode.of(service).job() ? " or complete" : "");
     }
 
     /** Its routes, and then its published ports. */

@@ -34,7 +34,7 @@ public record TaskFilesView(Summary summary, String task, String name, String pa
         return new TaskFilesView(
                 new Summary(
                         Mark.NEUTRAL,
-                        "Files of " + name + ".",
+                        "Files of " + name,
                         "As its container sees them. The audit log records each directory and file that you open.",
                         "Files of " + name),
                 task.getId(),
