@@ -76,7 +76,8 @@
               @if(row.replicas() >= 0)
                 <button class="plain" data-dialog="scale-one" data-set-id="${row.fields().get("id")}"
                         data-set-version="${row.fields().get("version")}" data-set-replicas="${row.replicas()}"
-                        data-set-name="${row.health().name()}" title="${may ? null : "Needs the role responder"}" disabled="${!may}">
+                        data-set-name="${row.health().name()}"
+                        title="${may ? null : "Needs the role responder"}" disabled="${!may}">
                   Scale…
                 </button>
               @endif

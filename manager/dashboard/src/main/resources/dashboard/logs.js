@@ -1,6 +1,7 @@
 // Fills a page's log lists, and follows the logs while the page is visible.
 // @ts-check
-import { BLOCKED, connect } from './socket.js';
+import { lines, live } from './log-stream.js';
+import { sessionHeader } from './session.js';
 
 const MAX_LINES = 5000;
 const MAX_NAME = 32;
@@ -12,11 +13,7 @@ const QUIET_RETRIES = 5;
 const NEAR_BEGIN_PX = 200;
 const NEAR_END_PX = 40;
 
-/**
- * A line, or something about the lines. A piece of text has its classes, and whether the search has found it.
- * @typedef {{ place?: string, time?: string, who?: string, text?: [string, string, number][], error?: boolean, near?: boolean,
- *   apart?: boolean, end?: string, warning?: string, interrupted?: string, left?: number, older?: boolean }} Line
- */
+/** @typedef {import('./log-stream.js').Line} Line */
 
 /** The reader of each list. @type {Map<HTMLElement, { address: string, stop: AbortController }>} */
 const readers = new Map();
@@ -42,7 +39,6 @@ const freshState = list => ({
 });
 let log = freshState(null);
 
-const key = () => ({ 'Muster-Key': localStorage.getItem('muster-key') || 'none' });
 const follows = () => document.querySelector('[data-pause]') !== null;
 const words = () => document.getElementById('logs')?.dataset.words || '';
 
@@ -202,51 +198,6 @@ function checkPosition() {
 }
 
 /**
- * @param {Response} answer
- * @param {(lines: Line[]) => void} take
- */
-async function lines(answer, take) {
-  if (!answer.ok || !answer.body) return take([{ warning: (await answer.json()).message }]);
-  const text = answer.body.pipeThrough(new TextDecoderStream()).getReader();
-  const parse = parser(take);
-  for (let part = await text.read(); !part.done; part = await text.read()) parse(part.value);
-}
-
-/**
- * @param {(lines: Line[]) => void} take
- * @returns {(text: string) => void} takes the text in pieces, which may end within a line
- */
-function parser(take) {
-  let rest = '';
-  return text => {
-    const parts = (rest + text).split('\n');
-    rest = parts.pop() || '';
-    take(parts.filter(part => part).map(part => JSON.parse(part)));
-  };
-}
-
-/**
- * Follows new lines over a WebSocket. If none can be opened, reads the lines that are there, and says why no more come.
- * @param {string} address
- * @param {AbortSignal} signal
- * @param {(lines: Line[]) => void} take
- */
-async function live(address, signal, take) {
-  const socket = await connect(address).catch(error => String(error.message));
-  if (typeof socket === 'string') {
-    const answer = await fetch(address.replace('follow=1&', ''), { signal, headers: key() });
-    if (answer.ok && socket === BLOCKED) take([{ warning: `those of the last seconds. ${BLOCKED}` }]);
-    return lines(answer, take);
-  }
-  const decoder = new TextDecoder();
-  const parse = parser(take);
-  socket.onmessage = ({ data }) => parse(decoder.decode(data, { stream: true }));
-  signal.addEventListener('abort', () => socket.close());
-  if (signal.aborted) socket.close();
-  await new Promise(resolve => socket.addEventListener('close', resolve));
-}
-
-/**
  * @param {HTMLElement} list
  * @param {string} address
  * @param {AbortSignal} signal
@@ -283,7 +234,7 @@ async function read(list, address, signal) {
     if (all.length) trimAndScroll(list);
   };
   if (address.includes('?follow=1&')) await live(address, signal, take);
-  else await lines(await fetch(address, { signal, headers: key() }), take);
+  else await lines(await fetch(address, { signal, headers: sessionHeader() }), take);
 }
 
 /**
@@ -299,7 +250,7 @@ async function readOlder(list) {
   /** @type {Line[]} */
   const page = [];
   const before = `${state.address.replace('follow=1&', '')}&before=${encodeURIComponent(oldest)}`;
-  await fetch(before, { headers: key() }).then(answer => lines(answer, all => page.push(...all))).catch(() => {});
+  await fetch(before, { headers: sessionHeader() }).then(answer => lines(answer, all => page.push(...all))).catch(() => {});
   state.loading = false;
   if (state !== log) return;
   for (const { warning } of page) if (warning) log.warnings.add(warning);
@@ -364,7 +315,7 @@ function pause(paused) {
 }
 
 async function download() {
-  const answer = await fetch(`${log.address}&download=1`, { headers: key() });
+  const answer = await fetch(`${log.address}&download=1`, { headers: sessionHeader() });
   if (!answer.ok) {
     log.warnings.add((await answer.json()).message);
     return updateState();

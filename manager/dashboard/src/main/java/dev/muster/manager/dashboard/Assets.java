@@ -38,6 +38,7 @@ final class Assets {
             "invited.js",
             "shell.js",
             "socket.js",
+            "log-stream.js",
             "vendor/idiomorph.min.js",
             "vendor/xterm.mjs",
             "vendor/xterm.css",
