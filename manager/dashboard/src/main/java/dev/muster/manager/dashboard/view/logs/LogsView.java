@@ -58,7 +58,7 @@ public record LogsView(
         return !lines.isEmpty() && query.until().isEmpty();
     }
 
-    /** @param service whose tab this is; empty on the page of all logs */
+    /** The tab of a service, or the page of all logs if {@code service} is empty. */
     public static LogsView of(PageModel model, String service, LogSearch asked, Query options) {
         LogSearch query = service.isEmpty() ? asked : asked.within(service);
         boolean wrap = options.text("wrap").equals("on");

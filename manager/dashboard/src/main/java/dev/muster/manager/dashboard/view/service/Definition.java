@@ -87,7 +87,6 @@ public record Definition(List<Group> groups, List<Port> ports) {
     public record Port(String text, String link) {}
 
     static Definition of(ClusterState state, Service service) {
-        ServiceSpec spec = service.getSpec();
         Map<Topic, List<Fact>> topics = new EnumMap<>(Topic.class);
         fields(state, service).forEach((field, value) -> {
             Topic topic = Topic.of(field);

@@ -44,7 +44,7 @@ public record ServiceHead(
         ServiceMenu menu) {
     private static final int MAX_ADDRESSES = 2;
 
-    /** @param link empty if a browser cannot open it */
+    /** A route or a published port. Its link is empty if a browser cannot open it. */
     public record Address(String text, String link) {}
 
     public String name() {

@@ -47,7 +47,7 @@ public record TaskRow(
         String cpu,
         String memory) {
 
-    /** @param slot the tasks of its slot; empty for a hook, a canary or a standby task */
+    /** The row of a task. {@code slot} has the tasks of its slot: none for a hook, a canary or a standby task. */
     public static TaskRow of(PageModel model, Service service, Task task, Collection<Task> slot) {
         ClusterState state = model.state();
         String image =
