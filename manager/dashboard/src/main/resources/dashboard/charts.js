@@ -1,13 +1,14 @@
 // Draws the charts of charts.jte with uPlot. The page has all values as text, so this only places them.
 // @ts-check
 
-/** @typedef {import('./vendor/uplot.mjs').default} Plot */
+/** @typedef {import('./vendor/uplot.min.js').default} Plot */
+/** @typedef {typeof import('./vendor/uplot.min.js').default} Library */
 /** @typedef {{ plot: Plot, source: string }} Drawn */
 
 const TICK_SECONDS = [300, 600, 1200, 1800, 10800, 21600, 43200];
 /** @type {Map<HTMLElement, Drawn>} */
 const drawn = new Map();
-/** @type {Promise<typeof import('./vendor/uplot.mjs')> | undefined} */
+/** @type {Promise<Library> | undefined} */
 let library;
 /** The step under the cursor, or -1. A page has one panel. */
 let cursor = -1;
@@ -108,7 +109,7 @@ function annotate(plot, figure, top, [from, to]) {
 }
 
 /**
- * @param {typeof import('./vendor/uplot.mjs').default} uPlot
+ * @param {Library} uPlot
  * @param {HTMLElement} panel
  * @param {HTMLElement} figure
  * @param {HTMLElement} target
@@ -165,10 +166,16 @@ function showCursor() {
   }
 }
 
-function load() {
-  const href = new URL('vendor/uplot.css', /** @type {HTMLLinkElement} */ (all(document, 'link[rel=stylesheet]')[0]).href).href;
-  const link = document.head.appendChild(Object.assign(document.createElement('link'), { rel: 'stylesheet', href }));
-  return new Promise(done => { link.onload = link.onerror = done; }).then(() => import('./vendor/uplot.mjs'));
+/** Loads uPlot and its style sheet, which pages without charts do not need. */
+async function load() {
+  const base = /** @type {HTMLLinkElement} */ (all(document, 'link[rel=stylesheet]')[0]).href;
+  const parts = [
+    Object.assign(document.createElement('link'), { rel: 'stylesheet', href: new URL('vendor/uplot.css', base).href }),
+    Object.assign(document.createElement('script'), { src: new URL('vendor/uplot.min.js', base).href }),
+  ];
+  document.head.append(...parts);
+  await Promise.all(parts.map(part => new Promise(done => { part.onload = part.onerror = done; })));
+  return /** @type {Library} */ (/** @type {any} */ (globalThis).uPlot);
 }
 
 /** Draws the charts whose values, size or colours have changed, and frees those that have left the page. */
@@ -177,7 +184,12 @@ async function update() {
   showCursor();
   if (!drawn.size && !document.querySelector('.charts')) return;
   library ??= load();
-  const uPlot = (await library).default;
+  const uPlot = await library;
+  if (!uPlot) {
+    // The manager did not respond. The next poll tries again.
+    library = undefined;
+    return;
+  }
   const [panel] = all(document, '.charts');
   const sources = new Map(all(document, '.charts .plot').map(target => [target, JSON.stringify([
     target.clientWidth,

@@ -42,7 +42,7 @@ final class Assets {
             "vendor/idiomorph.min.js",
             "vendor/xterm.mjs",
             "vendor/xterm.css",
-            "vendor/uplot.mjs",
+            "vendor/uplot.min.js",
             "vendor/uplot.css",
             "vendor/addon-fit.mjs");
 
