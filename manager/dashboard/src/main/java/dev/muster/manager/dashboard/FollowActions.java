@@ -141,7 +141,7 @@ record FollowActions(Calls calls) {
 
     /** Does what a call of the webhook does. */
     private Done check(Form form) {
-        if (!calls.control().following().requestCheck(stored(form).getWebhookToken())) {
+        if (!calls.requestCheck(stored(form))) {
             throw Form.changed();
         }
         return new Done("The repository is checked in a few seconds. A new commit is deployed at once.");

@@ -293,6 +293,12 @@ public record Calls(Control control, HttpCaller caller) {
         return control.following().follow(request, caller, planId);
     }
 
+    /** Does what the stack's webhook does. False if following has ended. */
+    public boolean requestCheck(FollowedStack stack) {
+        check(FollowCalls.follow());
+        return control.following().requestCheck(stack.getWebhookToken());
+    }
+
     /** A followed stack with its confidential fields, for those who may replace them. */
     public Optional<FollowedStack> followedStack(String stack) {
         check(FollowCalls.follow());

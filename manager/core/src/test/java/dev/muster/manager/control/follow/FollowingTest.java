@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.ApiClient;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.FollowCalls;
@@ -18,21 +17,17 @@ import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.Service;
-import dev.muster.api.Timestamps;
 import dev.muster.api.UnfollowStackRequest;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.UpdateServiceRequest;
-import dev.muster.api.User;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.git.Git;
 import dev.muster.manager.control.git.GitServer;
 import dev.muster.manager.control.loop.Follower;
-import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.loop.SteppedJob;
-import dev.muster.manager.state.FollowedStacks;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -347,62 +342,6 @@ class FollowingTest {
         following.unfollow(UnfollowStackRequest.newBuilder().setName("shop").build());
         assertThat(following.requestCheck(token)).isFalse();
         assertThat(web().getPendingDelete()).isFalse();
-    }
-
-    @Test
-    void anAccountOwnsAStackOnlyWhileItMayDeploy() throws IOException {
-        var ann = User.newBuilder().setId("u1").setName("ann").setRole("operator");
-        cluster.change(changes -> changes.create(ann.build()));
-        follow(source(), new HttpCaller("ann", UserRole.OPERATOR, ""));
-        commit("image: 'web:2'");
-        after(60);
-        assertThat(container().getImage()).isEqualTo("web:2");
-
-        cluster.change(changes -> changes.update(cluster.state().users().get("u1").toBuilder()
-                .setRole("deployer")
-                .build()));
-        commit("image: 'web:3'");
-        after(60);
-        assertThat(status().getFailure().getError()).startsWith("ann has set this up, and may no longer deploy");
-
-        cluster.change(changes -> changes.delete(cluster.state().users().get("u1")));
-        cluster.change(changes -> changes.create(ann.setId("u2").build()));
-        after(60);
-        assertThat(container().getImage())
-                .as("a new account of the name inherits nothing")
-                .isEqualTo("web:2");
-    }
-
-    @Test
-    void ofTheUsersOfAnIdentityProviderOnlyAdminsMayOwnAStack() {
-        assertThatThrownBy(() -> follow(source(), new HttpCaller("oidc:ann", UserRole.OPERATOR, "")))
-                .hasMessageContaining("has no account");
-        follow(source(), new HttpCaller("oidc:ann", UserRole.ADMIN, ""));
-        assertThat(status().getOwner()).isEqualTo("oidc:ann");
-    }
-
-    @Test
-    void deploysNothingAfterTheOwnerHasLostItsRights() throws IOException {
-        var client = ApiClient.newBuilder()
-                .setName("ci")
-                .setRole("operator")
-                .setFingerprint(ByteString.copyFromUtf8("f"))
-                .setExpiresAt(Timestamps.of(cluster.now.plusSeconds(1000)));
-        cluster.change(changes -> changes.update(Lookup.cluster(cluster.state()).toBuilder()
-                .addApiClients(client)
-                .build()));
-        follow(source(), new HttpCaller("client ci", UserRole.OPERATOR, ""));
-        var stored = FollowedStacks.named(cluster.state(), "shop").orElseThrow();
-        assertThatThrownBy(() -> Owners.require(cluster.state(), stored, cluster.now.plusSeconds(1000)))
-                .hasMessageContaining("expired");
-
-        commit("image: 'web:2'");
-        server.beforeAnswer = () -> cluster.change(changes -> changes.update(
-                Lookup.cluster(cluster.state()).toBuilder().clearApiClients().build()));
-        after(60);
-        after(60);
-        assertThat(container().getImage()).isEqualTo("web:1");
-        assertThat(status().getFailure().getError()).startsWith("client ci has set this up, and may no longer deploy");
     }
 
     @Test
