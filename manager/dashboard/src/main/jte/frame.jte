@@ -37,7 +37,8 @@
   </header>
   @template.banner(freshness = frame.freshness())
   !{var summary = frame.summary();}
-  <main id="main" tabindex="-1" data-title="${summary.title()} · ${frame.cluster()}" data-mark="${summary.mark().css()}">
+  <main id="main" tabindex="-1" data-title="${summary.title()} · ${frame.cluster()}"
+        data-mark="${summary.mark().css()}">
     <header class="summary">
       @if(name.isEmpty())
         <div class="sentence"><i class="mark ${summary.mark().css()}"></i><h1>${summary.sentence()}</h1></div>

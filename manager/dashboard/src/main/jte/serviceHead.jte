@@ -1,9 +1,9 @@
+@import dev.muster.api.LetterCase
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.service.ServiceHead
 @import dev.muster.rpc.UserRole
 @import gg.jte.Content
 @import java.util.List
-@import java.util.Locale
 @param Frame frame
 @param ServiceHead head
 @param String tab
@@ -47,7 +47,7 @@
   `,
   tabs = @`
     @for(var one : List.of("Overview", "Tasks", "Logs", "Releases", "Settings"))
-      <a href="${one.equals("Overview") ? home : home + "/" + one.toLowerCase(Locale.ROOT)}"
+      <a href="${one.equals("Overview") ? home : home + "/" + LetterCase.lower(one)}"
          aria-current="${one.equals(tab) ? "page" : null}">${one}</a>
     @endfor
   `,

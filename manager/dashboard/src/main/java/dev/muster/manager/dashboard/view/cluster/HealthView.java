@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  * @param size of the state, and how large it may become
  * @param leader the dashboard of the leader, if another manager leads: only it knows how far the others are behind
  * @param certificates the root and node certificates that expire first
- *
  */
 public record HealthView(
         Summary summary,
@@ -69,7 +69,9 @@ public record HealthView(
                 .map(node -> manager(model, node, freshness))
                 .toList();
         Cluster cluster = state.cluster().orElse(Cluster.getDefaultInstance());
-        var problems = model.problems(Topic.MANAGERS, Topic.SAVED_STATE, Topic.SENT_STATE);
+        var problems =
+                model.problems(problem -> !Set.of(Topic.NODE, Topic.SERVICE, Topic.UPDATE, Topic.DEPLOY, Topic.STACK)
+                        .contains(problem.getTopic()));
         return new HealthView(
                 summary(state).with(problems),
                 managers,

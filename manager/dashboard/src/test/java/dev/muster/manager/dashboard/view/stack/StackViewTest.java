@@ -112,7 +112,7 @@ class StackViewTest {
     }
 
     @Test
-    void whatWouldBeLostIsTheAgeOfTheNewestUsableCopy() {
+    void theLossIsTheAgeOfTheNewestUsableCopy() {
         var spec = web("v1");
         spec.getTaskBuilder()
                 .getContainerBuilder()
