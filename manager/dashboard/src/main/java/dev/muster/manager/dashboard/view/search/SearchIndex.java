@@ -6,6 +6,7 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.Names;
 import dev.muster.api.Node;
 import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.Service;
 import dev.muster.api.User;
 import dev.muster.manager.control.user.MetricsTokens;
 import dev.muster.manager.dashboard.view.NavItem;
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
 
 /** Everything that the search can find for a role. An action is only a link to its form. Pure. */
 record SearchIndex(PageModel model, UserRole role) {
+    private static final int FIRST_FEW = 10;
+
     private static final List<Hit> ACTIONS = List.of(
             action("Deploy a stack", "/deploy", NavItem.STACKS),
             action("Create a service", "/create", NavItem.SERVICES),
@@ -59,19 +62,21 @@ record SearchIndex(PageModel model, UserRole role) {
                         named("User", NavItem.USERS, users()),
                         NavItem.of(role).stream().map(page -> new Hit(page.text(), "Page", page.address(), page)),
                         ACTIONS.stream(),
-                        serviceActions(words))
+                        serviceActions(words),
+                        volumeActions(words))
                 .flatMap(hits -> hits);
     }
 
-    /** The task, service or node with this id, or the task of a slot such as {@code web.2}. */
+    /** The task, service or node with this id, the node with this address, or the task of a slot such as {@code web.2}. */
     Stream<Hit> withId(String id) {
         var task = TaskView.find(state(), id)
                 .map(one -> new Hit(SlotNames.of(state(), one), "Task", "/tasks/" + one.getId(), NavItem.SERVICES));
-        return Stream.of(
+        var found = Stream.of(
                         task,
                         model.health().service(id).map(SearchIndex::service),
                         state().node(id).map(SearchIndex::node))
                 .flatMap(Optional::stream);
+        return Stream.concat(found, state().nodesAt(id).values().stream().map(SearchIndex::node));
     }
 
     private ClusterState state() {
@@ -130,19 +135,37 @@ record SearchIndex(PageModel model, UserRole role) {
                 .map(User::getName);
     }
 
-    /** Only for services that a word names, because every service has the same ones. */
     private Stream<Hit> serviceActions(List<String> words) {
-        return model.services().stream()
-                .map(ServiceHealth::name)
-                .filter(name -> words.stream().anyMatch(LetterCase.lower(name)::contains))
+        return subjects(model.services().stream().map(ServiceHealth::name).toList(), words)
                 .flatMap(name -> {
                     String page = "/services/" + name;
-                    return Stream.of(
-                            action("Show logs of " + name, page + "/logs", NavItem.LOGS),
-                            action("Change the image of " + name, page + "/settings#image", NavItem.SETTINGS),
-                            action("Change scaling of " + name, page + "/settings#scaling", NavItem.SETTINGS),
-                            action("Add a route to " + name, page + "/settings#routes", NavItem.ROUTES));
+                    var run = state().serviceNamed(name)
+                            .filter(Service::hasJobStatus)
+                            .map(_ -> action("Run " + name + " now", page, NavItem.SERVICES));
+                    return Stream.concat(
+                            Stream.of(
+                                    action("Show logs of " + name, page + "/logs", NavItem.LOGS),
+                                    action("Roll back " + name, page + "/releases", NavItem.SERVICES),
+                                    action("Change the image of " + name, page + "/settings#image", NavItem.SETTINGS),
+                                    action("Change scaling of " + name, page + "/settings#scaling", NavItem.SETTINGS),
+                                    action("Add a route to " + name, page + "/settings#routes", NavItem.ROUTES)),
+                            run.stream());
                 });
+    }
+
+    private Stream<Hit> volumeActions(List<String> words) {
+        return subjects(volumes().distinct().toList(), words).flatMap(name -> {
+            String page = "/volumes/" + Query.encoded(name);
+            return Stream.of(
+                    action("Back up or restore " + name, page, NavItem.VOLUMES),
+                    action("Set backups and a standby copy for " + name, page + "/settings", NavItem.SETTINGS));
+        });
+    }
+
+    /** Every object of a kind has the same actions. They are offered for those that a word names, or else for the first few. */
+    private static Stream<String> subjects(List<String> names, List<String> words) {
+        var named = names.stream().filter(name -> words.stream().anyMatch(LetterCase.lower(name)::contains));
+        return Stream.concat(named, names.stream().limit(FIRST_FEW)).distinct();
     }
 
     /** Objects that have a page each. */

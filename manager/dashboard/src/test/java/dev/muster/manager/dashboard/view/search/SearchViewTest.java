@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.NodeState;
 import dev.muster.api.User;
+import dev.muster.api.Volume;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
@@ -51,6 +52,20 @@ class SearchViewTest {
     @Test
     void wordsMatchInAnyOrder() {
         assertThat(addresses("web logs")).containsExactly("/services/shop_web/logs");
+    }
+
+    @Test
+    void anActionIsFoundWithoutItsObject() {
+        cluster.put(Volume.newBuilder().setId("data").setName("data").build());
+        assertThat(addresses("restore")).containsExactly("/volumes/data");
+        assertThat(addresses("backup")).containsExactly("/settings#backups", "/volumes/data/settings");
+    }
+
+    @Test
+    void aNodeIsFoundByItsAddress() {
+        cluster.node(
+                "node2", node -> node.setStatus(node.getStatus().toBuilder().setAddress("192.0.2.7")));
+        assertThat(addresses("192.0.2.7")).containsExactly("/nodes/node2");
     }
 
     @Test
