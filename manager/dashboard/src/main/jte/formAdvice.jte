@@ -1,2 +1,2 @@
 @param String text
-<p class="muted">${text}</p>
+<p class="muted">@template.message(text = text)</p>

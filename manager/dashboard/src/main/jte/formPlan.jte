@@ -24,7 +24,9 @@
   <h3>What happens when you save</h3>
   <ul class="plan-changes">
     @for(var effect : plan.effects())
-      <li><i class="mark ${effect.warns() ? "warn" : "ok"}"></i><span>${effect.text()}</span></li>
+      <li>
+        <i class="mark ${effect.warns() ? "warn" : "ok"}"></i><span>@template.message(text = effect.text())</span>
+      </li>
     @endfor
   </ul>
 </div>

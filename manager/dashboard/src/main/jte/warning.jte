@@ -1,4 +1,4 @@
 @param String text
 @if(!text.isEmpty())
-  @template.notice(text = @`${text}`)
+  @template.notice(text = @`@template.message(text = text)`)
 @endif

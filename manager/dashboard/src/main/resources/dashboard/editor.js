@@ -2,7 +2,8 @@
 // preview brings the fields for the files and variables that the stack files name.
 // @ts-check
 import { discardDraft, draftOf, inputsOf, saveDraft, survivesReload } from './draft.js';
-import { escaped, sessionHeader } from './session.js';
+import { askPlan, showMessage } from './forms.js';
+import { escaped } from './session.js';
 import { MAX_BYTES, base64, stackText } from './uploads.js';
 
 /** @type {{ morph(old: Element, html: string, options: object): void }} */
@@ -183,8 +184,8 @@ function outdatePreview() {
   return ++latest;
 }
 
-/** @param {string} why */
-const noPreview = why => `<section class="section" data-mark="bad" data-summary="There is no preview."><header><h2>Changes</h2></header><p>${escaped(why)}</p></section>`;
+/** @param {import('./forms.js').Message} why */
+const noPreview = why => `<section class="section" data-mark="bad" data-summary="There is no preview."><header><h2>Changes</h2></header>${showMessage(document.createElement('p'), why).outerHTML}</section>`;
 
 /** Shows what the stack files would change, and the fields for what they name. */
 async function preview() {
@@ -194,14 +195,9 @@ async function preview() {
   if (!form || !plan || !inputs || form.querySelector('[data-preview]:disabled')) return;
   const complete = files().every(area => area.value);
   let html = `<p hidden data-mark="${draftOf(stack()) ? 'warn' : 'neutral'}" data-summary="Paste or choose the stack file."></p>`;
-  try {
-    if (complete) {
-      const body = JSON.stringify(Object.fromEntries(new FormData(form)));
-      const answer = await fetch('/do/preview', { method: 'POST', headers: sessionHeader(), body });
-      html = answer.ok ? await answer.text() : noPreview((await answer.json()).message);
-    }
-  } catch {
-    html = noPreview('There was no response. Press “Show the changes” to try again.');
+  if (complete) {
+    const answer = await askPlan('/do/preview', Object.fromEntries(new FormData(form)));
+    html = answer.refusal ? noPreview(answer.refusal) : answer.html;
   }
   if (request !== latest || form !== editor()) return;
   const focused = plan.contains(document.activeElement) && document.activeElement !== plan;

@@ -1,7 +1,7 @@
 // The form with which a stack follows a repository. Its plan appears inside it, so that the manager need not send the
 // values of variables back.
 // @ts-check
-import { sessionHeader } from './session.js';
+import { askPlan, showRefusal } from './forms.js';
 
 /** Counts the edits and requests, so that the plan of earlier settings is never shown. */
 let latest = 0;
@@ -23,23 +23,13 @@ function showPlan(form, html) {
 async function preview(form) {
   const request = showPlan(form, '');
   const button = /** @type {HTMLElement} */ (form.querySelector('[data-plan-button]'));
-  const error = /** @type {HTMLElement} */ (form.querySelector('.error'));
-  error.hidden = true;
+  showRefusal(form);
   button.textContent = 'Reading the repository…';
-  let [html, message] = ['', ''];
-  try {
-    const body = JSON.stringify(Object.fromEntries(new FormData(form)));
-    const answer = await fetch('/do/plan-follow', { method: 'POST', headers: sessionHeader(), body });
-    if (answer.ok) html = await answer.text();
-    else message = (await answer.json()).message;
-  } catch {
-    message = 'The manager has not responded. Nothing was changed.';
-  }
+  const { html, refusal } = await askPlan('/do/plan-follow', Object.fromEntries(new FormData(form)));
   button.textContent = 'Show the changes';
   if (request !== latest) return;
-  error.textContent = message;
-  error.hidden = !message;
-  error.scrollIntoView();
+  showRefusal(form, refusal);
+  form.querySelector('.error')?.scrollIntoView();
   showPlan(form, html);
 }
 
@@ -64,6 +54,6 @@ document.addEventListener('close', event => {
   const form = /** @type {Element} */ (event.target).querySelector('[data-follow]');
   if (!(form instanceof HTMLFormElement)) return;
   form.reset();
-  form.querySelector('.error')?.setAttribute('hidden', '');
+  showRefusal(form);
   showPlan(form, '');
 }, true);

@@ -1,7 +1,9 @@
 // Extra behaviour of forms: the equivalent command is updated as the user types, and can be copied. Lists can open the
 // dialogs of the pages that they link to.
 // @ts-check
-import { escaped, sessionHeader } from './session.js';
+import { sessionHeader } from './session.js';
+
+/** @typedef {{ message: string, links?: { label: string, address: string }[] }} Message */
 
 /**
  * Quotes a text for a shell.
@@ -125,22 +127,53 @@ export function reveal(html) {
 }
 
 /**
- * Asks the manager what the form's action would do, and opens its answer: the dialog that confirms this plan.
+ * Fills an element with a message of the manager and its links, as message.jte does.
+ * @template {Element} T
+ * @param {T} place
+ * @param {Message} said
+ */
+export function showMessage(place, { message, links = [] }) {
+  const anchors = links.map(({ label, address }) => Object.assign(document.createElement('a'), { className: 'leads-on', textContent: label, href: address, target: '_blank' }));
+  place.replaceChildren(message, ...anchors);
+  return place;
+}
+
+/**
+ * Shows a refusal in the form's place for errors, or else in a dialog. Without a refusal, hides the last one.
+ * @param {Element} form
+ * @param {Message} [refusal]
+ */
+export function showRefusal(form, refusal) {
+  const place = form.querySelector('.error');
+  if (place) showMessage(place, refusal || { message: '' }).toggleAttribute('hidden', !refusal);
+  else if (refusal) reveal(showMessage(document.createElement('h2'), refusal).outerHTML);
+}
+
+/**
+ * Asks the manager what an action would do. This changes nothing.
+ * @param {string} path
+ * @param {Record<string, unknown>} fields
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<{ html: string, refusal?: Message & { status?: number } }>}
+ */
+export async function askPlan(path, fields, signal) {
+  try {
+    const answer = await fetch(path, { method: 'POST', headers: sessionHeader(), body: JSON.stringify(fields), signal });
+    return answer.ok ? { html: await answer.text() } : { html: '', refusal: { ...await answer.json(), status: answer.status } };
+  } catch {
+    return { html: '', refusal: { message: 'The manager has not responded, so there is no plan.' } };
+  }
+}
+
+/**
+ * Opens the dialog that confirms the plan of the form's action.
  * @param {HTMLFormElement} form
  */
 async function openPlan(form) {
-  const request = { method: 'POST', headers: sessionHeader(), body: JSON.stringify(await values(form)) };
-  try {
-    const answer = await fetch(form.dataset.dialogFrom || '', request);
-    if (!answer.ok) {
-      reveal(`<h2>${escaped((await answer.json()).message)}</h2>`);
-      return;
-    }
-    const dialog = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('dialog');
-    if (dialog) open(dialog);
-  } catch {
-    reveal('<h2>The manager has not responded. Nothing was changed.</h2>');
-  }
+  const { html, refusal } = await askPlan(form.dataset.dialogFrom || '', await values(form));
+  const dialog = new DOMParser().parseFromString(html, 'text/html').querySelector('dialog');
+  if (dialog) open(dialog);
+  else if (refusal) reveal(showMessage(document.createElement('h2'), refusal).outerHTML);
 }
 
 document.addEventListener('submit', event => {

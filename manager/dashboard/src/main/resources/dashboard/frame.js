@@ -21,7 +21,7 @@ function closeMenus(except) {
 /** The address whose part after # has been shown. Polls must not scroll there again. */
 let revealed = '';
 
-/** Opens the sections around the part that the address names, and scrolls to it. */
+/** Opens the sections around the part that the address names, and scrolls to it. A dialog is opened. */
 function revealTarget() {
   const target = location.href === revealed ? null : document.getElementById(location.hash.slice(1));
   revealed = target || !location.hash ? location.href : revealed;
@@ -29,7 +29,8 @@ function revealTarget() {
   for (let section = target.closest('details'); section; section = section.parentElement?.closest('details') ?? null) {
     section.open = true;
   }
-  target.scrollIntoView();
+  if (target instanceof HTMLDialogElement) target.showModal();
+  else target.scrollIntoView();
 }
 
 document.addEventListener('click', event => {

@@ -10,8 +10,8 @@ import './task.js';
 import './charts.js';
 import './frame.js';
 import './search.js';
-import { reveal, values } from './forms.js';
-import { signInFromAddress, signIn, escaped, sessionHeader, errorPage, hideUnreachable, showUnreachable, showLogin } from './session.js';
+import { reveal, showMessage, showRefusal, values } from './forms.js';
+import { signInFromAddress, signIn, sessionHeader, errorPage, hideUnreachable, showUnreachable, showLogin } from './session.js';
 
 /** @type {{ morph(old: Element, html: string, options: object): void }} */
 const morpher = /** @type {any} */ (globalThis).Idiomorph;
@@ -128,7 +128,7 @@ async function refresh() {
  * Sends a form's action once. It is never retried automatically: without a response, the outcome is unknown.
  * @param {string} path
  * @param {Record<string, unknown>} fields
- * @returns {Promise<string>} what went wrong; empty if it was done
+ * @returns {Promise<import('./forms.js').Message | undefined>} what went wrong; nothing if it was done
  */
 async function act(path, fields) {
   let answer;
@@ -139,40 +139,40 @@ async function act(path, fields) {
       body: JSON.stringify(fields),
     });
   } catch {
-    return 'There was no response. It is not known whether it was done: this page will show it.';
+    return { message: 'There was no response. It is not known whether it was done: this page will show it.' };
   }
   if (answer.headers.get('Content-Type')?.startsWith('text/html')) {
     reveal(await answer.text());
   } else {
     const result = await answer.json();
-    if (!answer.ok) return result.message;
+    if (!answer.ok) return result;
     showDone(result);
     if (result.next) history.replaceState(null, '', result.next);
     if (fields.then === 'sign-in') await signIn({ name: String(fields.user).trim(), password: fields.password });
   }
   refresh();
-  return '';
+  return undefined;
 }
 
 /**
- * An error, or a message with a way back, stays until it is closed.
- * @param {{ message: string, undoLabel: string, path: string, fields: Record<string, string> }} done
+ * An error, or a message with a way back or a link, stays until it is closed.
+ * @param {import('./forms.js').Message & { undoLabel?: string, path?: string, fields?: Record<string, string> }} done
  */
 function showDone(done, isError = false) {
   const toast = /** @type {HTMLElement | null} */ (document.querySelector('.toast'));
   const text = toast?.querySelector('span');
   const button = toast?.querySelector('button');
   if (!toast || !text || !button) return;
-  text.textContent = done.message;
+  showMessage(text, done);
   button.textContent = done.undoLabel || 'Close';
   button.onclick = async () => {
     toast.hidden = true;
-    const error = done.path ? await act(done.path, done.fields) : '';
-    if (error) showDone({ message: error, undoLabel: '', path: '', fields: {} }, true);
+    const error = done.path && await act(done.path, done.fields || {});
+    if (error) showDone(error, true);
   };
   toast.hidden = false;
   clearTimeout(toastEnd);
-  if (!done.path && !isError) toastEnd = setTimeout(() => { toast.hidden = true; }, TOAST_MS);
+  if (!done.path && !done.links?.length && !isError) toastEnd = setTimeout(() => { toast.hidden = true; }, TOAST_MS);
 }
 
 /** @param {string} address */
@@ -268,15 +268,9 @@ document.addEventListener('submit', async event => {
   const fields = { ...await values(form), ...(button?.name && { [button.name]: button.value }) };
   const error = await act(form.dataset.path, fields);
   buttons.forEach(button => { button.disabled = false; });
-  const place = /** @type {HTMLElement | null} */ (form.querySelector('.error'));
-  if (place) {
-    place.textContent = error;
-    place.hidden = !error;
-  } else if (error) {
-    reveal(`<h2>${escaped(error)}</h2>`);
-  }
+  showRefusal(form, error);
   if (!error) form.closest('dialog')?.close();
-  form.dispatchEvent(new CustomEvent('answered', { bubbles: true, detail: error }));
+  form.dispatchEvent(new CustomEvent('answered', { bubbles: true, detail: error?.message || '' }));
 });
 
 addEventListener('popstate', () => { tag = ''; refresh(); });

@@ -3,7 +3,7 @@
 // @ts-check
 import { discardDraft, draftOf, inputsOf, saveDraft } from './draft.js';
 import { addRow, clearMistakes, edits, fieldsIn, fill, find, offerObjects, showLoads, showMistake, showTimes, toggleRow } from './form-fields.js';
-import { sessionHeader } from './session.js';
+import { askPlan, showMessage } from './forms.js';
 
 /** @typedef {import('./draft.js').Draft & { fields: Record<string, string> }} FormDraft */
 
@@ -117,9 +117,12 @@ function showAnswer(form, parts) {
   setStatus(form, save ? `${save.count} unsaved ${save.count === '1' ? 'change' : 'changes'}` : mistakes.length ? 'Cannot be saved' : '');
 }
 
-/** @param {string} text */
-function mistake(text) {
-  return Object.assign(document.createElement('p'), { className: 'mistake', textContent: text });
+/** @param {import('./forms.js').Message & { status?: number }} refusal */
+function mistake(refusal) {
+  const place = Object.assign(document.createElement('p'), { className: 'mistake' });
+  // The next poll brings the new settings.
+  if (refusal.status === 409) return showMessage(place, { message: 'The settings have changed meanwhile. Loading them…' });
+  return showMessage(place, refusal.status ? refusal : { message: `${refusal.message} Press Enter in a field to try again.` });
 }
 
 /** @param {HTMLFormElement} form */
@@ -132,17 +135,8 @@ async function plan(form) {
   if (!Object.keys(values).length) return;
   const mine = ++latest;
   const hidden = [...form.querySelectorAll('input')].filter(field => field.type === 'hidden').map(field => [field.name, field.value]);
-  const body = JSON.stringify({ ...Object.fromEntries(hidden), ...values });
-  let parts;
-  try {
-    const answer = await fetch(form.dataset.plan || '', { method: 'POST', headers: sessionHeader(), body, signal: AbortSignal.timeout(60000) });
-    const text = await answer.text();
-    if (answer.ok) parts = [...new DOMParser().parseFromString(text, 'text/html').body.children];
-    // The next poll brings the new settings.
-    else parts = [mistake(answer.status === 409 ? 'The settings have changed meanwhile. Loading them…' : JSON.parse(text).message)];
-  } catch {
-    parts = [mistake('The manager has not responded. Nothing was changed. Press Enter in a field to try again.')];
-  }
+  const { html, refusal } = await askPlan(form.dataset.plan || '', { ...Object.fromEntries(hidden), ...values }, AbortSignal.timeout(60000));
+  const parts = refusal ? [mistake(refusal)] : [...new DOMParser().parseFromString(html, 'text/html').body.children];
   if (mine === latest && form.isConnected) showAnswer(form, parts);
 }
 
@@ -207,6 +201,7 @@ document.addEventListener('input', event => {
   if (!form) return;
   const field = /** @type {HTMLInputElement} */ (event.target);
   notify('');
+  clearMistakes(field.closest('div.field') || field);
   edited(form, /(^|\.)image$/.test(field.name) ? IMAGE_PAUSE_MS : PAUSE_MS);
 });
 

@@ -1,12 +1,14 @@
 package dev.muster.manager.dashboard;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.LetterCase;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.gate.Calls;
+import dev.muster.manager.dashboard.view.PageText;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.rpc.Rule;
 import java.io.IOException;
@@ -105,7 +107,11 @@ final class Actions {
         try {
             outcome = action.apply(Form.of(exchange, MAX_FORM_BYTES));
         } catch (RpcFailure failure) {
-            throw refused(failure);
+            refuse(exchange, refused(failure));
+            return;
+        } catch (HttpFailure failure) {
+            refuse(exchange, failure);
+            return;
         }
         if (changes) {
             changed.run();
@@ -113,8 +119,22 @@ final class Actions {
         switch (outcome) {
             case Outcome.Html part ->
                 exchange.respond(200, "text/html; charset=utf-8", part.html().getBytes(StandardCharsets.UTF_8));
-            case Outcome.Done done -> exchange.respond(200, "application/json", JSON.writeValueAsBytes(done));
+            case Outcome.Done done -> respond(exchange, 200, JSON.valueToTree(done), PageText.linked(done.message()));
         }
+    }
+
+    /** The usual answer to a failure has no place for links. */
+    private static void refuse(Exchange exchange, HttpFailure failure) throws IOException {
+        var shown = PageText.linked(failure.text());
+        if (shown.links().isEmpty()) {
+            throw shown.text().equals(failure.text()) ? failure : new HttpFailure(failure.status(), shown.text());
+        }
+        respond(exchange, failure.status(), JSON.createObjectNode(), shown);
+    }
+
+    private static void respond(Exchange exchange, int status, ObjectNode answer, PageText message) throws IOException {
+        answer.put("message", message.text()).set("links", JSON.valueToTree(message.links()));
+        exchange.respond(status, "application/json", JSON.writeValueAsBytes(answer));
     }
 
     private static HttpFailure refused(RpcFailure failure) {

@@ -13,7 +13,6 @@ import dev.muster.api.Timestamps;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
-import dev.muster.manager.dashboard.view.PageText;
 import dev.muster.rpc.Rule;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -74,8 +73,7 @@ record StorageActions(Calls calls) {
         confirm(form);
         var request = ForgetVolumeRequest.newBuilder().setName(form.text("volume"));
         var warnings = calls.call(StorageCalls.forgetVolume(), request.build()).getWarningsList();
-        return new Done(form.text("volume") + " no longer waits for its lost node.")
-                .withWarnings(warnings.stream().map(PageText::of).toList());
+        return new Done(form.text("volume") + " no longer waits for its lost node.").withWarnings(warnings);
     }
 
     private Done cancel(Form form) {

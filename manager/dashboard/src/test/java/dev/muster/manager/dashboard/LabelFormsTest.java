@@ -130,6 +130,16 @@ class LabelFormsTest {
     }
 
     @Test
+    void warningsAndRefusalsLeadToTheFormThatHelps() {
+        assertThat(plan("web", Map.of("publish.new1.published", "80", "publish.new1.target", "80")))
+                .contains("port 80 cannot be both published", "href=\"/settings#routes\"")
+                .doesNotContain("muster swarm");
+        assertThat(post("plan-volume-settings", form("volumes/data", Map.of("muster.backup", "@daily"))))
+                .contains("is not backed up until", "href=\"/settings#backups\"")
+                .doesNotContain("muster backup target");
+    }
+
+    @Test
     void aServiceHasOnlyTheFieldsThatSuitIt() {
         assertThat(form("services/web", Map.of()).keySet())
                 .contains("muster.canary")

@@ -208,8 +208,8 @@ class ReleasePagesTest {
         cluster.put(followed.build());
         assertThat(List.of(web(), page("services/web/change"), page("stacks/shop/deploy")))
                 .allSatisfy(page -> assertThat(page)
-                        .contains("muster stack unfollow shop")
-                        .doesNotContain("for a change that lasts"));
+                        .contains("href=\"/stacks/shop#unfollow\"")
+                        .doesNotContain("for a change that lasts", "muster stack unfollow"));
         assertThat(page("stacks/shop")).contains("It stops following its repository.", "1 task stops");
     }
 

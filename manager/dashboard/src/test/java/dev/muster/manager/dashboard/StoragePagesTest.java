@@ -208,6 +208,17 @@ class StoragePagesTest {
     }
 
     @Test
+    void aRefusalHasALinkInPlaceOfItsCommand() {
+        record();
+        var cluster = managers.state().cluster().orElseThrow().toBuilder().clearBackupTarget();
+        managers.log.propose(changes().update(cluster.build()).build());
+
+        assertThat(post("backup-volume", Map.of("volume", "db")))
+                .contains("the cluster has no backup target", "\"address\":\"/settings#backups\"")
+                .doesNotContain("muster backup");
+    }
+
+    @Test
     void failuresAreProblemsWithTheirReasons() {
         db.setBackupFailure(failure("wrong password")).setStandbyFailure(failure("no rsync"));
         record();

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.view.settings;
 import dev.muster.api.AcmeSettings;
 import dev.muster.api.HostCertificate;
 import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.PageText;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.text.Words;
@@ -60,10 +61,7 @@ public record CertificatesView(Status status, List<Row> rows, int more) {
     private static Row row(PageModel model, HostCertificate certificate) {
         var end = model.age(certificate.getExpiresAt());
         // The form below takes the place of the command.
-        var problem = certificate
-                .getProblem()
-                .replaceFirst(": run `muster swarm update .*", "")
-                .replaceFirst("`muster swarm update --acme-dns .*", "a DNS provider");
+        var problem = PageText.of(certificate.getProblem());
         Status status;
         if (certificate.getChainPem().isEmpty()) {
             status = problem.isEmpty() ? new Status(Mark.RUN, "is being issued") : new Status(Mark.BAD, "not issued");
