@@ -12,12 +12,11 @@
             <b>${section.title()}</b><span>${section.summary()}</span><small class="edited">Edited</small>
             @template.icon(name = "down")
           </summary>
-          @if(form.notices().containsKey(section.id()))
-            !{var notice = form.notices().get(section.id());}
+          @for(var notice : form.noticesOf(section.id()))
             <p class="line tint warn">
               <i class="mark warn"></i><span>${notice.text()}</span> <a href="${notice.link()}">${notice.action()}</a>
             </p>
-          @endif
+          @endfor
           @for(var block : section.blocks())
             @template.formBlock(form = form, block = block)
           @endfor

@@ -215,6 +215,19 @@ class LabelFormsTest {
     }
 
     @Test
+    void routesLeadToTheServiceThatPublishesTheirPort() throws TextFormat.ParseException {
+        save(plan("web", Map.of(row("muster.route") + ".remove", "1")));
+        create("other", "", "endpoint { ports { target_port: 80 published_port: 8080 } }", "");
+        assertThat(get("/view/services/web/settings")).doesNotContain("Routes need the ports");
+
+        create("edge", "", "endpoint { ports { target_port: 8443 published_port: 443 } }", "");
+        cluster.now = cluster.now.plusSeconds(2);
+        assertThat(get("/view/services/web/settings"))
+                .contains("edge must stop publishing them", "href=\"/services/edge/settings#ports\"")
+                .contains("Automatic certificates are off");
+    }
+
+    @Test
     void theNextTimesAreThoseOfTheZone() {
         assertThat(get("/times?schedule=30%200%20*%20*%20*&zone=Europe/Berlin"))
                 .containsSubsequence("Fri 2 Jan, 00:30", "Sat 3 Jan", "Sun 4 Jan");

@@ -1,15 +1,20 @@
 package dev.muster.manager.dashboard.view.form;
 
 import dev.muster.api.Mount;
+import dev.muster.api.Names;
 import dev.muster.api.NestedMounts;
+import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.dashboard.form.Input;
 import dev.muster.manager.monitoring.health.StorageHealth;
+import dev.muster.manager.route.RouteConflicts;
+import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.service.placement.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -23,7 +28,7 @@ import java.util.function.Predicate;
  * @param objects the names to choose from, by kind. A kind that has too many is missing: its names are typed
  * @param editable whether the reader may change the field or row of this name
  * @param advice what the plan says while nothing is edited
- * @param notices what the cluster lacks for a section, by its id
+ * @param notices what the cluster lacks for its sections
  * @param volumes what there is to know about each volume, by its name
  * @param loads the present values of targets, by the name of the target's field
  */
@@ -37,7 +42,7 @@ public record FormView(
         Map<String, List<String>> objects,
         Predicate<String> editable,
         String advice,
-        Map<String, Notice> notices,
+        List<Notice> notices,
         Map<String, VolumeNote> volumes,
         Map<String, Load> loads) {
 
@@ -58,31 +63,54 @@ public record FormView(
     /**
      * A warning above the fields of a section.
      *
+     * @param section its id
      * @param action the text of the link to the page that fixes it
      */
-    public record Notice(String text, String action, String link) {}
+    public record Notice(String section, String text, String action, String link) {}
 
-    public static Map<String, Notice> notices(ClusterState state) {
-        Map<String, Notice> notices = new TreeMap<>();
+    public static List<Notice> notices(ClusterState state) {
+        List<Notice> notices = new ArrayList<>();
         if (!StorageHealth.hasTarget(state)) {
-            notices.put(
+            notices.add(new Notice(
                     "backups",
-                    new Notice(
-                            "The cluster has no backup target, so no backup can be made.",
-                            "Set a backup target",
-                            "/settings#backups"));
+                    "The cluster has no backup target, so no backup can be made.",
+                    "Set a backup target",
+                    "/settings#backups"));
         }
         if (state.cluster()
                 .filter(one -> !one.getSpec().getRoutes().getAcme().getEmail().isEmpty())
                 .isEmpty()) {
-            notices.put(
+            notices.add(new Notice(
                     "routes",
-                    new Notice(
-                            "Automatic certificates are off, so a route with TLS auto gets none.",
-                            "Set up certificates",
-                            "/settings#certificates"));
+                    "Automatic certificates are off, so a route with TLS auto gets none.",
+                    "Set up certificates",
+                    "/settings#certificates"));
         }
+        takenPort(state).ifPresent(notices::add);
         return notices;
+    }
+
+    /** The first service that publishes a port of the proxy. No route can be saved while there is one. */
+    private static Optional<Notice> takenPort(ClusterState state) {
+        var settings = RouteNodes.settings(state);
+        return state.services().values().stream()
+                .filter(service -> !service.getPendingDelete())
+                .map(Service::getSpec)
+                .filter(spec -> RouteConflicts.publishedPort(settings, spec).isPresent())
+                .map(Names::of)
+                .findFirst()
+                .map(name -> new Notice(
+                        "routes",
+                        "Routes need the ports " + settings.getHttpPort() + " and " + settings.getHttpsPort() + ", so "
+                                + name + " must stop publishing them. A route can take their place.",
+                        "Change the ports of " + name,
+                        "/services/" + name + "/settings#ports"));
+    }
+
+    public List<Notice> noticesOf(String section) {
+        return notices.stream()
+                .filter(notice -> notice.section().equals(section))
+                .toList();
     }
 
     public boolean may(String field) {
