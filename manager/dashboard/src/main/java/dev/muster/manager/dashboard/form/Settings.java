@@ -262,7 +262,7 @@ final class Settings {
     static List<Part> update() {
         return List.of(
                 update("parallelism", Format.COUNT, "Tasks at a time", "all", "0"),
-                update("delay", Format.TIME, "Delay between them", "0s", "0s"),
+                update("delay", Format.TIME, "Update delay", "0s", "0s"),
                 update("order", Format.of(Vocabulary.UPDATE_ORDER), "Order", "", "stop-first"),
                 update("failure_action", Format.of(Vocabulary.FAILURE_ACTION), "After a failure", "", "pause"),
                 update("monitor", Format.TIME, "Watch new tasks for", "5s", "0s"),
