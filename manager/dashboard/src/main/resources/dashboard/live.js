@@ -175,6 +175,11 @@ function showDone(done, isError = false) {
   if (!done.path && !done.links?.length && !isError) toastEnd = setTimeout(() => { toast.hidden = true; }, TOAST_MS);
 }
 
+// The notice of an earlier action would cover the button that saves a long form.
+document.addEventListener('input', event => {
+  if (/** @type {Element} */ (event.target).closest('#service-form, #deploy')) document.querySelector('.toast')?.setAttribute('hidden', '');
+});
+
 /** @param {string} address */
 async function go(address) {
   const from = location.pathname;
