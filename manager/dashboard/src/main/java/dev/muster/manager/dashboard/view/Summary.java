@@ -21,9 +21,14 @@ public record Summary(Mark mark, String sentence, String more, String title) {
             return this;
         }
         var worst = problems.getFirst();
-        var added = worst.name() + " " + worst.text() + ".";
+        var headline = worst.name() + " " + worst.text();
+        var added = headline + ".";
         return mark == Mark.BAD || mark == worst.mark()
-                ? new Summary(mark, sentence, (more + " " + added).strip(), title)
+                ? new Summary(
+                        mark,
+                        sentence,
+                        (sentence + more).contains(headline) ? more : (more + " " + added).strip(),
+                        title)
                 : new Summary(
                         worst.mark(),
                         added,
