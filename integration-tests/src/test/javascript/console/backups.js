@@ -1,0 +1,31 @@
+/** The stack's page leads to a backup target, a schedule and the first backup. */
+import { SCHEDULE } from "./file.js";
+import { dialog, fill, follow, main, press, review, save, search, step } from "./operator.js";
+import { BACKUP_TARGET, write } from "./world.js";
+
+step("the cluster gets a backup target, and shows its passwords once", async () => {
+  await search("myapp");
+  await follow("Set a backup target");
+  const target = main.locator("#backups");
+  await target.getByRole("radio", { name: "REST" }).check();
+  await target.getByRole("textbox", { name: "Address" }).fill(BACKUP_TARGET);
+  await review(target);
+  await dialog.getByText(/Volumes password: \S+/).waitFor();
+  await press("I have saved both", dialog);
+});
+
+step("the database gets a schedule, and a first backup", async () => {
+  await search("myapp");
+  await follow("Back up regularly");
+  await fill(main, { "Backup schedule": SCHEDULE });
+  await save("/volumes/myapp_db_data");
+  await main.getByText(`The schedule of its backups is ${SCHEDULE}`).waitFor();
+
+  await write("before the backup");
+  await search("myapp");
+  await press("Back up now");
+  await press("Back up", dialog);
+  await search("myapp_db_data");
+  await main.getByRole("columnheader", { name: "Made on" }).waitFor();
+  await write("after the backup");
+});

@@ -1,0 +1,15 @@
+/** The database goes back to its backup. */
+import assert from "node:assert/strict";
+import { page } from "../day/browser.js";
+import { choose } from "../pages.js";
+import { dialog, eventually, fill, press, search, step } from "./operator.js";
+import { rows, write } from "./world.js";
+
+step("a restore brings back the rows of the backup, and no later ones", async () => {
+  await search("myapp_db_data");
+  await choose(page, "Restore…");
+  await fill(dialog, { "Type its name": "myapp_db_data" });
+  await press("Replace the data", dialog);
+  await eventually(async () => assert.deepEqual(await rows(), ["through nginx", "before the backup"]));
+  await write("after the restore");
+});
