@@ -295,7 +295,7 @@ test("a config is replaced, and shows what is in it", async () => {
 test("a volume's data goes from its node, by its typed name", async () => {
   await open("/volumes/spare");
   await page.getByRole("button", { name: "Size" }).click();
-  await page.getByRole("heading", { name: /spare on node-\d has \d+ bytes/ }).waitFor();
+  await page.getByRole("heading", { name: /spare on node-\d has [\d.]+k?B/ }).waitFor();
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Remove…" }).click();
   await page.getByLabel("Type the volume's name").fill("notes");
