@@ -15,6 +15,7 @@ import dev.muster.api.Volume;
 import dev.muster.api.VolumePolicy;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.api.label.VolumeLabels;
+import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.HomeVolumes;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ClusterState;
@@ -150,6 +151,11 @@ public final class VolumePolicies {
                         "volume " + mount.getSource()
                                 + " is not backed up until the cluster has a backup target. To set one, run: muster backup target ADDRESS");
             }
+            if (mount.getVolume().containsLabels(VolumeLabels.STANDBY.key())) {
+                secondNodeMissing(state, spec)
+                        .ifPresent(condition -> warnings.add("volume " + mount.getSource()
+                                + " gets no standby copy until a second node " + condition));
+            }
         }
         var revision = ServiceRevision.newBuilder()
                 .setServiceName(spec.getAnnotations().getName())
@@ -162,6 +168,20 @@ public final class VolumePolicies {
             warnings.add("backups and standby copies begin when all managers are upgraded");
         }
         return warnings;
+    }
+
+    /** A standby copy is kept only on another node that could run the service. */
+    private static Optional<String> secondNodeMissing(ClusterState state, ServiceSpec spec) {
+        var expressions = spec.getTask().getPlacement().getConstraintsList();
+        var constraints = Constraints.of(expressions);
+        if (state.nodes().values().stream()
+                        .filter(constraints::matches)
+                        .limit(2)
+                        .count()
+                == 2) {
+            return Optional.empty();
+        }
+        return Optional.of(expressions.isEmpty() ? "joins" : "meets " + String.join(" and ", expressions));
     }
 
     /** Those in volumes that are copied, and those that lose data with each new task although the spec does not show it. */

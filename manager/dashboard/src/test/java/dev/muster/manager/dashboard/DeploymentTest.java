@@ -79,6 +79,15 @@ class DeploymentTest {
     }
 
     @Test
+    void thePreviewWarnsOfConstraintsThatNoNodeMeets() {
+        fields.put("file", "{services: {db: {image: nginx, deploy: {placement: {constraints: [node.labels.a==b]}}}}}");
+
+        assertThat(preview().notes())
+                .extracting(PlanView.Note::text)
+                .contains("service shop_db: no node meets node.labels.a==b: tasks wait until one does");
+    }
+
+    @Test
     void aServiceThatThePreviewDidNotNameIsNotRemoved() {
         deploy(preview());
         var plan = preview();

@@ -45,9 +45,12 @@ public final class ConstraintCheck {
                 + ": tasks wait until one does");
     }
 
-    /** For a service of a stack. The tasks of a replicated one say it themselves, but a global one has none. */
-    public static List<String> unmetGlobal(ClusterState state, ServiceSpec spec) {
-        return Replicas.isGlobal(spec)
+    /**
+     * For a service of a stack. After a deploy, the tasks of a replicated one say it themselves, but a global one has
+     * none.
+     */
+    public static List<String> unmetInStack(ClusterState state, ServiceSpec spec, boolean dryRun) {
+        return dryRun || Replicas.isGlobal(spec)
                 ? unmet(state, spec.getTask().getPlacement()).stream()
                         .map(warning -> "service " + spec.getAnnotations().getName() + ": " + warning)
                         .toList()

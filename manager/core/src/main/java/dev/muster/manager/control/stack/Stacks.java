@@ -108,7 +108,9 @@ public final class Stacks {
                 .addAllWarnings(decided.warnings())
                 .addAllWarnings(plan.notes());
         decided.services().forEach(spec -> response.addAllWarnings(ConstraintCheck.unsupported(before, spec)));
-        decided.services().forEach(spec -> response.addAllWarnings(ConstraintCheck.unmetGlobal(before, spec)));
+        decided.services()
+                .forEach(spec ->
+                        response.addAllWarnings(ConstraintCheck.unmetInStack(before, spec, request.getDryRun())));
         response.addAllWarnings(labelWarnings(labelled.getStack()));
         decided.services().forEach(spec -> response.addAllWarnings(ServiceAdvice.of(before, spec, decided.services())));
         decided.services().stream()
