@@ -20,13 +20,7 @@
       !{var health = service.row().health();}
       <tr>
         <th scope="row"><a href="/services/${health.name()}">${health.name()}</a></th>
-        <td class="state">
-          @if(health.mark().isTrouble())
-            @template.status(mark = health.mark(), text = health.brief())
-          @else
-            @template.serviceStatus(row = service.row())
-          @endif
-        </td>
+        <td class="state">@template.status(mark = health.mark(), text = service.status())</td>
         <td class="nowrap beside">
           ${health.running()} / ${health.desired()}
           <span class="task-marks">@for(var mark : service.tasks())<i class="mark ${mark.css()}"></i>@endfor</span>

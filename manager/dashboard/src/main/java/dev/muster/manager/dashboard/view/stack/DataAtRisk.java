@@ -20,6 +20,7 @@ import dev.muster.manager.text.Words;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,13 +43,22 @@ public record DataAtRisk(
         boolean needsTarget) {
     private static final int MAX_ROWS = 100;
 
+    /** The losses say these in a few words, and the page's problems give the reasons. */
+    private static final Pattern IN_LOSSES =
+            Pattern.compile("(backup|standby copy) (failed|overdue)|there is no standby");
+
     /**
      * What one kind of accident would cost.
      *
      * @param copy the copy that would be used, or why there is none
      * @param planned whether such copies are made regularly
      */
-    public record Loss(Mark mark, String amount, String copy, boolean planned) {}
+    public record Loss(Mark mark, String amount, String copy, boolean planned) {
+        Loss with(boolean failed, boolean overdue) {
+            var trouble = failed ? " The last attempt failed." : overdue ? " The next is overdue." : "";
+            return new Loss(mark, amount, copy + trouble, planned);
+        }
+    }
 
     static List<DataAtRisk> of(PageModel model, List<Service> services) {
         var users = services.stream()
@@ -113,18 +123,20 @@ public record DataAtRisk(
                         (copy.getAside().isEmpty() ? "Standby copy on " : "Old copy on ") + status.getOtherNode() + ".",
                         standby))
                 .orElseGet(() -> new Loss(damaged.mark(), damaged.amount(), withoutStandby(newest, status), standby));
+        boolean standbyLate = VolumePolicies.standbyLate(volume, model.now());
         return new DataAtRisk(
                 status.getName(),
                 status.getName().matches("[\\w.-]+") ? "/volumes/" + status.getName() : "",
                 status.getNode(),
-                nodeFails,
-                damaged,
+                nodeFails.with(volume.hasStandbyFailure(), standbyLate),
+                damaged.with(volume.hasBackupFailure(), target && VolumePolicies.overdue(volume, model.now())),
                 Stream.concat(
                                 status.getProblemsList().stream(),
                                 status.getNotesList().stream()
                                         // The loss names the next backup already.
                                         .filter(note ->
                                                 !note.contains(StorageOperations.time(volume.getBackupDueAt()))))
+                        .filter(note -> !IN_LOSSES.matcher(note).lookingAt())
                         .map(Words::sentence)
                         .filter(note -> !damaged.copy().contains(note))
                         .toList(),

@@ -13,8 +13,12 @@ import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -37,6 +41,7 @@ public record DeployRow(
         String canary,
         String failed) {
     private static final int MAX_RECENT = 6;
+    private static final int MAX_NAMED = 2;
 
     /** The newest deploys of all stacks. */
     public static List<DeployRow> recent(PageModel model) {
@@ -68,13 +73,53 @@ public record DeployRow(
                     case REPLACED, UNRECOGNIZED -> Mark.OFF;
                 },
                 canary.isEmpty() ? Words.capitalized(ReleaseText.result(deploy)) : "On trial",
-                ReleaseText.changes(deploy),
+                changes(deploy),
                 canary.isEmpty() ? deploy.getDetail() : canary + " runs it in canaries first",
                 canary,
                 service(
                         deploy,
                         part -> (part.getResult() == Result.FAILED || part.getResult() == Result.ROLLED_BACK)
                                 && state.service(part.getId()).isPresent()));
+    }
+
+    /** Such as {@code Created 3 services and 1 config. Changed web: image}. */
+    private static String changes(DeployRecord deploy) {
+        var all = deploy.getChangesList();
+        List<String> sentences = new ArrayList<>();
+        if (deploy.getRestores() > 0) {
+            sentences.add("Back to deploy " + deploy.getRestores());
+        }
+        // A long list ends in "5 more". The record of what came before the first deploy has only a remark.
+        var remarks =
+                all.stream().filter(change -> change.matches("\\d+ more|\\(.*")).toList();
+        var changed = all.stream()
+                .filter(change -> !change.matches("[+-].*") && !remarks.contains(change))
+                .toList();
+        objects(all, "+").ifPresent(objects -> sentences.add("Created " + objects));
+        if (!changed.isEmpty()) {
+            sentences.add("Changed " + String.join("; ", changed));
+        }
+        objects(all, "-").ifPresent(objects -> sentences.add("Removed " + objects));
+        remarks.forEach(remark -> sentences.add(remark.endsWith(" more") ? "And " + remark : remark));
+        return sentences.isEmpty() ? "No change" : String.join(". ", sentences);
+    }
+
+    /** The objects that are recorded as {@code +SERVICE} or {@code +KIND NAME}: named if they are few, else counted. */
+    private static Optional<String> objects(List<String> changes, String sign) {
+        var objects = changes.stream()
+                .filter(change -> change.startsWith(sign))
+                .map(change -> change.substring(1))
+                .toList();
+        if (objects.size() <= MAX_NAMED) {
+            return Optional.of(Words.list(objects)).filter(text -> !text.isEmpty());
+        }
+        Map<String, Integer> kinds = new LinkedHashMap<>(Map.of("service", 0));
+        objects.forEach(
+                object -> kinds.merge(object.contains(" ") ? object.split(" ", 2)[0] : "service", 1, Integer::sum));
+        return Optional.of(Words.list(kinds.entrySet().stream()
+                .filter(kind -> kind.getValue() > 0)
+                .map(kind -> Words.count(kind.getValue(), kind.getKey(), kind.getKey() + "s"))
+                .toList()));
     }
 
     private static String service(DeployRecord deploy, Predicate<DeployedService> wanted) {

@@ -9,6 +9,7 @@ import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.monitoring.health.SlotHealth;
 import dev.muster.manager.node.usage.UsageView.TaskUsage;
+import dev.muster.manager.text.Words;
 import java.math.BigDecimal;
 import java.util.List;
 
@@ -54,6 +55,15 @@ public record StackService(ServicesView.Row row, List<Mark> tasks, String cores,
                         ? SizeText.of(
                                 usage.stream().mapToLong(TaskUsage::memoryBytes).sum())
                         : "");
+    }
+
+    /** In a few words: the page's problems give the reasons. */
+    public String status() {
+        var health = row.health();
+        return Words.capitalized(
+                health.mark().isTrouble()
+                        ? health.brief()
+                        : health.updating() ? health.status() + ": " + row.progress() : row.status());
     }
 
     private static Mark mark(SlotHealth slot) {

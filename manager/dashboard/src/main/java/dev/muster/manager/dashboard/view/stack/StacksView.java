@@ -1,24 +1,28 @@
 package dev.muster.manager.dashboard.view.stack;
 
+import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Service;
 import dev.muster.api.Stack;
 import dev.muster.manager.dashboard.view.Page;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
-import dev.muster.manager.dashboard.view.Problem;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.service.ServiceSummaries;
 import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.Problems;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,14 +56,15 @@ public record StacksView(Summary summary, Page<Row> stacks, FollowView following
         state.stacks().keySet().forEach(name -> stacks.put(name, new ArrayList<>()));
         FollowedStacks.all(state).forEach(stack -> stacks.put(stack.getId(), new ArrayList<>()));
         for (ServiceHealth health : model.services()) {
-            String stack =
-                    Stacks.of(state.service(health.id()).orElseThrow().getSpec().getAnnotations());
+            String stack = stackOf(state.service(health.id()).orElseThrow());
             if (!stack.isEmpty()) {
                 stacks.computeIfAbsent(stack, _ -> new ArrayList<>()).add(health);
             }
         }
+        var worst = worstProblems(model);
         List<Row> rows = stacks.entrySet().stream()
-                .map(stack -> row(model, stack.getKey(), stack.getValue()))
+                .map(stack ->
+                        row(model, stack.getKey(), stack.getValue(), Optional.ofNullable(worst.get(stack.getKey()))))
                 .sorted(Comparator.comparing((Row row) -> !row.mark().isTrouble())
                         .thenComparing(Row::name))
                 .toList();
@@ -69,17 +74,43 @@ public record StacksView(Summary summary, Page<Row> stacks, FollowView following
                 FollowView.of(model, "", false));
     }
 
-    private static Row row(PageModel model, String name, List<ServiceHealth> services) {
+    /** By stack, the worst of the problems that the state of its services does not show. */
+    private static Map<String, HealthProblem> worstProblems(PageModel model) {
+        var state = model.state();
+        var problems = model.health().problems();
+        // Finding the users of volumes reads all services.
+        Map<String, List<VolumeGroup.Use>> uses =
+                problems.stream().anyMatch(StacksView::isOfVolume) ? VolumeGroup.uses(state) : Map.of();
+        Map<String, HealthProblem> worst = new HashMap<>();
+        for (var problem : problems) {
+            Stream<String> stacks = switch (problem.getTopic()) {
+                case DEPLOY, STACK -> Stream.of(problem.getId());
+                case UPDATE -> state.service(problem.getId()).stream().map(StacksView::stackOf);
+                case BACKUP, STANDBY ->
+                    uses.getOrDefault(problem.getName(), List.of()).stream().map(use -> stackOf(use.service()));
+                default -> Stream.empty();
+            };
+            stacks.forEach(stack -> worst.putIfAbsent(stack, problem));
+        }
+        return worst;
+    }
+
+    private static boolean isOfVolume(HealthProblem problem) {
+        return problem.getTopic() == Topic.BACKUP || problem.getTopic() == Topic.STANDBY;
+    }
+
+    private static String stackOf(Service service) {
+        return Stacks.of(service.getSpec().getAnnotations());
+    }
+
+    private static Row row(PageModel model, String name, List<ServiceHealth> services, Optional<HealthProblem> worst) {
         Optional<Stack> record = Optional.ofNullable(model.state().stacks().get(name));
-        Optional<Problem> problem = Stream.concat(
-                        model.problems(name, Topic.DEPLOY, Topic.STACK).stream(),
-                        services.stream().flatMap(one -> model.problems(one.id(), Topic.UPDATE).stream()))
-                .findFirst()
-                .filter(_ -> !mark(services).isTrouble());
+        var problem = worst.filter(_ -> !mark(services).isTrouble());
         return new Row(
                 name,
-                problem.map(Problem::mark).orElse(mark(services)),
-                problem.map(Problem::text).orElse(status(services)),
+                problem.map(Problems::mark).orElse(mark(services)),
+                problem.map(one -> (one.getName().equals(name) ? "" : one.getName() + " ") + one.getText())
+                        .orElse(status(services)),
                 services.size(),
                 services.stream().mapToLong(ServiceHealth::running).sum(),
                 services.stream().mapToLong(ServiceHealth::desired).sum(),

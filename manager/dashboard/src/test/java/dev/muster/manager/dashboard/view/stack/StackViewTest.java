@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.BackupTarget;
+import dev.muster.api.DeployRecord;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ServiceTraffic;
 import dev.muster.api.StackSpec;
+import dev.muster.api.StorageFailure;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.Volume;
 import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
@@ -22,6 +25,7 @@ import dev.muster.manager.simulation.ToyAgents;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class StackViewTest {
@@ -109,6 +113,55 @@ class StackViewTest {
     private List<String> losses() {
         var data = view().data().getFirst();
         return List.of(data.nodeFails().amount(), data.damaged().amount());
+    }
+
+    @Test
+    void aDeploySaysInWordsWhatItChanged() {
+        var deploy = DeployRecord.newBuilder()
+                .addAllChanges(
+                        List.of("+network a", "+network b", "+config c", "+api", "web: image", "-old", "4 more"));
+
+        assertThat(DeployRow.of(model(Map.of()), deploy.build()).changes())
+                .isEqualTo("Created 1 service, 2 networks and 1 config. Changed web: image. Removed old. And 4 more");
+        assertThat(DeployRow.of(model(Map.of()), deploy.clearChanges().build()).changes())
+                .isEqualTo("No change");
+    }
+
+    @Test
+    void aFailedCopyShowsInTheListAndUnderItsOwnLoss() {
+        var spec = web("v1");
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setType(Mount.Type.VOLUME)
+                .setSource("data")
+                .setTarget("/data");
+        deploy(spec);
+        assertThat(StacksView.of(model(Map.of()), new Query(new TreeMap<>()))
+                        .summary()
+                        .mark())
+                .isEqualTo(Mark.OK);
+        String home = view().data().getFirst().node();
+        var volume =
+                Volume.newBuilder().setId("data").setName("data").setHome(home).setHomeName(home);
+        var failure =
+                StorageFailure.newBuilder().setAt(Timestamps.of(cluster.now())).setMessage("no space");
+        cluster.put(volume.setStandbyFailure(failure).build());
+
+        var data = view().data().getFirst();
+        assertThat(data.nodeFails().copy()).isEqualTo("No standby copy. The last attempt failed.");
+        assertThat(data.damaged().copy()).isEqualTo("No backup target.");
+        assertThat(data.notes()).isEmpty();
+
+        cluster.replace(cluster.state().volumes().get("data").toBuilder()
+                .clearStandbyFailure()
+                .setBackupFailure(failure)
+                .build());
+        var list = StacksView.of(model(Map.of()), new Query(new TreeMap<>()));
+        assertThat(list.summary().mark()).isEqualTo(Mark.WARN);
+        assertThat(list.stacks().rows())
+                .extracting(StacksView.Row::status)
+                .containsExactly("data could not be backed up");
     }
 
     @Test
