@@ -31,8 +31,10 @@
     <span>@template.icon(name = "services")${head.tasks()}</span>
   `,
   actions = @`
-    @template.serviceAction(
-      frame = frame, head = head, item = head.menu().main(), css = tab.equals("Settings") ? "" : "primary")
+    @if(!tab.equals("Settings") || !head.menu().main().id().isEmpty())
+      @template.serviceAction(
+        frame = frame, head = head, item = head.menu().main(), css = tab.equals("Settings") ? "" : "primary")
+    @endif
   `,
   menu = @`
     @for(var group : head.menu().groups())

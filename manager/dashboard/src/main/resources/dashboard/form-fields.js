@@ -43,7 +43,8 @@ function isChanged(field) {
 export function edits(form) {
   for (const part of form.querySelectorAll('[data-when]')) {
     const [name, value] = (part.getAttribute('data-when') || '').split('=');
-    part.toggleAttribute('hidden', !!name && named(form, name)?.value !== value);
+    const row = part.closest('[data-row]')?.getAttribute('data-row');
+    part.toggleAttribute('hidden', !!name && named(form, row ? `${row}.${name}` : name)?.value !== value);
   }
   const changed = fieldsIn(form).filter(field => field.classList.toggle('changed', isChanged(field))).map(field => [field.name, field.value]);
   const removed = [...form.querySelectorAll('.row.removed')].map(row => [`${row.getAttribute('data-row')}.remove`, '1']);

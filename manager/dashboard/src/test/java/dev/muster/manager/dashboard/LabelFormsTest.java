@@ -140,6 +140,65 @@ class LabelFormsTest {
     }
 
     @Test
+    void aPlanSaysWhichNodesAreMissing() throws TextFormat.ParseException {
+        create("solo", "", "", DATA.replace("'data'", "'own'"));
+        var standby = Map.of("muster.standby", "20s");
+        assertThat(post("plan-volume-settings", form("volumes/own", standby)))
+                .contains("Volume own gets no standby copy until a second node joins.");
+
+        cluster.log.propose(new ChangeSetBuilder(cluster.now, "test")
+                .create(Node.newBuilder().setId("n2").build())
+                .build());
+        assertThat(post("plan-volume-settings", form("volumes/own", standby)))
+                .contains("form-save")
+                .doesNotContain("no standby copy");
+
+        String placed = plan("solo", Map.of("constraint.new1.text", "node.labels.a==b"));
+        assertThat(placed).contains("No node meets node.labels.a==b", "href=\"/nodes\"");
+        save(placed);
+        assertThat(post("plan-volume-settings", form("volumes/own", standby)))
+                .contains("until a second node meets node.labels.a==b.");
+    }
+
+    @Test
+    void theCertificateOfARouteIsAChoice() {
+        String route = row("muster.route");
+        assertThat(plan("web", Map.of(route + ".tls", "secret"))).contains("choose the secret");
+        assertThat(plan("web", Map.of(route + ".tls-secret", "pem"))).contains("applies only");
+        assertThat(plan("web", Map.of(route + ".tls", "secret", route + ".tls-secret", "pem")))
+                .contains("secret not found: pem", "href=\"/secrets\"");
+        String plan = plan("web", Map.of(route + ".tls", "off"));
+        assertThat(plan).containsSubsequence("Automatic certificate", "None (plain HTTP)");
+        save(plan);
+        assertThat(labels("web")).containsEntry("muster.route", "shop.example.com, Port = 8080,tls=off");
+        assertThat(form("services/web", Map.of())).containsEntry(route + ".tls", "off");
+
+        save(plan("web", Map.of(route + ".tls", "auto")));
+        assertThat(labels("web")).containsEntry("muster.route", "shop.example.com, Port = 8080");
+    }
+
+    @Test
+    void aPlanSaysWhyARouteNeedsNewTasksAndWhatAStepInherits() {
+        String reason = "so this needs new tasks";
+        assertThat(plan("db", Map.of("route.new1.host", "db.example.com"))).contains(reason);
+        assertThat(plan("web", Map.of("route.new1.host", "b.example.com", "route.new1.port", "8080")))
+                .contains("form-save")
+                .doesNotContain(reason);
+        assertThat(plan("web", Map.of("pre_start.new1.command", "migrate"))).contains("If the image has an entrypoint");
+        assertThat(plan("web", Map.of("pre_start.new1.command", "migrate", "entrypoint", "serve")))
+                .contains("The pre_start step runs: serve migrate");
+    }
+
+    @Test
+    void theReleaseIsSummedUpInWords() {
+        save(plan("web", Map.of("update-parallelism", "2", "update-delay", "10s")));
+
+        assertThat(get("/view/services/web/settings"))
+                .contains("<span>Rolling update, 2 at a time, 10s apart</span>")
+                .doesNotContain("Change the settings…");
+    }
+
+    @Test
     void aServiceHasOnlyTheFieldsThatSuitIt() {
         assertThat(form("services/web", Map.of()).keySet())
                 .contains("muster.canary")

@@ -1,7 +1,9 @@
 package dev.muster.manager.dashboard.form;
 
+import dev.muster.api.Names;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.label.Label;
+import dev.muster.api.label.RouteLabels;
 import dev.muster.api.label.VolumeLabels;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +16,14 @@ import java.util.Map;
  */
 public record Effect(String text, boolean warns) {
 
-    /** What a change means for the clients of routes and for the data in volumes. */
+    /** What a change means for the clients of routes, for hooks and for the data in volumes. */
     public static List<Effect> between(ServiceSpec before, ServiceSpec after) {
         List<Effect> effects = new ArrayList<>(RouteAccess.between(before, after));
+        if (!Names.of(before).isEmpty() && !RouteLabels.ports(before).equals(RouteLabels.ports(after))) {
+            effects.add(
+                    new Effect("A task opens the ports of its routes when it starts, so this needs new tasks.", false));
+        }
+        effects.addAll(HookTables.effects(before, after));
         for (String volume : DeclaredSettings.volumes(before)) {
             onVolume(
                             volume,

@@ -39,6 +39,25 @@ final class HookTables {
                 .stream().map(Hook.class::cast).toList();
     }
 
+    /** The command of a new pre_start step does not replace the entrypoint, which users seldom expect. */
+    static List<Effect> effects(ServiceSpec before, ServiceSpec after) {
+        var container = after.getTask().getContainer();
+        var old = before.getTask().getContainer().getHooks().getPreStartList().stream()
+                .map(Hook::getCommandList)
+                .toList();
+        return container.getHooks().getPreStartList().stream()
+                .filter(step -> step.getCommandCount() > 0 && !old.contains(step.getCommandList()))
+                .map(
+                        step -> container.getCommandCount() > 0
+                                        && step.getImage().isEmpty()
+                                ? "The pre_start step runs: " + ShellWords.join(container.getCommandList()) + " "
+                                        + ShellWords.join(step.getCommandList())
+                                : "If the image has an entrypoint, the pre_start step runs that, with the step's command as its arguments.")
+                .distinct()
+                .map(text -> new Effect(text, true))
+                .toList();
+    }
+
     /** @param ownContainer whether the steps run in containers of their own, which may have another image */
     private static List<Column<Hook>> columns(boolean ownContainer) {
         String same = "the service's";

@@ -24,8 +24,8 @@ public record Input(
     /**
      * How a field is presented.
      *
-     * @param words the texts of a switch, or else values to suggest
-     * @param when {@code FIELD=VALUE} if the field applies only then; else empty
+     * @param words the texts of its choices, or else values to suggest
+     * @param when {@code FIELD=VALUE} if the field applies only then; else empty. In a row, a field of that row
      */
     public record Style(Kind kind, String help, List<String> words, String when) {
         static final Style PLAIN = new Style(Kind.PLAIN, "", List.of(), "");
@@ -50,7 +50,7 @@ public record Input(
 
     /** A value as people read it. */
     public String word(String text) {
-        if (style.kind() == Kind.SWITCH && choices.contains(text)) {
+        if (style.words().size() == choices.size() && choices.contains(text)) {
             return style.words().get(choices.indexOf(text));
         }
         return choices.contains("true") && choices.contains(text) ? (text.equals("true") ? "yes" : "no") : text;

@@ -71,7 +71,7 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
                                 "Schedule",
                                 "No schedule",
                                 block(
-                                        creates ? "A schedule needs the mode replicated-job or global-job." : "",
+                                        creates ? "This applies to jobs. The mode is under Container." : "",
                                         declared(LabelTopic.SCHEDULE).parts())),
                         backups(),
                         group(
@@ -119,13 +119,14 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
         return group(
                 "release",
                 "Release",
-                "Default policy, no hooks",
+                "No hooks",
                 declared(LabelTopic.RELEASE),
                 new Block("update", "Update policy", "", Settings.isJob(spec) ? List.of() : Settings.update()),
                 new Block(
                         "hooks",
                         "Hooks",
-                        "pre_start runs before new tasks start. If it fails, the old tasks stay. post_start and pre_stop run in each task.",
+                        "pre_start runs before new tasks start, with their entrypoint. If it fails, the old tasks stay."
+                                + " post_start and pre_stop run in each task.",
                         HookTables.all()));
     }
 

@@ -27,8 +27,12 @@ final class RouteTable {
                         .styled(Input.Kind.WIDE, ""))));
         columns.add(Column.optional(ofValue(Field.text("path", "Path", "/", RouteTable::path, RouteTable::withPath))));
         for (var option : RouteLabels.LABEL.type().options()) {
-            columns.add(Column.optional(ofValue(LabelFields.option(option)
-                    .in("", RouteTable::options, (text, all) -> address(text) + (all.isEmpty() ? "" : "," + all)))));
+            if (option.name().equals("tls")) {
+                columns.add(Column.optional(ofOptions(RouteTls.source(option))));
+                columns.add(new Column<>(ofOptions(RouteTls.secret(option)), false, false, "secrets"));
+            } else {
+                columns.add(Column.optional(ofOptions(LabelFields.option(option))));
+            }
         }
         return new Table<>(
                 "route",
@@ -45,11 +49,19 @@ final class RouteTable {
                         _ -> true,
                         route -> address(route.getValue()).strip(),
                         route -> about(route.getValue()),
-                        route -> RouteSpec.parse(route.getValue())));
+                        route -> {
+                            RouteTls.check(options(route.getValue()));
+                            RouteSpec.parse(route.getValue());
+                        }));
     }
 
     private static Field<Map.Entry<String, String>> ofValue(Field<String> field) {
         return field.in("", Map.Entry::getValue, (label, text) -> Map.entry(label.getKey(), text));
+    }
+
+    private static Field<Map.Entry<String, String>> ofOptions(Field<String> field) {
+        return ofValue(
+                field.in("", RouteTable::options, (text, all) -> address(text) + (all.isEmpty() ? "" : "," + all)));
     }
 
     private static void write(ServiceSpec.Builder spec, List<Map.Entry<String, String>> routes) {

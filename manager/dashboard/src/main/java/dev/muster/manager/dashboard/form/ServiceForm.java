@@ -114,6 +114,9 @@ public record ServiceForm(Optional<ServiceSpec> stored, UnaryOperator<String> ne
         var blocks = group.blocks().stream().map(block -> block.shown(spec)).toList();
         List<String> facts = new ArrayList<>();
         for (int i = 0; i < blocks.size(); i++) {
+            if (blocks.get(i).id().equals("update")) {
+                facts.add(Settings.pace(spec));
+            }
             facts.addAll(facts(blocks.get(i), group.blocks().get(i).shown(blank())));
         }
         String summary = facts.isEmpty()
@@ -132,6 +135,7 @@ public record ServiceForm(Optional<ServiceSpec> stored, UnaryOperator<String> ne
             boolean applies = input.style().when().isEmpty()
                     || values.contains(input.style().when());
             if (applies
+                    && !Settings.IN_PACE.contains(input.name())
                     && !input.value().isEmpty()
                     && (!blank.inputs().contains(input) || input.name().equals("replicas"))) {
                 String owner = facts.isEmpty() && !block.volume().isEmpty() ? block.volume() + ": " : "";

@@ -1,11 +1,13 @@
 package dev.muster.manager.dashboard.form;
 
+import dev.muster.api.Durations;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Names;
 import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.SyntaxFailure;
 import dev.muster.api.UpdateConfig;
+import dev.muster.host.DurationText;
 import dev.muster.stack.grammar.ServiceMode;
 import dev.muster.stack.grammar.ShellWords;
 import dev.muster.stack.grammar.Vocabulary;
@@ -15,6 +17,9 @@ import java.util.Optional;
 
 /** The single values of a spec that the form can change. */
 final class Settings {
+    /** The fields that {@link #pace} sums up. */
+    static final List<String> IN_PACE = List.of("update-parallelism", "update-delay");
+
     private static final String HEALTH = "task.container.healthcheck.";
     private static final List<String> NO_CHECK = List.of("NONE");
 
@@ -267,6 +272,16 @@ final class Settings {
                 update("failure_action", Format.of(Vocabulary.FAILURE_ACTION), "After a failure", "", "pause"),
                 update("monitor", Format.TIME, "Watch new tasks for", "5s", "0s"),
                 update("max_failure_ratio", Format.RATIO, "Max failure ratio", "0", "0"));
+    }
+
+    /** Such as {@code Rolling update, 1 at a time, 10s apart}. */
+    static String pace(ServiceSpec spec) {
+        var policy = withPolicy(spec).getUpdate();
+        var delay = Durations.duration(policy.getDelay());
+        return policy.getParallelism() == 0
+                ? "Update of all tasks at once"
+                : "Rolling update, " + policy.getParallelism() + " at a time"
+                        + (delay.isZero() ? "" : ", " + DurationText.compact(delay) + " apart");
     }
 
     private static Setting update(String name, Format format, String label, String hint, String unset) {
