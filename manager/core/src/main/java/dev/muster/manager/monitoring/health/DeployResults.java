@@ -15,6 +15,8 @@ import dev.muster.api.Service;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateMessages;
+import dev.muster.manager.orchestrator.slot.Mode;
+import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.service.revision.PreStarts;
 import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.state.ClusterState;
@@ -181,6 +183,7 @@ public final class DeployResults {
         }
         if (health.mark() == Mark.RUN
                 || health.updating()
+                || isUpdateDue(state, service)
                 || health.isRunningJob()
                 || Canaries.isOpen(service)
                 || Hooks.isUnfinished(service)) {
@@ -188,6 +191,16 @@ public final class DeployResults {
         }
         var stableAt = stableAt(state, service);
         return now.isBefore(stableAt) ? new Outcome(open, "", stableAt) : Outcome.SUCCEEDED;
+    }
+
+    /** Between a change and the start of its update, the old tasks make the service look healthy. */
+    private static boolean isUpdateDue(ClusterState state, Service service) {
+        return !service.hasUpdateStatus()
+                && !Mode.of(service).job()
+                && state.tasksByService(service.getId()).stream()
+                        .filter(task -> TaskStates.active(task) && !TaskStates.extra(task))
+                        .anyMatch(task ->
+                                Dirtiness.dirty(service, task, state.revision(task), state.node(task.getNodeId())));
     }
 
     /** A task that replaces a failed one has to last longer. */
