@@ -2,6 +2,7 @@ package dev.muster.api;
 
 import dev.muster.api.Reason.Code;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A reason for programs with its text for people. Statuses are read and written through it, so the two stay together. */
 public record Explained(Reason reason, String text) {
@@ -59,6 +60,16 @@ public record Explained(Reason reason, String text) {
     /** The first one; empty if there is none. */
     public String subject() {
         return reason.getSubjectsCount() == 0 ? "" : reason.getSubjects(0);
+    }
+
+    /** The last line with words of a subject that is a program's output. Tools such as curl print their progress first. */
+    public String lastLine() {
+        // Nodes write line breaks as escapes.
+        return Stream.of(subject().split("\\R|\\\\[rn]", -1))
+                .filter(line -> line.chars().anyMatch(Character::isLetter))
+                .reduce((_, later) -> later)
+                .orElse(subject())
+                .strip();
     }
 
     public boolean is(Code... codes) {

@@ -28,7 +28,7 @@ public record Cause(Explained stored, String text, String brief) {
 
     public static Cause of(Explained error) {
         var text = shortened(error.text());
-        var subject = shortened(error.subject());
+        var subject = shortened(error.is(Code.UNHEALTHY) ? error.lastLine() : error.subject());
         return new Cause(error, text(error.code(), subject, text), brief(error.code(), subject, text));
     }
 

@@ -3,7 +3,6 @@ package dev.muster.manager.service.revision;
 import dev.muster.api.AuditText;
 import dev.muster.api.Canaries;
 import dev.muster.api.Explained;
-import dev.muster.api.Reason.Code;
 import dev.muster.api.RejectedRevision;
 import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
@@ -30,7 +29,12 @@ public final class Rejections {
         return "a new task failed"
                 + state.task(id)
                         .map(Explained::of)
-                        .map(error -> error.is(Code.EXITED) ? "exit code " + error.subject() : error.text())
+                        .map(error -> switch (error.code()) {
+                            case EXITED -> "exit code " + error.subject();
+                            case UNHEALTHY ->
+                                "its health check fails" + (error.subject().isEmpty() ? "" : ": " + error.lastLine());
+                            default -> error.text();
+                        })
                         .flatMap(error -> error.lines().findFirst())
                         .map(": "::concat)
                         .orElse("");
