@@ -15,6 +15,7 @@
   `,
   content = @`
     @template.problems(frame = frame, problems = view.problems(), here = "/volumes/" + view.name())
+    @template.labelNode(frame = frame, label = view.standbyLabel())
     <section class="section">
       <header>
         <h2>Data</h2>

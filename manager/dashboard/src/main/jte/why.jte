@@ -1,6 +1,5 @@
 @import dev.muster.manager.dashboard.view.service.Diagnosis
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.rpc.UserRole
 @param Frame frame
 @param Diagnosis why
 <section class="section">
@@ -32,25 +31,4 @@
     @endif
   </div>
 </section>
-@if(why.label().isPresent() && frame.may(UserRole.ADMIN))
-  !{var missing = why.label().get();}
-  !{var command = "muster node update --label-add " + missing.label() + " NODE";}
-  <dialog id="label-node" aria-labelledby="label-node-h">
-    <h2 id="label-node-h">Which node gets the label ${missing.label()}?</h2>
-    <div class="stack">
-      <div class="toolbar">
-        @for(var node : missing.nodes())
-          <form data-path="/do/node-label">
-            @template.fields(fields = node.fields())
-            <button>${node.name()}</button>
-          </form>
-        @endfor
-      </div>
-      @if(missing.more() || missing.nodes().isEmpty())
-        <p>To label another node, open its page from <a href="/nodes" data-close>Nodes</a>.</p>
-      @endif
-      @template.command(text = command, pattern = command)
-      <div class="actions"><button type="button" data-close autofocus>Cancel <kbd>Esc</kbd></button></div>
-    </div>
-  </dialog>
-@endif
+@template.labelNode(frame = frame, label = why.label())

@@ -12,6 +12,7 @@ import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Listening;
 import dev.muster.api.LowDisk;
+import dev.muster.api.Mount;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeUsage;
@@ -327,6 +328,28 @@ class FixTargetsTest {
                 .containsEntry("copied", "Fail over to node2…")
                 .containsEntry("saved", "Restore…")
                 .containsEntry("lost", "Start without its data…");
+    }
+
+    @Test
+    void aStandbyThatNoNodeMayKeepOffersTheLabel() {
+        cluster.node("node1", node -> {
+            node.getSpecBuilder().getAnnotationsBuilder().putLabels("disk", "ssd");
+            return node;
+        });
+        var spec = Specs.constrained(Specs.service("db"), "node.labels.disk==ssd");
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setType(Mount.Type.VOLUME)
+                .setSource("data")
+                .setTarget("/data");
+        cluster.create(spec);
+        cluster.run(MINUTE);
+        cluster.put(volume("data", "node1").setStandbyFailure(FAILURE).build());
+        assertThat(checkedFixes()).containsEntry("data", "Label a node…");
+        assertThat(page(UserRole.ADMIN, "/volumes/data"))
+                .contains("<button>node2<", "<button>node3<")
+                .doesNotContain("<button>node1<");
     }
 
     @Test

@@ -59,6 +59,10 @@ public record Fix(String label, String address, String dialog, UserRole role) {
         return fixes;
     }
 
+    static Fix labelNode(String page) {
+        return new Fix("Label a node…", page, "label-node", UserRole.ADMIN);
+    }
+
     static Fix run(String job) {
         return new Fix("Run now…", "/services/" + job, "run", UserRole.RESPONDER);
     }
@@ -89,9 +93,8 @@ public record Fix(String label, String address, String dialog, UserRole role) {
             case NETWORK_FAILED, NO_ADDRESS -> List.of(link("See the networks", "/networks"));
             case CONSTRAINTS ->
                 MissingLabel.of(state, service).isEmpty()
-                        ? List.of(placement)
-                        : List.of(
-                                new Fix("Label a node…", "/services/" + name, "label-node", UserRole.ADMIN), placement);
+                        ? List.of(placement, ADD_NODE)
+                        : List.of(labelNode("/services/" + name), placement);
             case MAX_REPLICAS -> List.of(placement, ADD_NODE);
             case NODES_UNSUITABLE, CONSTRAINTS_NO_LONGER_MET -> List.of(placement);
             case NO_NODE_AVAILABLE, NODE_DOWN, DISK_FULL -> List.of(link("See the nodes", "/nodes"));

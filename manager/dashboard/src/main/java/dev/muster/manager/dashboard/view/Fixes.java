@@ -9,19 +9,25 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.api.TaskTimes;
 import dev.muster.api.UpdateMessages;
 import dev.muster.api.Volume;
 import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.monitoring.health.SlotHealth;
 import dev.muster.manager.monitoring.health.StorageHealth;
+import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.state.StackDeploys;
 import dev.muster.manager.storage.Operations;
 import dev.muster.rpc.UserRole;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Chooses the buttons of a problem, by its topic, its code and the state. Pure. */
 record Fixes(PageModel model, HealthProblem problem) {
@@ -40,10 +46,7 @@ record Fixes(PageModel model, HealthProblem problem) {
             case SERVICE -> service(model.state().service(id).orElseThrow());
             case ROUTE -> route();
             case DEPLOY -> deploy(id);
-            case UPDATE ->
-                List.of(
-                        Fix.change(problem.getName(), "Change the service…", "image"),
-                        Fix.link("See the releases", "/services/" + problem.getName() + "/releases"));
+            case UPDATE -> rolledBack(model.state().service(id).orElseThrow());
             case BACKUP -> backup(Objects.requireNonNull(model.state().volumes().get(id)));
             case STANDBY ->
                 standby(Objects.requireNonNull(model.state().volumes().get(id)));
@@ -63,18 +66,19 @@ record Fixes(PageModel model, HealthProblem problem) {
         };
     }
 
-    /** A manager cannot be removed before it is demoted. */
+    /** No button brings a host back. A manager cannot be removed before it is demoted. */
     private static List<Fix> node(Node node) {
         var page = "/nodes/" + node.getId();
+        var see = Fix.link("See the node", page);
         if (node.getStatus().getState() != NodeState.NODE_DOWN) {
-            return List.of(Fix.link("See the node", page));
+            return List.of(see);
         }
         var last = node.getSpec().getRole() == NodeRole.ROLE_MANAGER
                 ? new Fix("Demote…", page, "role", UserRole.ADMIN)
                 : new Fix("Remove…", page, "remove", UserRole.ADMIN);
         return node.getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN
-                ? List.of(last)
-                : List.of(new Fix("Drain…", page, "drain", UserRole.ADMIN), last);
+                ? List.of(see, last)
+                : List.of(see, new Fix("Drain…", page, "drain", UserRole.ADMIN), last);
     }
 
     private Fix managers() {
@@ -130,6 +134,24 @@ record Fixes(PageModel model, HealthProblem problem) {
         return fixes.isEmpty()
                 ? List.of(Fix.link("See the tasks", page + "/tasks"))
                 : fixes.stream().distinct().toList();
+    }
+
+    private List<Fix> rolledBack(Service service) {
+        var state = model.state();
+        long revision = Rejections.open(service).orElseThrow().getRevision();
+        var logs = Stream.concat(
+                        state.taskQueries().extraTasks(service.getId()).stream(),
+                        state.tasksByService(service.getId()).stream())
+                .filter(task -> task.getRevision() == revision && TaskStates.mayHaveLogs(task))
+                .max(Comparator.comparing((Task task) -> ExitTexts.isFailure(state, task))
+                        .thenComparing(TaskTimes::created))
+                .map(task -> Fix.link("Logs", "/logs?task=" + task.getId()));
+        return Stream.concat(
+                        Stream.of(
+                                Fix.change(problem.getName(), "Change the service…", "image"),
+                                Fix.link("See the releases", "/services/" + problem.getName() + "/releases")),
+                        logs.stream())
+                .toList();
     }
 
     private List<Fix> route() {
@@ -206,8 +228,9 @@ record Fixes(PageModel model, HealthProblem problem) {
             return unreadable(volume);
         }
         var page = Problem.link(problem);
+        var other = model.state().nodes().size() > 1 ? Fix.link("See the copies", page) : Fix.ADD_NODE;
         return List.of(
-                model.state().nodes().size() > 1 ? Fix.link("See the copies", page) : Fix.ADD_NODE,
+                MissingLabel.ofStandby(model.state(), volume).isPresent() ? Fix.labelNode(page) : other,
                 new Fix("Change the standby…", page + "/settings", "", UserRole.OPERATOR));
     }
 }

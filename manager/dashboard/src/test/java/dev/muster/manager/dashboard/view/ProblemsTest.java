@@ -17,6 +17,7 @@ import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents.Behaviour;
 import dev.muster.rpc.UserRole;
 import java.time.Duration;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -174,6 +175,39 @@ class ProblemsTest {
         assertThat(missing.nodes()).extracting(MissingLabel.Candidate::name).containsExactly("node1", "node2");
     }
 
+    private void label(String id, String key, String value) {
+        cluster.node(id, node -> {
+            node.getSpecBuilder().getAnnotationsBuilder().putLabels(key, value);
+            return node;
+        });
+        cluster.run(MINUTE);
+    }
+
+    private List<String> offered() {
+        MissingLabel missing = page("db").why().orElseThrow().label().orElseThrow();
+        return missing.nodes().stream()
+                .map(node -> node.name() + " " + missing.label())
+                .toList();
+    }
+
+    @Test
+    void aLabelIsOfferedOnlyWhereItHelpsAndReplacesNoValue() {
+        var spec = Specs.service("db");
+        spec.getTaskBuilder()
+                .getPlacementBuilder()
+                .addAllConstraints(List.of("node.id!=node1", "node.labels.disk==ssd", "node.labels.zone==east"));
+        cluster.create(spec);
+        label("node1", "disk", "ssd");
+        label("node3", "disk", "hdd");
+        assertThat(offered()).containsExactly("node2 disk=ssd");
+        label("node2", "disk", "ssd");
+        assertThat(offered()).containsExactly("node2 zone=east");
+        label("node2", "zone", "west");
+        assertThat(problem("db").fixes())
+                .extracting(Fix::label)
+                .containsExactly("Change the placement…", "Add a node…");
+    }
+
     @Test
     void theProblemThatStopsMostComesFirstAndEachCauseCountsOnce() {
         cluster.create(Specs.constrained(Specs.service("old"), "node.labels.disk==ssd"));
@@ -211,7 +245,9 @@ class ProblemsTest {
         assertThat(overview().problems()).extracting(Problem::name).containsExactly("node2");
         assertThat(problem("node2").effects()).extracting(Problem::name).containsExactly("db");
         assertThat(problem("node2").reason()).startsWith("No heartbeat since ").doesNotContain("db");
-        assertThat(problem("node2").fixes()).extracting(Fix::label).containsExactly("Drain…", "Remove…");
+        assertThat(problem("node2").fixes())
+                .extracting(Fix::label)
+                .containsExactly("See the node", "Drain…", "Remove…");
 
         cluster.remove("db");
         cluster.run(MINUTE);

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view.volume;
 
 import dev.muster.api.Volume;
 import dev.muster.manager.dashboard.view.Fix;
+import dev.muster.manager.dashboard.view.MissingLabel;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Problem;
@@ -33,6 +34,7 @@ public record VolumeView(
         List<Location> locations,
         int more,
         List<Problem> problems,
+        Optional<MissingLabel> standbyLabel,
         List<VolumeCopies> copies)
         implements PageView {
     private static final int MAX_LOCATIONS = 100;
@@ -76,6 +78,10 @@ public record VolumeView(
                         .toList(),
                 Math.max(0, all.size() - MAX_LOCATIONS),
                 row.problems(),
+                use.records().stream()
+                        .limit(MAX_RECORDS)
+                        .flatMap(volume -> MissingLabel.ofStandby(state, volume).stream())
+                        .findFirst(),
                 records(row, use)
                         .limit(MAX_RECORDS)
                         .map(volume -> VolumeCopies.of(model, volume, uses))
