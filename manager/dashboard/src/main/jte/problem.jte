@@ -14,7 +14,7 @@
     <h3><a href="${problem.link()}">${problem.name()}</a> ${problem.text()} @template.age(age = problem.since())</h3>
     <p>${problem.reason()}</p>
     @if(!problem.task().isEmpty())
-      <ol class="last-line" id="line-${problem.name()}" data-lines="/lines?tail=1&amp;task=${problem.task()}"
+      <ol class="last-line" id="line-${problem.name()}" data-lines="/lines?tail=5&amp;task=${problem.task()}"
           aria-label="Last line of the task that failed"></ol>
     @endif
   </div>

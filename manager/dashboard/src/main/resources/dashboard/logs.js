@@ -161,10 +161,12 @@ function updateState() {
 function begin(list, lines, warnings) {
   const main = list === log.list;
   const page = document.createDocumentFragment();
-  for (const line of lines) put(page, row(line, main));
+  const hasText = (/** @type {Line} */ line) => !line.end && line.text?.some(([piece]) => piece.trim());
+  // Many programs end their output with a blank line.
+  for (const line of list.matches('.last-line') ? lines.filter(hasText) : lines) put(page, row(line, main));
   list.replaceChildren(page);
   const note = warnings.size ? `Its log cannot be read: ${[...warnings].join(', ')}.` : 'Its log is empty.';
-  if (!main && lines.every(line => line.end)) list.replaceChildren(element('li', note, 'note'));
+  if (!main && !lines.some(hasText)) list.replaceChildren(element('li', note, 'note'));
 }
 
 /**
@@ -235,6 +237,10 @@ async function read(list, address, signal) {
   };
   if (address.includes('?follow=1&')) await live(address, signal, take);
   else await lines(await fetch(address, { signal, headers: sessionHeader() }), take);
+  if (page && list !== log.list && !signal.aborted) {
+    if (warnings.size) begin(list, [], warnings);
+    throw new Error('The answer was not complete.');
+  }
 }
 
 /**
@@ -289,7 +295,9 @@ function follow() {
     .filter(list => list instanceof HTMLElement)
     .filter(list => !document.hidden && !(list === main && log.paused));
   for (const [list, { address }] of readers) {
-    if (!wanted.includes(list) || list.dataset.lines !== address) stopReader(list);
+    // Tasks may fail faster than their logs are read, so the first lines of a short list may still arrive.
+    const outdated = list.dataset.lines !== address && (list === main || list.childElementCount > 0);
+    if (!wanted.includes(list) || outdated) stopReader(list);
   }
   for (const list of wanted.filter(one => !readers.has(one))) {
     const address = list.dataset.lines || '';
