@@ -24,7 +24,8 @@
          data-range="${axis.range().toSeconds()}" data-step="${axis.step().toSeconds()}"
          data-end="${axis.end().getEpochSecond()}" data-edge="${axis.edge().getEpochSecond()}">
       @for(var chart : panel.charts())
-        <figure data-suffix="${chart.unit().suffix()}" data-min-top="${chart.unit().minTop()}">
+        <figure data-suffix="${chart.unit().suffix()}" data-min-top="${chart.unit().minTop()}"
+                data-word="${chart.unit().word()}">
           <figcaption>
             <h3>${chart.title()}</h3>
             <time></time>

@@ -94,17 +94,20 @@ function annotate(plot, figure, top, [from, to]) {
   for (const level of all(figure, '[data-level]')) {
     add('level ' + level.className, { bottom: 100 * Number(level.dataset.level) / top + '%' });
   }
-  // From the newest on, each label stands right of its mark, or else left of it, or is left to the footer.
-  let free = plot.over.getBoundingClientRect().right + 8;
-  for (const mark of all(figure.closest('.flush') || figure, '[data-at]').reverse()) {
+  const marks = all(figure.closest('.flush') || figure, '[data-at]').map(mark => {
     const left = place(mark.dataset.at);
     const event = add('event ' + mark.dataset.state, { left: left + '%', width: place(mark.dataset.until) - left + '%' });
     const label = Object.assign(document.createElement('span'), { textContent: all(mark, 'a')[0].textContent });
     event.append(all(mark, '.mark')[0].cloneNode(), label);
+    return { label, x: event.getBoundingClientRect().left };
+  });
+  // From the newest on, each label stands right of its mark, or else left of it, or is left to the footer.
+  let free = plot.over.getBoundingClientRect().right + 8;
+  for (const [i, { label, x }] of [...marks.entries()].reverse()) {
     label.classList.toggle('before', label.getBoundingClientRect().right > free);
     const box = label.getBoundingClientRect();
-    label.hidden = box.right > free || box.left < figure.getBoundingClientRect().left;
-    free = Math.min(free, event.getBoundingClientRect().left - 8, label.hidden ? free : box.left - 4);
+    label.hidden = box.right > free || box.left < (i ? marks[i - 1].x + 6 : figure.getBoundingClientRect().left);
+    free = Math.min(free, x - 8, label.hidden ? free : box.left - 4);
   }
 }
 
@@ -123,7 +126,7 @@ function draw(uPlot, panel, figure, target) {
   const values = lines.map(line => texts(line).map(number));
   const limit = Math.max(0, ...all(figure, '[data-level]').map(level => Number(level.dataset.level)));
   const { top, ticks } = scale(Math.max(Number(figure.dataset.minTop), ...values.flat().map(Number)), limit);
-  const labels = ticks.map(tick => (tick >= 10000 ? tick / 1000 + 'k' : tick) + (tick ? figure.dataset.suffix || '' : ''));
+  const labels = ticks.map(tick => (tick >= 10000 ? tick / 1000 + (figure.dataset.word === 'ms' ? ' s' : 'k') : tick) + (tick ? figure.dataset.suffix || '' : ''));
   const every = TICK_SECONDS.find(seconds => seconds / range * (target.clientWidth - 40) >= 56) || range;
   const hours = Array.from({ length: range / every + 1 }, (_, i) => (Math.ceil(span[0] / every) + i) * every).filter(time => time <= edge);
   const style = getComputedStyle(target);

@@ -31,6 +31,7 @@ class ChartPagesTest {
 
     private final Simulation cluster = new Simulation(1);
     private final UsageStore store = new UsageStore(this::nanos);
+    private int taskCpuPercent = 25;
 
     ChartPagesTest() {
         cluster.nodes(1);
@@ -99,12 +100,18 @@ class ChartPagesTest {
                         .setErrors(10)
                         .setStableRequests(450);
             }
-            var usage = heartbeat.getUsageBuilder().setCpuPercent(150).setMemoryKib(2 << 20);
+            var usage = heartbeat
+                    .getUsageBuilder()
+                    .setCpuPercent(150)
+                    .setMemoryKib(2 << 20)
+                    .setDiskMib(9537)
+                    .setDiskSizeMib(104_904);
             cluster.state()
                     .tasks()
                     .keySet()
-                    .forEach(id ->
-                            usage.addTasks(Ids.number(id)).addTaskCpuPercent(25).addTaskMemoryKib(300 << 10));
+                    .forEach(id -> usage.addTasks(Ids.number(id))
+                            .addTaskCpuPercent(taskCpuPercent)
+                            .addTaskMemoryKib(300 << 10));
             store.recordServices(cluster.state(), cluster.now(), true);
             store.report("node1", heartbeat.build(), PERIOD);
         }
@@ -129,10 +136,18 @@ class ChartPagesTest {
         assertThat(text("services/db")).contains("Add a route", "CPU per task").doesNotContain("Error rate");
         assertThat(text("")).contains("Traffic All routes", "All 100 Failed 2");
         assertThat(page("stacks/shop")).contains("up to 100 per second").containsPattern("d=.M11[45] 0h0L");
-        assertThat(text("nodes/node1")).contains("CPU 1.5 cores", "Total 4 cores", "Memory 2 GB", "Total 8 GB");
+        assertThat(text("nodes/node1"))
+                .contains("CPU 1.5 cores", "Total 4 cores", "Memory 2 GB", "Total 8 GB", "Disk 10 GB", "Total 110 GB");
         var task =
                 cluster.state().tasksByService(cluster.service("web").getId()).getFirst();
         assertThat(text("tasks/" + task.getId())).contains("Memory 300 MB", "Limit 512 MB");
+    }
+
+    @Test
+    void lessCpuThanNodesReportIsNotCalledZero() throws IOException {
+        taskCpuPercent = 0;
+        serve(3);
+        assertThat(text("services/db")).contains("CPU per task &lt;0.01 cores on average");
     }
 
     @Test

@@ -16,10 +16,13 @@ public record Unit(double size, String suffix, String word, double minTop) {
     public static final Unit MILLIS = new Unit(1, "", "ms", 10);
     static final Unit RATE = new Unit(1, "", "per second", 1);
     static final Unit CORES = new Unit(1, "", "cores", 0.1);
+    /** Disk space is counted in powers of 1000, as on all other pages. */
+    static final Unit DISK = new Unit(1e9, "", "GB", 1);
+
     static final String UNKNOWN = "–";
     private static final MathContext DIGITS = new MathContext(3);
 
-    /** The unit for sizes up to this one. */
+    /** The unit for memory up to this size. */
     static Unit bytes(double largest) {
         return largest >= 4L << 30 ? new Unit(1 << 30, "", "GB", 1) : new Unit(1 << 20, "", "MB", 1);
     }
@@ -28,6 +31,10 @@ public record Unit(double size, String suffix, String word, double minTop) {
     public String text(double value) {
         if (!Double.isFinite(value)) {
             return UNKNOWN;
+        }
+        // Nodes report whole hundredths of a core, so they cannot tell a little from nothing.
+        if (equals(CORES) && value == 0) {
+            return "<0.01";
         }
         if (equals(MILLIS)) {
             return value < 1 ? "<1" : rounded((double) Math.round(value), DIGITS);

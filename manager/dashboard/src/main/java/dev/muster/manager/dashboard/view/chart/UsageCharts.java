@@ -42,7 +42,8 @@ public final class UsageCharts {
                         axis.values(points, Point::at, Point::memoryBytes),
                         "Total",
                         has.getMemoryBytes()),
-                size("Disk", "Peak", axis.values(points, Point::at, Point::diskBytes), "Total", disk));
+                chart("Disk", Unit.DISK, "Peak", axis.values(points, Point::at, Point::diskBytes), "Total", (double)
+                        disk));
         return Optional.of(ChartPanel.of(axis, query, NODE_RANGES, charts, List.of(), ""));
     }
 
