@@ -1,5 +1,7 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.api.Config;
+import dev.muster.api.Volume;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.control.gate.AskedExchange;
@@ -15,6 +17,7 @@ import dev.muster.manager.simulation.scale.Figure;
 import dev.muster.manager.simulation.scale.FilledCluster;
 import dev.muster.manager.simulation.scale.LargeCluster;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ClusterStateBuilder;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -33,16 +36,27 @@ public final class DashboardMain {
             "/services/s0/tasks",
             "/services/s0/logs",
             "/services/s0/releases",
-            "/services/s0/change",
+            "/services/s0/settings",
             "/create",
             "/tasks/ID",
             "/nodes",
             "/nodes/n0",
             "/stacks",
             "/stacks/stack0",
+            "/stacks/stack0/deploy",
             "/routes",
             "/networks",
+            "/networks/net0",
             "/volumes",
+            "/volumes/data",
+            "/volumes/data/settings",
+            "/secrets",
+            "/configs",
+            "/configs/app.conf",
+            "/images",
+            "/audit",
+            "/deploy",
+            "/search?q=s1",
             "/registries",
             "/health",
             "/settings",
@@ -67,7 +81,10 @@ public final class DashboardMain {
             for (int[] size : new int[][] {{3, 60}, {100, 2000}, {nodes, tasks}}) {
                 System.err.println("    " + size[0] + " nodes, " + size[1] + " tasks");
                 measure(
-                        size[1] > MAX_PLACED ? FilledCluster.of(size[0], size[1]) : LargeCluster.of(size[0], size[1]),
+                        completed(
+                                size[1] > MAX_PLACED
+                                        ? FilledCluster.of(size[0], size[1])
+                                        : LargeCluster.of(size[0], size[1])),
                         size[0]);
             }
         }
@@ -94,6 +111,21 @@ public final class DashboardMain {
                 nodes + " nodes, " + OPERATORS + " people, of a processor");
     }
 
+    /** With the objects that have pages of their own, and that the large clusters lack. */
+    private static ClusterState completed(ClusterState state) {
+        var config = Config.newBuilder().setId("config");
+        config.getSpecBuilder().getAnnotationsBuilder().setName("app.conf");
+        return new ClusterStateBuilder(state)
+                .put(config.build())
+                .put(Volume.newBuilder()
+                        .setId("data")
+                        .setName("data")
+                        .setHome("n0")
+                        .setHomeName("n0")
+                        .build())
+                .build();
+    }
+
     private static void measure(ClusterState state, int nodes) throws IOException {
         var now = new AtomicReference<>(Simulation.START);
         var context = new DashboardContext(
@@ -116,11 +148,12 @@ public final class DashboardMain {
                 "ms",
                 nodes + " nodes, the overview, which reads all tasks the first time");
         for (String page : PAGES) {
+            String address = (page.startsWith("/search") ? "" : "/view") + page.replace("ID", task);
             long[] nanos = new long[ROUNDS];
             int bytes = 0;
             for (int i = -WARM_UPS; i < ROUNDS; i++) {
                 now.set(now.get().plusSeconds(2));
-                var exchange = new AskedExchange("GET", "/view" + page.replace("ID", task), Map.of(), "");
+                var exchange = new AskedExchange("GET", address, Map.of(), "");
                 long begun = threads.getCurrentThreadCpuTime();
                 router.handle(exchange);
                 if (exchange.status() != 200) {
@@ -133,7 +166,9 @@ public final class DashboardMain {
             }
             Arrays.sort(nanos);
             print(
-                    page.equals("/") ? "overview" : page.substring(1).replace('/', '.'),
+                    page.equals("/")
+                            ? "overview"
+                            : page.substring(1).replaceFirst("\\?.*", "").replace('/', '.'),
                     nanos[ROUNDS / 2] / NANOS_PER_MILLI,
                     "ms",
                     nodes + " nodes, " + (bytes + 500) / 1000 + " KB");
