@@ -5,7 +5,10 @@
   @template.heading(title = "Client certificates", note = "for the API over TCP")
   <div class="stack">
     @if(list.rows().isEmpty())
-      <p class="muted">None is listed. <code>muster client create --role ROLE NAME</code> creates one.</p>
+      <p class="muted">
+        None is listed. You need one only for a CLI or a tool on another machine. It is created on a manager's host,
+        because its key never passes through the browser: <code>muster client create --role ROLE NAME</code>
+      </p>
     @else
       @template.table(head = @`
         <th>Name</th>

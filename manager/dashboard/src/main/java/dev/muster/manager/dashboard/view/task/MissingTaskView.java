@@ -20,7 +20,7 @@ public record MissingTaskView(Summary summary, String service) implements PageVi
                         reference.isEmpty()
                                 ? "This address does not refer to a task."
                                 : "There is no" + " task " + reference + ".",
-                        "Each slot keeps only its last few tasks (muster swarm update --task-history-limit). "
+                        "Each slot keeps only its last few tasks, as many as the cluster's settings say.  "
                                 + "A task is also deleted, with its logs, when its service is scaled down or removed.",
                         "No such task"),
                 model.state().serviceNamed(service).map(_ -> service).orElse(""));
