@@ -12,6 +12,18 @@
   @if(view.why().isPresent())
     @template.why(frame = frame, why = view.why().get())
   @endif
+  @if(view.step().isPresent())
+    !{var step = view.step().get();}
+    <section class="section">
+      <header>
+        <h2>Hook</h2>
+        <a class="end" href="/logs?task=${step.task()}">Read its log</a>
+      </header>
+      <div class="stack">
+        <p><i class="mark ${step.awaited() ? "run" : "warn"}"></i> <b>${step.title()}</b> ${step.text()}</p>
+      </div>
+    </section>
+  @endif
   @if(canary.isPresent())
     @template.canary(frame = frame, head = view.head(), canary = canary.get())
   @elseif(view.head().update().isPresent())

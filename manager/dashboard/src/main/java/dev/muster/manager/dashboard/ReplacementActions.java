@@ -41,12 +41,15 @@ record ReplacementActions(Calls calls) {
     private Html planRollback(Form form) {
         Service service = service(form);
         var plan = rollbackOf(form).plan();
-        return html(ServicePlanView.ofRollback(plan, service, revision(form), planned(form, plan)));
+        return html(ServicePlanView.ofRollback(plan, service, revision(form), form.has("retry"), planned(form, plan)));
     }
 
     private Done rollBack(Form form) {
         Service service = service(form);
         apply(form, rollbackOf(form));
+        if (form.has("retry")) {
+            return new Done(UsedBy.name(service) + " tries revision " + revision(form) + " again.");
+        }
         return new Done(UsedBy.name(service) + " rolls back to "
                 + (revision(form) == 0 ? "its previous settings." : "revision " + revision(form) + "."));
     }

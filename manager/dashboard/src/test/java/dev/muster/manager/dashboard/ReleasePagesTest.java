@@ -144,7 +144,10 @@ class ReleasePagesTest {
         create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=1"));
         update("bad");
         assertThat(releases())
-                .contains("Rolled back (automatic): failure", "rolled back because slot 1 (canary) failed");
+                .contains(
+                        "Rolled back (automatic): failure",
+                        "A new task failed",
+                        "An automatic rollback returned to it.");
         assertThat(web()).contains("Revision 2 has failed: a new task failed").doesNotContain("Promote…");
     }
 
@@ -191,6 +194,46 @@ class ReleasePagesTest {
         press(plan, "rollback");
         assertThat(cluster.service("web").getSpec().getAnnotations().getLabelsMap())
                 .isEmpty();
+    }
+
+    @Test
+    void anotherTryIsNotCalledARollback() throws IOException {
+        create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=1"));
+        update("bad");
+        String plan = plan(releases(), "to2", "rollback");
+        assertThat(plan)
+                .contains("Try revision 2 of web again as a canary?", ">Try again<")
+                .doesNotContain("Roll");
+        press(plan, "rollback");
+        assertThat(cluster.service("web").getLatestRevision()).isEqualTo(3);
+    }
+
+    @Test
+    void aStepThatOutlivesItsRollbackIsShown() throws IOException {
+        create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=1", "muster.route", "a.test,tls=off"));
+        cluster.update("web", spec -> {
+            spec.getTaskBuilder()
+                    .getContainerBuilder()
+                    .getHooksBuilder()
+                    .addPreStartBuilder()
+                    .addCommand("migrate");
+            return spec;
+        });
+        cluster.run(Duration.ofSeconds(30));
+        assertThat(web())
+                .contains(
+                        "New tasks wait for it. It times out after 10 min.",
+                        "/logs?task=",
+                        "not counted yet",
+                        "The update is starting the canaries; it waits for pre_start.")
+                .doesNotContain("no requests");
+        String plan = plan(web(), "back", "rollback");
+        assertThat(plan).contains("A pre_start step that has started is not stopped");
+        press(plan, "rollback");
+        assertThat(web())
+                .contains("pre_start of revision 2 has been running for", "The service has left that revision");
+        cluster.run(Duration.ofMinutes(10));
+        assertThat(web()).doesNotContain("has been running for");
     }
 
     @Test

@@ -12,7 +12,7 @@ public final class UpdateTexts {
     /** Replaces the id of a failed task with its slot, which users recognize. */
     public static String message(ClusterState state, Explained update) {
         if (!update.is(Code.TASK_FAILED)) {
-            return update.text();
+            return update.text().replace("update starts its canaries", "the update is starting the canaries");
         }
         var task = "task " + update.subject();
         var slot = state.task(update.subject())

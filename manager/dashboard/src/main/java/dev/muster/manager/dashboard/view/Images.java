@@ -21,4 +21,9 @@ public final class Images {
     public static String repository(String reference) {
         return name(reference).replaceFirst(":[^/:]*$", "");
     }
+
+    /** Only the version, unless the other image has another repository. */
+    public static String beside(String reference, String other) {
+        return repository(reference).equals(repository(other)) ? version(reference) : name(reference);
+    }
 }

@@ -191,9 +191,10 @@ public record Overview(
 
     /** {@code 2.13.4 → 2.14.0}. */
     private static String change(Service service) {
-        String before = Images.version(
-                service.getPreviousSpec().getTask().getContainer().getImage());
-        String after = Images.version(service.getSpec().getTask().getContainer().getImage());
-        return before.isEmpty() || before.equals(after) ? "" : before + " → " + after;
+        String before = service.getPreviousSpec().getTask().getContainer().getImage();
+        String after = service.getSpec().getTask().getContainer().getImage();
+        return before.isEmpty() || Images.name(before).equals(Images.name(after))
+                ? ""
+                : Images.beside(before, after) + " → " + Images.beside(after, before);
     }
 }

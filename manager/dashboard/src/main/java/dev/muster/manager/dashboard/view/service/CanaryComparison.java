@@ -106,20 +106,22 @@ public record CanaryComparison(
 
     private static Row errors(Service service) {
         var counts = service.getCanary().getCounts();
+        // The stable tasks serve requests before the trial begins to count them.
+        String none = counts.getRequests() + counts.getStableRequests() == 0 ? "not counted yet" : "no requests";
         double limit = ServiceCharts.errorLimit(service);
         double rate = 100.0 * counts.getErrors() / Math.max(1, counts.getRequests());
         return new Row(
                 "Error rate",
-                errors(counts.getStableErrors(), counts.getStableRequests()),
-                errors(counts.getErrors(), counts.getRequests()),
+                errors(counts.getStableErrors(), counts.getStableRequests(), none),
+                errors(counts.getErrors(), counts.getRequests(), none),
                 "Limit " + Unit.PERCENT.text(limit),
                 Math.min(100, Math.round(LIMIT_AT * rate / limit)));
     }
 
-    private static Cell errors(long errors, long requests) {
+    private static Cell errors(long errors, long requests, String none) {
         return new Cell(
                 Unit.PERCENT.text(100.0 * errors / requests),
-                requests == 0 ? "no requests" : String.format(Locale.ROOT, "%,d of %,d", errors, requests));
+                requests == 0 ? none : String.format(Locale.ROOT, "%,d of %,d", errors, requests));
     }
 
     private static Row latency(CanaryStatus trial, ServiceUsage usage, int percent) {
@@ -164,7 +166,7 @@ public record CanaryComparison(
                 + ": the stable rate plus "
                 + Unit.PERCENT.text(points).replace("%", points == 1 ? " point." : " points.")
                 + (service.getCanary().getCounts().getRequests() < Canaries.MIN_REQUESTS
-                        ? " They are judged from " + Canaries.MIN_REQUESTS + " requests on."
+                        ? " This applies once they have had " + Canaries.MIN_REQUESTS + " requests."
                         : "");
     }
 }

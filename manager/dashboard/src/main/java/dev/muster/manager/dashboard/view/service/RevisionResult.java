@@ -1,9 +1,11 @@
 package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.Canaries;
-import dev.muster.api.Explained;
+import dev.muster.api.DeployRecord;
+import dev.muster.api.DeployedService;
 import dev.muster.api.Hooks;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceVersion;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
@@ -12,8 +14,8 @@ import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.monitoring.health.Mark;
-import dev.muster.manager.monitoring.health.UpdateTexts;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.StackDeploys;
 import dev.muster.manager.text.Words;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +25,7 @@ import java.util.Optional;
  * What has become of a revision, as far as the cluster still knows. Pure.
  *
  * @param detail a sentence; may be empty
- * @param failed whether it is known not to have worked
+ * @param failed whether it is known not to have worked, or was rolled back
  */
 public record RevisionResult(Mark mark, String word, String detail, boolean failed) {
 
@@ -44,7 +46,7 @@ public record RevisionResult(Mark mark, String word, String detail, boolean fail
         var failed = Optional.of(new RevisionResult(Mark.BAD, "Its tasks failed", failure, true))
                 .filter(_ -> !worked && !failure.isEmpty());
         if (version.getCurrent()) {
-            String back = UpdateTexts.message(state, Explained.ofRollback(service.getUpdateStatus()));
+            boolean restored = !service.getUpdateStatus().getRollbackCause().isEmpty();
             return underWay(service, failure)
                     .or(() -> failed)
                     .orElse(
@@ -52,7 +54,7 @@ public record RevisionResult(Mark mark, String word, String detail, boolean fail
                                     ? new RevisionResult(
                                             Mark.OK,
                                             "Rolled out",
-                                            back.isEmpty() ? failure : Words.sentence(back),
+                                            restored ? "An automatic rollback returned to it." : failure,
                                             false)
                                     : new RevisionResult(Mark.NEUTRAL, "No task runs it", "", false));
         }
@@ -62,8 +64,39 @@ public record RevisionResult(Mark mark, String word, String detail, boolean fail
         if (tasks.stream().anyMatch(task -> TaskStates.runs(task) && !TaskStates.extra(task))) {
             return new RevisionResult(Mark.OK, Canaries.isOpen(service) ? "Stable" : "Still runs", "", false);
         }
-        String word = version.getRevision() > service.getRevision() ? "Rolled back on request" : "Replaced";
-        return failed.orElse(new RevisionResult(Mark.OFF, word, "", false));
+        return failed.orElseGet(() -> ofEarlier(state, service, version.getRevision(), worked));
+    }
+
+    /** Ended tasks are soon deleted. The stack's deploys and the later revisions stay longer. */
+    private static RevisionResult ofEarlier(ClusterState state, Service service, long number, boolean worked) {
+        var deployed = StackDeploys.of(state, StackDeploys.stackOf(service)).stream()
+                .sorted(Comparator.comparingLong(DeployRecord::getNumber).reversed())
+                .flatMap(deploy -> deploy.getServicesList().stream())
+                .filter(part -> part.getId().equals(service.getId()) && part.getRevision() == number)
+                .findFirst()
+                .orElse(DeployedService.getDefaultInstance());
+        if (deployed.getResult() == DeployRecord.Result.FAILED) {
+            return new RevisionResult(Mark.BAD, "Its deploy failed", deployed.getDetail(), true);
+        }
+        if (wasRolledBack(state, service, number)) {
+            return new RevisionResult(Mark.OFF, "Rolled back on request", "", true);
+        }
+        boolean known = worked || deployed.getResult() == DeployRecord.Result.SUCCEEDED;
+        return new RevisionResult(Mark.OFF, "Replaced", known ? "" : "It is no longer known whether it worked.", false);
+    }
+
+    /** Whether the service left this revision for an earlier one. */
+    private static boolean wasRolledBack(ClusterState state, Service service, long number) {
+        var later = state.revisions(service.getId()).values().stream()
+                .filter(one -> one.getRevision() > number && one.getBasedOn() > 0)
+                .toList();
+        return number > service.getRevision()
+                || later.stream()
+                        .filter(one -> one.getBasedOn() <= number)
+                        .max(Comparator.comparingLong(ServiceRevision::getRevision))
+                        .filter(next ->
+                                next.getBasedOn() < number || (next.getRestores() > 0 && next.getRestores() < number))
+                        .isPresent();
     }
 
     /** A task that waited for its restart delay and was then stopped never had a container. */

@@ -59,6 +59,7 @@ public record RevisionView(
         var result = RevisionResult.of(model.state(), service, version, tasks);
         boolean trial = version.hasRejected()
                 && CanarySpec.LABEL.of(revision.getServiceLabelsMap()).isPresent();
+        var back = FormFields.with(ServiceView.fields(service), "revision", Long.toString(version.getRevision()));
         return new RevisionView(
                 version.getRevision(),
                 version.getCurrent(),
@@ -73,6 +74,6 @@ public record RevisionView(
                 trial
                         ? "Try again as a canary…"
                         : result.failed() ? "Try again…" : "Roll back to " + version.getRevision() + "…",
-                FormFields.with(ServiceView.fields(service), "revision", Long.toString(version.getRevision())));
+                result.failed() ? FormFields.with(back, "retry", "true") : back);
     }
 }

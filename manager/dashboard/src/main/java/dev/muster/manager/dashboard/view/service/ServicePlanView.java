@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.Canaries;
+import dev.muster.api.PreStartStatus;
 import dev.muster.api.Service;
 import dev.muster.api.TaskTurnover;
 import dev.muster.manager.control.service.PreparedChange;
@@ -48,9 +49,13 @@ public record ServicePlanView(
                 fields);
     }
 
-    /** Revision 0 stands for the previous spec. */
+    /**
+     * Revision 0 stands for the previous spec.
+     *
+     * @param retry whether that revision has failed or was rolled back
+     */
     public static ServicePlanView ofRollback(
-            PreparedChange.Plan plan, Service service, long revision, Map<String, String> fields) {
+            PreparedChange.Plan plan, Service service, long revision, boolean retry, Map<String, String> fields) {
         var annotations = service.getSpec().getAnnotations();
         String name = annotations.getName();
         String extraTasks = "";
@@ -59,16 +64,24 @@ public record ServicePlanView(
         } else if (service.getCanary().hasKeepUntil() && revision == 0) {
             extraTasks = "All new connections go to the old tasks that were kept. ";
         }
+        String title = retry
+                ? "Try revision " + revision + " of " + name + " again"
+                        + (plan.tasks().getCanaries() > 0 ? " as a canary?" : "?")
+                : "Roll " + name + " back to "
+                        + (revision == 0 ? ServiceView.previous(service) : "revision " + revision) + "?";
+        if (service.getPreStart().getState() == PreStartStatus.State.DUE
+                && !service.getPreStart().getTaskId().isEmpty()) {
+            extraTasks += "A pre_start step that has started is not stopped: it runs until it ends or times out. ";
+        }
         return new ServicePlanView(
                 name,
-                "Roll " + name + " back to " + (revision == 0 ? ServiceView.previous(service) : "revision " + revision)
-                        + "?",
+                title,
                 plan.changes().stream().map(PlanView::field).toList(),
                 extraTasks + tasks(plan, false),
                 warnings(plan),
                 plan.followed() ? "" : Stacks.of(annotations),
                 "muster service rollback " + (revision == 0 ? "" : "--to " + revision + " ") + name,
-                "Roll back",
+                retry ? "Try again" : "Roll back",
                 "/do/rollback",
                 fields);
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
 public record ServiceView(
         ServiceHead head,
         Optional<Diagnosis> why,
+        Optional<RunningStep> step,
         Optional<ServiceImage> sharedImage,
         List<RunRow> runs,
         List<RouteHealth> routes)
@@ -25,6 +26,7 @@ public record ServiceView(
         return new ServiceView(
                 head,
                 Diagnosis.of(model, service, head.health()),
+                RunningStep.of(model, service),
                 ServiceImage.of(model, service),
                 RunRow.of(model, service),
                 model.routes().stream()
@@ -49,9 +51,7 @@ public record ServiceView(
         String before = service.getPreviousSpec().getTask().getContainer().getImage();
         String now = service.getSpec().getTask().getContainer().getImage();
         if (!Images.name(before).equals(Images.name(now))) {
-            return Images.repository(before).equals(Images.repository(now))
-                    ? Images.version(before)
-                    : Images.name(before);
+            return Images.beside(before, now);
         }
         return service.getPreviousRevision() == service.getRevision()
                 ? ""

@@ -5,6 +5,7 @@ import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.api.UpdateMessages;
 import dev.muster.manager.dashboard.view.Failures;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.Page;
@@ -173,11 +174,17 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
                 + (Mode.of(service).job() ? " (job)" : service.getSpec().hasGlobal() ? " (global)" : "");
         String image = service.getSpec().getTask().getContainer().getImage();
 
+        String before = service.getPreviousSpec().getTask().getContainer().getImage();
+        // Until the update has completed, the new image may run nowhere.
+        boolean replaces = UpdateMessages.isOpen(service.getUpdateStatus())
+                && !before.isEmpty()
+                && !Images.name(before).equals(Images.name(image));
+
         return new Row(
                 health,
                 Stacks.of(service.getSpec().getAnnotations()),
                 status,
-                Images.name(image),
+                replaces ? Images.name(before) + " → " + Images.beside(image, before) : Images.name(image),
                 image,
                 Words.join(service.getEndpoint().getPortsList(), Definition::portText),
                 health.updating()
@@ -195,7 +202,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
             return new Summary(
                     Mark.NEUTRAL,
                     "There are no services yet.",
-                    "Create one with `muster service create IMAGE`.",
+                    "Create one from an image, or deploy a stack.",
                     "services");
         }
         List<ServiceHealth> troubled =

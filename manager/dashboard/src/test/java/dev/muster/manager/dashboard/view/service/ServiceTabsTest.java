@@ -3,15 +3,25 @@ package dev.muster.manager.dashboard.view.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.muster.api.DeployRecord;
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.logs.LogSearch;
 import dev.muster.manager.dashboard.view.task.TaskRow;
+import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
+import dev.muster.manager.state.ClusterStateBuilder;
+import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.StackDeploys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +87,22 @@ class ServiceTabsTest {
     }
 
     @Test
+    void theListNamesBothImagesUntilAnUpdateHasCompleted() {
+        create(Specs.image(Specs.replicated("web", 2), "nginx:1"));
+        update("bad");
+        assertThat(listedImage()).isEqualTo("nginx:1 → bad");
+        update("nginx:2");
+        cluster.run(Duration.ofMinutes(1));
+        assertThat(listedImage()).isEqualTo("nginx:2");
+    }
+
+    private String listedImage() {
+        var web = cluster.service("web");
+        return ServicesView.row(model(), model().health().service(web.getId()).orElseThrow(), web)
+                .image();
+    }
+
+    @Test
     void aRollbackIsNotTheMainActionIfNoNodeFits() {
         create(Specs.constrained(Specs.replicated("web", 1), "node.labels.a==b"));
         cluster.update(
@@ -114,6 +140,29 @@ class ServiceTabsTest {
     }
 
     @Test
+    void anUnhealthyCanaryIsExplainedByTheLastLineOfItsCheck() {
+        createWithCanary();
+        update("v2");
+        var canary =
+                cluster.state().taskQueries().extraTasks(cluster.service("web").getId()).stream()
+                        .findFirst()
+                        .orElseThrow()
+                        .toBuilder();
+        String output = "% Total\\n 0 --:--\\r 18 --:--\\ncurl: (22) error 500";
+        Explained.of(Code.UNHEALTHY, output, "unhealthy container: " + output)
+                .into(canary.getStatusBuilder())
+                .setState(TaskState.TASK_FAILED);
+        cluster.replace(canary.build());
+        cluster.run(Duration.ofSeconds(30));
+        var problem = ServiceHead.of(model(), cluster.service("web")).problems().getFirst();
+        assertThat(problem.reason()).endsWith("a new task failed: its health check fails: curl: (22) error 500.");
+        assertThat(problem.fixes().getLast().address()).isEqualTo("/logs?task=" + canary.getId());
+        assertThat(ExitTexts.how(cluster.state(), canary.build()))
+                .isEqualTo("its health check fails: curl: (22) error 500");
+        assertThat(revisions().getLast().result().detail()).isEqualTo("An automatic rollback returned to it.");
+    }
+
+    @Test
     void aRevisionWhoseTasksOnlyFailedOffersNoPlainRollback() {
         create(Specs.image(Specs.replicated("web", 1), "bad"));
         assertThat(revisions().getFirst().result().word()).isEqualTo("Its tasks failed");
@@ -122,6 +171,61 @@ class ServiceTabsTest {
                 .extracting(one -> one.result().word())
                 .containsExactly("Rolled out", "Its tasks failed");
         assertThat(revisions().getLast().action()).isEqualTo("Try again…");
+    }
+
+    /** The results and buttons of the earlier revisions, after all ended tasks were deleted. */
+    private List<String> withoutEndedTasks() {
+        var state = new ClusterStateBuilder(cluster.state());
+        cluster.tasks("web").stream()
+                .filter(TaskStates::ended)
+                .forEach(task -> state.remove(ObjectKey.task(task.getId())));
+        return ReleasesView.of(PageModel.of(state.build(), UsageView.NOTHING, cluster.now()), cluster.service("web"))
+                .revisions()
+                .stream()
+                .skip(1)
+                .map(one -> (one.result().word() + ": " + one.action() + " "
+                                + one.result().detail())
+                        .strip())
+                .toList();
+    }
+
+    @Test
+    void aRollbackOnRequestIsRememberedAfterLaterUpdates() {
+        create(Specs.replicated("web", 2));
+        update("bad");
+        cluster.rollBack("web");
+        cluster.run(Duration.ofSeconds(30));
+        // Only the control API records what a revision is based on.
+        var web = cluster.service("web");
+        cluster.control()
+                .services()
+                .update(UpdateServiceRequest.newBuilder()
+                        .setId(web.getId())
+                        .setVersion(web.getMeta().getVersion())
+                        .setSpec(Specs.image(web.getSpec().toBuilder(), "v2"))
+                        .build());
+        cluster.run(Duration.ofSeconds(30));
+        assertThat(withoutEndedTasks())
+                .containsExactly(
+                        "Rolled back on request: Try again…",
+                        "Replaced: Roll back to 1… It is no longer known whether it worked.");
+    }
+
+    @Test
+    void aFailedDeployIsRememberedWithoutItsTasks() {
+        create(Specs.labelled(Specs.image(Specs.replicated("web", 1), "bad"), "com.docker.stack.namespace", "shop"));
+        update("v2");
+        var deploy = DeployRecord.newBuilder()
+                .setId(StackDeploys.id("shop", 1))
+                .setStack("shop")
+                .setNumber(1);
+        deploy.addServicesBuilder()
+                .setId(cluster.service("web").getId())
+                .setRevision(1)
+                .setResult(DeployRecord.Result.FAILED)
+                .setDetail("web: exit code 1");
+        cluster.put(deploy.build());
+        assertThat(withoutEndedTasks()).containsExactly("Its deploy failed: Try again… web: exit code 1");
     }
 
     @Test
