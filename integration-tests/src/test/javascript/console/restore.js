@@ -8,7 +8,7 @@ import { rows, write } from "./world.js";
 step("a restore brings back the rows of the backup, and no later ones", async () => {
   await search("myapp_db_data");
   await choose(page, "Restore…");
-  await fill(dialog, { "Type its name": "myapp_db_data" });
+  await fill(dialog, { "Type the volume's name": "myapp_db_data" });
   await press("Replace the data", dialog);
   await eventually(async () => assert.deepEqual(await rows(), ["through nginx", "before the backup"]));
   await write("after the restore");

@@ -34,7 +34,7 @@
         <p><strong>${copies.newest()}</strong></p>
       @endif
       @template.backupChoice(copies = copies)
-      @template.confirmation()
+      @template.confirmation(label = "Type the volume's name")
     `)
   @template.dialog(
     id = "restore-as" + suffix,
@@ -76,7 +76,7 @@
     path = "/do/promote-volume",
     title = "Use the copy on " + standby.node() + ", and lose what was written after " + standby.at().clock() + " UTC?",
     command = "muster volume promote " + (copies.hasNewerBackup() ? "--force " : "") + copies.id(),
-    button = "Promote",
+    button = "Fail over",
     fields = copies.hasNewerBackup() ? Map.of("volume", copies.id(), "force", "true") : fields,
     content = @`
       <p>
@@ -92,7 +92,7 @@
           empty.
         </p>
       @endif
-      @template.confirmation()
+      @template.confirmation(label = "Type the volume's name")
     `)
 @endif
 @if(copies.offers().forget() != VolumeCopies.Forget.NO)
@@ -114,7 +114,7 @@
           <strong>empty volume</strong>, unless another node has one of this name.
         </p>
       @endif
-      @template.confirmation()
+      @template.confirmation(label = "Type the volume's name")
     `)
 @endif
 @for(var operation : copies.operations())

@@ -25,6 +25,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.SharedImage;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageFailure;
+import dev.muster.api.StorageOperation;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
@@ -328,6 +329,10 @@ class FixTargetsTest {
                 .containsEntry("copied", "Fail over to node2…")
                 .containsEntry("saved", "Restore…")
                 .containsEntry("lost", "Start without its data…");
+        var promotion = StorageOperation.newBuilder().setId("op").setType(StorageOperation.Type.PROMOTE);
+        promotion.addVolumesBuilder().setId("copied").setName("copied");
+        cluster.put(promotion.build());
+        assertThat(checkedFixes()).containsEntry("copied", "See the progress");
     }
 
     @Test

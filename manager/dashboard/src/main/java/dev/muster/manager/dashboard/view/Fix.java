@@ -4,6 +4,8 @@ import dev.muster.api.ImageReference;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
 import dev.muster.manager.monitoring.health.Cause;
 import dev.muster.manager.monitoring.health.NodeHealth;
@@ -11,6 +13,7 @@ import dev.muster.manager.monitoring.health.SlotHealth;
 import dev.muster.manager.service.placement.NewestCopy;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
+import dev.muster.manager.storage.Operations;
 import dev.muster.rpc.UserRole;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +121,16 @@ public record Fix(String label, String address, String dialog, UserRole role) {
 
     private static Fix volume(ClusterState state, String name, boolean held) {
         var page = "/volumes/" + Query.encoded(name);
+        if (Operations.all(state).stream()
+                .anyMatch(one -> !StorageOperations.ended(one)
+                        && List.of(
+                                        StorageOperation.Type.PROMOTE,
+                                        StorageOperation.Type.RESTORE,
+                                        StorageOperation.Type.MOVE)
+                                .contains(one.getType())
+                        && Operations.volumeIds(one).anyMatch(name::equals))) {
+            return link("See the progress", page);
+        }
         var recovery = Optional.ofNullable(state.volumes().get(name)).flatMap(volume -> recovery(state, volume));
         boolean movable = state.nodesWithVolume(name).stream()
                         .flatMap(id -> state.node(id).stream())

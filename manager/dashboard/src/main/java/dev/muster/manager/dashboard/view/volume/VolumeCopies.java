@@ -101,7 +101,7 @@ public record VolumeCopies(
             };
             add.accept(backup, Fix.onVolume("Back up now…", volume, "backup"));
             add.accept(!StorageHealth.hasTarget(state), Fix.SET_TARGET);
-            add.accept(promote, Fix.onVolume("Promote the copy…", volume, "promote"));
+            add.accept(promote, Fix.onVolume("Fail over…", volume, "promote"));
             add.accept(restore, Fix.onVolume("Restore…", volume, "restore"));
             add.accept(restore, Fix.onVolume("Restore as a new volume…", volume, "restore-as"));
             add.accept(move, Fix.onVolume("Move…", volume, "move"));
