@@ -106,7 +106,8 @@ function annotate(plot, figure, top, [from, to]) {
   for (const [i, { label, x }] of [...marks.entries()].reverse()) {
     label.classList.toggle('before', label.getBoundingClientRect().right > free);
     const box = label.getBoundingClientRect();
-    label.hidden = box.right > free || box.left < (i ? marks[i - 1].x + 6 : figure.getBoundingClientRect().left);
+    const covered = i + 1 < marks.length && marks[i + 1].x - x < 6;
+    label.hidden = covered || box.right > free || box.left < (i ? marks[i - 1].x + 6 : figure.getBoundingClientRect().left);
     free = Math.min(free, x - 8, label.hidden ? free : box.left - 4);
   }
 }
