@@ -1,9 +1,13 @@
 @import dev.muster.manager.dashboard.view.service.ServicePlanView
 @param ServicePlanView plan
-<dialog id="service-plan" aria-labelledby="service-plan-h">
-  <h2 id="service-plan-h">${plan.title()}</h2>
-  <form data-path="${plan.path()}">
-    @template.fields(fields = plan.fields())
+@template.dialog(
+  id = "service-plan",
+  path = plan.path(),
+  title = plan.title(),
+  command = plan.command(),
+  button = plan.button(),
+  fields = plan.fields(),
+  content = @`
     <p>${plan.tasks()}</p>
     @template.differences(fields = plan.changes())
     @if(!plan.stack().isEmpty())
@@ -15,11 +19,4 @@
     @for(var warning : plan.warnings())
       @template.warning(text = warning)
     @endfor
-    @template.command(text = plan.command())
-    <p class="error" role="alert" hidden></p>
-    <div class="actions">
-      <button type="button" data-close autofocus>Cancel <kbd>Esc</kbd></button>
-      <button class="primary">${plan.button()}</button>
-    </div>
-  </form>
-</dialog>
+  `)
