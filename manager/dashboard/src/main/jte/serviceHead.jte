@@ -1,6 +1,7 @@
 @import dev.muster.api.LetterCase
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.service.ServiceHead
+@import dev.muster.manager.dashboard.view.service.ServiceMenu
 @import dev.muster.rpc.UserRole
 @import gg.jte.Content
 @import java.util.List
@@ -31,7 +32,7 @@
     <span>@template.icon(name = "services")${head.tasks()}</span>
   `,
   actions = @`
-    @if(!tab.equals("Settings") || !head.menu().main().id().isEmpty())
+    @if(!tab.equals("Settings") || head.menu().main().opens() != ServiceMenu.Opens.SETTINGS)
       @template.serviceAction(
         frame = frame, head = head, item = head.menu().main(), css = tab.equals("Settings") ? "" : "primary")
     @endif

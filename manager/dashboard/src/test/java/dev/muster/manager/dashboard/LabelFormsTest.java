@@ -195,7 +195,7 @@ class LabelFormsTest {
 
         assertThat(get("/view/services/web/settings"))
                 .contains("<span>Rolling update, 2 at a time, 10s apart</span>")
-                .doesNotContain("Change the settings…");
+                .doesNotContain("Change the settings…", "Change the image…");
     }
 
     @Test

@@ -82,7 +82,7 @@ public record FormView(
                 .isEmpty()) {
             notices.add(new Notice(
                     "routes",
-                    "Automatic certificates are off, so a route with TLS auto gets none.",
+                    "Automatic certificates are off, so a route that asks for one gets none.",
                     "Set up certificates",
                     "/settings#certificates"));
         }
