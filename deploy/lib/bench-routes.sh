@@ -176,24 +176,33 @@ routes_throughput() {
     routes_sample_cost
 }
 
-# What the sample of latencies costs: node 2's proxy, which its daemon reads, against a copy of it without the sample.
-routes_sample_cost() {
-    local copy=$dir/outside/unsampled rates=$dir/outside/sample turns=$((rounds * 5)) ports=(443 7443) port proxies=() requests=50000
+# routes_copy_proxy NAME PORT SCRIPT: starts a copy of node 2's proxy, whose configuration this sed script changes.
+routes_copy_proxy() {
+    local copy=$dir/outside/$1
     # shellcheck disable=SC2016 # expanded on the host
     on 2 sh -ec 'from=$(ps -C haproxy -o args= | sed -n "s/.* -D -C \([^ ]*\) .*/\1/p" | head -1)
         mkdir -p "$0/jail"
         find "$from" -maxdepth 1 -type f -exec cp -t "$0" {} +
-        grep -q ring@latencies "$0/haproxy.cfg"
-        sed -i -E "/ring@latencies|log-format|set-log-level|txn[.]rate/d; /^ *bind /{s/:80 /:7080 /; s/:443 /:7443 /}" "$0/haproxy.cfg"' "$copy" ||
-        die "could not copy the configuration of the proxy"
+        grep -q ring@latencies "$0/haproxy.cfg"' "$copy" || die "could not copy the configuration of the proxy"
+    # The daemon gives keys and tasks to its proxy at run time, so they are not in the files.
+    printf '%s %s\n' "$dir/outside/tls/by-hand.pem" "$routes_name" >"$copy/certificates.list"
+    grep '^ *server ' "$dir/outside/by-hand.cfg" >"$copy/servers"
+    sed -i -E -e "$3" -e "/^ *bind .*:80 /d; /^ *bind /s/:443 /:$2 /" -e "/^backend [0-9a-f]{24}/r $copy/servers" "$copy/haproxy.cfg"
+    routes_start_proxy "$1" "$2" haproxy -C "$copy" -f haproxy.cfg
+}
+
+# What the sample of latencies costs: two copies of the proxy, with and without it.
+routes_sample_cost() {
+    local rates=$dir/outside/sample turns=$((rounds * 5)) ports=(6443 7443) port proxies=() requests=50000
     rm -f "$dir/outside/proxies.pid"
-    routes_start_proxy unsampled 7443 haproxy -C "$copy" -f haproxy.cfg
+    routes_copy_proxy sampled 6443 ''
+    routes_copy_proxy unsampled 7443 '/ring@latencies|log-format|set-log-level|txn[.]rate/d'
     for _ in $(seq "$turns"); do
         for port in "${ports[@]}"; do routes_rate "$port" >>"$rates.$port"; done
         ports=("${ports[1]}" "${ports[0]}")
     done
     on 2 xargs kill <"$dir/outside/proxies.pid"
-    figure routes.ratio.sample "$(paste "$rates.443" "$rates.7443" | awk '{ printf "%.3f\n", $1 / $2 }' | middle -)" ratio \
+    figure routes.ratio.sample "$(paste "$rates.6443" "$rates.7443" | awk '{ printf "%.3f\n", $1 / $2 }' | middle -)" ratio \
         "to the same proxy without the sample of latencies, median of $turns rounds' ratios"
 }
 
