@@ -191,19 +191,30 @@ routes_copy_proxy() {
     routes_start_proxy "$1" "$2" haproxy -C "$copy" -f haproxy.cfg
 }
 
-# What the sample of latencies costs: two copies of the proxy, with and without it.
+# The processor time that each of the started proxies has used, in ticks, on one line.
+routes_proxy_ticks() {
+    # shellcheck disable=SC2016 # expanded on the host
+    on 2 sh -c 'for pid in $(cat "$0"); do cat "/proc/$pid/stat"; done' "$dir/outside/proxies.pid" |
+        awk '{ printf "%d ", $14 + $15 } END { print "" }'
+}
+
+# What the sample of latencies costs: two copies of the proxy, with and without it. Rates vary by more than that cost, so
+# both serve the same requests at the same time, and their processor time is compared.
 routes_sample_cost() {
-    local rates=$dir/outside/sample turns=$((rounds * 5)) ports=(6443 7443) port proxies=() requests=50000
+    local ticks=$dir/outside/ticks proxies=() requests=50000
     rm -f "$dir/outside/proxies.pid"
     routes_copy_proxy sampled 6443 ''
     routes_copy_proxy unsampled 7443 '/ring@latencies|log-format|set-log-level|txn[.]rate/d'
-    for _ in $(seq "$turns"); do
-        for port in "${ports[@]}"; do routes_rate "$port" >>"$rates.$port"; done
-        ports=("${ports[1]}" "${ports[0]}")
+    routes_proxy_ticks >"$ticks"
+    for _ in $(seq "$rounds"); do
+        routes_rate 6443 >/dev/null &
+        routes_rate 7443 >/dev/null
+        wait $!
+        routes_proxy_ticks >>"$ticks"
     done
     on 2 xargs kill <"$dir/outside/proxies.pid"
-    figure routes.ratio.sample "$(paste "$rates.6443" "$rates.7443" | awk '{ printf "%.3f\n", $1 / $2 }' | middle -)" ratio \
-        "to the same proxy without the sample of latencies, median of $turns rounds' ratios"
+    figure routes.ratio.sample "$(awk 'NR > 1 { printf "%.3f\n", ($2 - b) / ($1 - a) } { a = $1; b = $2 }' "$ticks" | middle -)" ratio \
+        "requests per processor time, to the same proxy without the sample of latencies, median of $rounds rounds"
 }
 
 routes_create_thousand() {
