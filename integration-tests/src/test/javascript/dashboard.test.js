@@ -36,7 +36,7 @@ before(async () => {
   page = await context.newPage();
   page.setDefaultTimeout(30_000);
   page.on("console", (message) => {
-    if (message.type() === "error" && !/ 40[019] /.test(message.text())) complaints.push(message.text());
+    if (message.type() === "error" && !/ 40[0149] /.test(message.text())) complaints.push(message.text());
   });
   page.on("pageerror", (error) => complaints.push(error.message));
 });

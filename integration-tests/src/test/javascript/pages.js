@@ -44,6 +44,12 @@ const PAGES = {
   users: "/users",
   audit: "/audit",
   deploy: "/deploy",
+  editor: "/stacks/shop/deploy",
+  network: "/networks/shop_default",
+  configs: "/configs",
+  user: "/users/ann",
+  files: "/tasks/web.1/files",
+  missing: "/services/wbe",
 };
 
 /**
@@ -93,8 +99,39 @@ export const AXE_OPTIONS = /** @type {const} */ ([
 // At 200 % zoom, a window of 1280 pixels has 640.
 export const WIDTHS = [640, 360];
 
+/** The page, and each panel in it: a panel that is too wide scrolls by itself. Only a program's text may do that. */
+const TOO_WIDE = `[document.documentElement, ...document.querySelectorAll(".section > *, .panel")]
+  .some(part => part.scrollWidth > part.clientWidth + 1 && !part.matches(".log, .well, .editor"))`;
+
 /**
- * Visits each page once. Returns what is wrong, by colour scheme and by width.
+ * Checks the page that is shown. Returns what is wrong, by colour scheme and by width.
+ * @param {Page} page
+ * @param {string} name
+ */
+export async function inspectPage(page, name) {
+  /** @type {Record<string, string[]>} */
+  const found = {};
+  if (await page.evaluate("!window.axe")) await page.evaluate(axe);
+  for (const [colorScheme, options] of AXE_OPTIONS) {
+    await page.emulateMedia({ colorScheme });
+    await screenshot(page, `${name}-${colorScheme}`);
+    found[colorScheme] = await page.evaluate(`axe.run(${JSON.stringify(options)}).then(result =>
+      result.violations.map(one => "${name}: " + one.id + ": " + one.nodes[0].html))`);
+  }
+  for (const width of WIDTHS) {
+    await page.setViewportSize({ width, height: 800 });
+    await page.waitForFunction((wanted) => innerWidth === wanted, width, POLL);
+    // Charts are drawn again in the frame after a change of size.
+    await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+    await screenshot(page, `${name}-${width}`);
+    found[width] = (await page.evaluate(TOO_WIDE)) ? [`${name} at ${width}`] : [];
+  }
+  await page.setViewportSize(VIEWPORT);
+  return found;
+}
+
+/**
+ * Visits each page once, and checks it.
  * @param {Page} page
  * @param {string} site
  */
@@ -103,23 +140,9 @@ export async function inspectPages(page, site) {
   const found = { light: [], dark: [], 640: [], 360: [] };
   await page.goto(site);
   await page.waitForSelector("#live", { state: "attached" });
-  await page.evaluate(axe);
   for (const [name, address] of Object.entries(PAGES)) {
-    await page.setViewportSize(VIEWPORT);
     await show(page, address);
-    for (const [colorScheme, options] of AXE_OPTIONS) {
-      await page.emulateMedia({ colorScheme });
-      await screenshot(page, `${name}-${colorScheme}`);
-      const violations = await page.evaluate(`axe.run(${JSON.stringify(options)}).then(result =>
-        result.violations.map(one => "${name}: " + one.id + ": " + one.nodes[0].html))`);
-      found[colorScheme].push(.../** @type {string[]} */ (violations));
-    }
-    for (const width of WIDTHS) {
-      await page.setViewportSize({ width, height: 800 });
-      await page.waitForFunction((wanted) => innerWidth === wanted, width, POLL);
-      await screenshot(page, `${name}-${width}`);
-      if (Number(await page.evaluate("document.documentElement.scrollWidth")) > width) found[width].push(name);
-    }
+    for (const [variant, faults] of Object.entries(await inspectPage(page, name))) found[variant].push(...faults);
   }
   return found;
 }

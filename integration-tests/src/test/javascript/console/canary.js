@@ -1,7 +1,20 @@
 /** A release that answers with errors gets only as far as its canary. */
 import assert from "node:assert/strict";
 import { withAWrongDatabase, withTheFormsChanges } from "./file.js";
-import { eventually, follow, group, main, press, save, search, settingsOf, shown, step, visit } from "./operator.js";
+import {
+  eventually,
+  follow,
+  group,
+  inspect,
+  main,
+  press,
+  save,
+  search,
+  settingsOf,
+  shown,
+  step,
+  visit,
+} from "./operator.js";
 import { messages, request, rows } from "./world.js";
 
 const file = main.getByLabel("File", { exact: true });
@@ -27,6 +40,7 @@ step("a canary that answers with errors is rolled back, and the receiver is told
   await shown("/stacks/myapp");
   await follow("Review the canary");
   await main.locator("#canary").waitFor();
+  await inspect("canary");
 
   await eventually(async () => assert.match((await request("/api/rows")).body, /^database nowhere/));
   // The trial needs 100 requests. Its errors end with the rollback.
@@ -46,4 +60,5 @@ step("the overview and the stack's page tell of the rollback", async () => {
   await main.getByRole("heading", { name: "myapp has a deploy that was rolled back", level: 3 }).waitFor();
   await search("myapp");
   await main.getByRole("row", { name: /^#2 .*DB_HOST.*Rolled back.*the canaries failed (\d+) of \1 / }).waitFor();
+  await inspect("rolled-back");
 });

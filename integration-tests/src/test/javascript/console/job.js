@@ -1,6 +1,6 @@
 /** A nightly job reads the shop's rows. */
 import assert from "node:assert/strict";
-import { dialog, fill, follow, group, main, press, save, step, visit } from "./operator.js";
+import { dialog, fill, follow, group, inspect, main, press, save, step, visit } from "./operator.js";
 
 step("a nightly job shows its next three times, and the output of a run", async () => {
   await visit("Services");
@@ -20,6 +20,8 @@ step("a nightly job shows its next three times, and the output of a run", async 
 
   await press("Run now…");
   await press("Run now", dialog);
+  await main.locator("#runs").waitFor();
+  await inspect("job");
   await follow("View logs", main.locator("#runs"));
   await main.getByText('"body": "after the backup"').first().waitFor();
 });

@@ -1,7 +1,9 @@
 /** How the operator gets around: by links, buttons and the search, and never by typing an address. */
+import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { page } from "../day/browser.js";
+import { inspectPage } from "../pages.js";
 
 /** Long enough for a busy machine to pull an image and start its tasks. */
 const LIMIT_MS = 240_000;
@@ -129,4 +131,12 @@ export async function review(within) {
   await press("Save", dialog);
   const answer = await saved;
   if (!answer.ok()) throw new Error(await answer.text());
+}
+
+/**
+ * Checks the page that is shown with axe, and in narrow windows.
+ * @param {string} name
+ */
+export async function inspect(name) {
+  assert.deepEqual(Object.values(await inspectPage(page, name)).flat(), []);
 }
