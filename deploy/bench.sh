@@ -53,8 +53,8 @@
 #       connections while a host loses its power
 #   bench.sh routes [--rounds N]
 #       the time from a new name to valid HTTPS; 100,000 requests during updates, a drain, reloads, renewals and restarts;
-#       requests per second in turns with a HAProxy configured by hand and with Traefik, and with the same proxy without its
-#       sample of latencies; 1,000 routes; memory
+#       requests per second in turns with a HAProxy configured by hand and with Traefik; what the sample of
+#       latencies costs the proxy; 1,000 routes; memory
 #   bench.sh releases [--rounds N]
 #       100,000 requests during promotions and rollbacks; how long a canary that answers 500 stays; how soon an autoscaled
 #       service has the tasks for a fourfold load, and whether it then stays steady
