@@ -30,7 +30,8 @@ record FollowActions(Calls calls) {
     static void addTo(Actions actions) {
         Rule rule = FollowCalls.follow().rule();
         actions.of(FollowActions::new, "stack")
-                .add("plan-follow", rule.recording(Recorded.NOTHING), FollowActions::plan)
+                // Unlike other plans, this one sends credentials to a server that the user chooses.
+                .add("plan-follow", rule.recording(Recorded.OUTCOME), FollowActions::plan)
                 .add("follow-stack", rule, FollowActions::follow)
                 .add("check-repository", rule, FollowActions::check)
                 .add("show-webhook", rule, FollowActions::webhook)
