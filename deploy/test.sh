@@ -117,7 +117,7 @@ cluster_others() {
 linters="test_scripts test_other_languages test_monitoring test_jdk test_unsteady"
 units="test_other_modules test_manager test_worker ${all:+test_sid test_trixie}"
 beside_life="test_overlay test_simulation test_sim_script"
-on_clusters="cluster_others cluster_managers ${all:+cluster_newest} cluster_guide cluster_clients cluster_dashboard cluster_tutorial"
+on_clusters="cluster_dashboard cluster_others cluster_managers ${all:+cluster_newest} cluster_guide cluster_clients cluster_tutorial"
 on_clusters+=" cluster_upgrade test_packages cluster_faults cluster_trust"
 
 need_root
