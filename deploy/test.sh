@@ -98,7 +98,8 @@ of_newest='clients[.](Containers|DockerImages)IT|routes[.].*|storage[.](Copies|S
 cluster_clients() { clusters clients "$of_clients"; }
 cluster_managers() { clusters managers "$of_managers"; }
 cluster_guide() { clusters guide 'guide[.].*'; }
-cluster_dashboard() { clusters browser 'dashboard[.].*'; }
+cluster_dashboard() { clusters browser 'dashboard[.](?!Console).*'; }
+cluster_console() { clusters console 'dashboard[.]Console.*'; }
 cluster_trust() { clusters trust 'trust[.].*'; }
 cluster_faults() { clusters faults 'faults[.].*'; }
 cluster_tutorial() { clusters tutorial 'tutorial[.](?!Upgrade).*'; }
@@ -117,7 +118,7 @@ cluster_others() {
 linters="test_scripts test_other_languages test_monitoring test_jdk test_unsteady"
 units="test_other_modules test_manager test_worker ${all:+test_sid test_trixie}"
 beside_life="test_overlay test_simulation test_sim_script"
-on_clusters="cluster_dashboard cluster_others cluster_managers ${all:+cluster_newest} cluster_guide cluster_clients cluster_tutorial"
+on_clusters="cluster_dashboard cluster_console cluster_others cluster_managers ${all:+cluster_newest} cluster_guide cluster_clients cluster_tutorial"
 on_clusters+=" cluster_upgrade test_packages cluster_faults cluster_trust"
 
 need_root
