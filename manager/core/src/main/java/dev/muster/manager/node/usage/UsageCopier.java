@@ -78,7 +78,7 @@ public final class UsageCopier implements AutoCloseable {
         }
     }
 
-    /** All of each history at first, and then the steps since the last round. */
+    /** The first round copies each whole history. Later rounds copy only the new steps. */
     private void copyServices() {
         do {
             var page = leader.history(nextServices);
