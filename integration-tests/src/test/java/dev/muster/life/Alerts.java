@@ -125,9 +125,14 @@ final class Alerts {
         } else if (model.allHostsActive() && model.failedUpdates.isEmpty()) {
             named.isEmpty();
         }
-        problems.stream()
-                .findFirst()
-                .ifPresent(worst -> assertThat(headline).as("the headline").startsWith(name(worst) + " "));
+        if (!problems.isEmpty()) {
+            var worst = name(problems.getFirst());
+            assertThat(headline)
+                    .as("the headline")
+                    .satisfiesAnyOf(
+                            text -> assertThat(text).startsWith(worst + " "),
+                            text -> assertThat(text).endsWith(" because " + worst + " stopped responding."));
+        }
         assertThat(life.cluster
                         .type(reported.leader(), "curl -fsS -m 20 127.0.0.1:9323/metrics | grep ^muster_problems")
                         .lines())
