@@ -1,9 +1,11 @@
 package dev.muster.manager.state;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Keeps out of the log the changes that not every manager could apply: those that the cluster's feature level does not
@@ -21,21 +23,25 @@ public final class ProposalGate implements Proposer {
 
     @Override
     public List<ProposalResult> propose(List<ChangeSet> changeSets) {
-        var state = states.current();
-        if (changeSets.stream().allMatch(one -> refusal(state, one).isEmpty())) {
+        var gate = of(states.current());
+        if (changeSets.stream().allMatch(one -> gate.apply(one).isEmpty())) {
             return behind.propose(changeSets);
         }
         var results = new ArrayList<ProposalResult>();
         for (var changeSet : changeSets) {
-            results.add(refusal(state, changeSet)
+            results.add(gate.apply(changeSet)
                     .orElseGet(() -> behind.propose(List.of(changeSet)).getFirst()));
         }
         return results;
     }
 
-    /** Why the change set must not enter the log; empty if it may. */
-    public static Optional<ProposalResult> refusal(ClusterState state, ChangeSet changeSet) {
-        return FeatureLevels.refusal(state, changeSet).or(() -> StateBounds.refusal(state, changeSet));
+    /** Says why a change set must not enter the log; empty if it may. */
+    public static Function<ChangeSet, Optional<ProposalResult>> of(ClusterState state) {
+        boolean newest = state.featureLevel() >= FeatureLevel.CURRENT;
+        long room = StateBounds.room(state);
+        return changeSet -> newest && StateBounds.maxGrowth(changeSet) <= room
+                ? Optional.empty()
+                : FeatureLevels.refusal(state, changeSet).or(() -> StateBounds.refusal(state, changeSet));
     }
 
     @Override

@@ -74,6 +74,11 @@ public final class StateBounds {
         return written + (SMALL_FACTOR - 1L) * Math.min(written, SMALL_BYTES);
     }
 
+    /** The change set cannot add more than this. */
+    static long maxGrowth(ChangeSet changeSet) {
+        return (long) SMALL_FACTOR * changeSet.getSerializedSize();
+    }
+
     /** The largest state that a manager with this much memory can hold. */
     public static long capacity(long heapBytes) {
         return Math.max(0, heapBytes - BESIDE_STATE_BYTES) / STATES;
@@ -103,7 +108,7 @@ public final class StateBounds {
 
     /** Why a change is refused; empty if it is accepted. A change that makes the state smaller is always accepted. */
     public static Optional<ProposalResult> refusal(ClusterState state, ChangeSet changeSet) {
-        if (state.heapBytes() + (long) SMALL_FACTOR * changeSet.getSerializedSize() <= ALWAYS_BYTES) {
+        if (state.heapBytes() + maxGrowth(changeSet) <= ALWAYS_BYTES) {
             return Optional.empty();
         }
         long growth = changeSet.getChangesList().stream()
