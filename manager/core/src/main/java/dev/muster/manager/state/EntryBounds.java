@@ -8,8 +8,6 @@ import java.util.List;
 
 /** How much one log entry may hold. Pure. */
 public final class EntryBounds {
-    /** Change sets in one entry: bounds the time that applying it takes, and so the pause between two states. */
-    public static final int MAX_CHANGE_SETS = 4096;
 
     /** The bytes that an entry adds around its change sets: format, fence, and a tag and length for each. */
     private static final int ENTRY_OVERHEAD = 64;

@@ -62,7 +62,7 @@ public final class LocalLog implements Proposer {
         int bytes = 0;
         for (var changeSet : changeSets) {
             int size = EntryBounds.bytes(changeSet);
-            if (batch.size() == EntryBounds.MAX_CHANGE_SETS || bytes + size > EntryBounds.limit()) {
+            if (bytes + size > EntryBounds.limit()) {
                 append(batch, fenceTerm, results);
                 batch.clear();
                 bytes = 0;

@@ -1,8 +1,11 @@
 package dev.muster.manager.consensus.raft;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Durations;
 import dev.muster.api.Fence;
 import dev.muster.api.LogEntry;
+import dev.muster.manager.consensus.raft.WaitingProposals.Origin;
+import dev.muster.manager.consensus.raft.WaitingProposals.Proposal;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.EntryBounds;
@@ -10,15 +13,11 @@ import dev.muster.manager.state.ProposalGate;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Verdict;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Groups the proposals of one leadership into log entries: while an entry is on its way, new proposals wait and then
@@ -41,6 +40,15 @@ final class ProposalQueue implements AutoCloseable {
      */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    /**
+     * Each entry costs a sync on every manager, and wakes every loop. So after an entry that more than a few calls have
+     * shared, the leader's own changes wait for others: this long for each further call, up to a limit.
+     */
+    private static final Duration PAUSE_PER_CALL = Duration.ofMillis(10);
+
+    private static final int FEW_CALLS = 5;
+    private static final Duration MAX_PAUSE = Duration.ofMillis(100);
+
     /** Puts an entry into the log of this leadership. */
     interface Log {
         /** Sends the entry; the outcome is reported once, by any thread. */
@@ -55,26 +63,6 @@ final class ProposalQueue implements AutoCloseable {
         void failed(ProposalResult result);
     }
 
-    /** A change set that somebody waits for. */
-    private static final class Waiting {
-        private final ChangeSet changeSet;
-        private final int bytes;
-        private final CountDownLatch done;
-        private volatile @Nullable ProposalResult result;
-        private volatile boolean sent;
-
-        Waiting(ChangeSet changeSet, CountDownLatch done) {
-            this.changeSet = changeSet;
-            this.bytes = EntryBounds.bytes(changeSet);
-            this.done = done;
-        }
-
-        void complete(ProposalResult outcome) {
-            result = outcome;
-            done.countDown();
-        }
-    }
-
     private final long term;
     private final ClusterStates states;
     private final DiskSpace disk;
@@ -82,8 +70,7 @@ final class ProposalQueue implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
     private final Condition notFull = lock.newCondition();
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
-    private long waitingBytes;
+    private final WaitingProposals waiting = new WaitingProposals();
     private int inFlight;
     private boolean closed;
 
@@ -105,19 +92,18 @@ final class ProposalQueue implements AutoCloseable {
         return term;
     }
 
-    List<ProposalResult> propose(List<ChangeSet> changeSets) {
+    List<ProposalResult> propose(Origin origin, List<ChangeSet> changeSets) {
         var done = new CountDownLatch(changeSets.size());
         var own = changeSets.stream()
-                .map(changeSet -> new Waiting(changeSet, done))
+                .map(changeSet -> new Proposal(changeSet, done))
                 .toList();
         try {
-            var state = states.current();
+            var gate = ProposalGate.of(states.current());
             // The manager that received the request checks this too, but it may run an older version, and the leader's
             // loops do not check.
             var full = disk.refusal();
-            own.forEach(one ->
-                    ProposalGate.refusal(state, one.changeSet).or(() -> full).ifPresent(one::complete));
-            enqueue(own.stream().filter(one -> one.result == null).toList());
+            own.forEach(one -> gate.apply(one.changeSet).or(() -> full).ifPresent(one::complete));
+            enqueue(origin, own.stream().filter(one -> one.result == null).toList());
             var _ = done.await(
                     TIMEOUT.plus(EntryBounds.transferTime(changeSets)).toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -134,9 +120,9 @@ final class ProposalQueue implements AutoCloseable {
         lock.lock();
         try {
             closed = true;
-            waiting.forEach(one -> one.complete(refused()));
-            waiting.clear();
-            waitingBytes = 0;
+            while (waiting.size() > 0) {
+                waiting.takeEntry().forEach(one -> one.complete(refused()));
+            }
             work.signalAll();
             notFull.signalAll();
         } finally {
@@ -154,14 +140,14 @@ final class ProposalQueue implements AutoCloseable {
         }
     }
 
-    private void enqueue(List<Waiting> all) throws InterruptedException {
+    private void enqueue(Origin origin, List<Proposal> all) throws InterruptedException {
         lock.lockInterruptibly();
         try {
             for (var one : all) {
                 if (one.bytes > EntryBounds.limit()) {
                     one.complete(EntryBounds.refusal(one.changeSet));
                 } else {
-                    enqueue(one);
+                    enqueue(origin, one);
                 }
             }
             work.signal();
@@ -171,9 +157,9 @@ final class ProposalQueue implements AutoCloseable {
     }
 
     /** Under the lock, which is free while this waits for room. */
-    private void enqueue(Waiting one) throws InterruptedException {
+    private void enqueue(Origin origin, Proposal one) throws InterruptedException {
         long nanos = TIMEOUT.toNanos();
-        while (!closed && waitingBytes + one.bytes > MAX_WAITING_BYTES && nanos > 0) {
+        while (!closed && waiting.bytes() + one.bytes > MAX_WAITING_BYTES && nanos > 0) {
             work.signal();
             nanos = notFull.awaitNanos(nanos);
         }
@@ -183,13 +169,12 @@ final class ProposalQueue implements AutoCloseable {
             one.complete(new ProposalResult.Refused(
                     "too many changes are waiting for the log, and none was accepted for " + TIMEOUT));
         } else {
-            waiting.add(one);
-            waitingBytes += one.bytes;
+            waiting.add(origin, one);
         }
     }
 
     /** The outcome, or what is known after the timeout. A change set that was not sent by then is withdrawn. */
-    private ProposalResult result(Waiting one) {
+    private ProposalResult result(Proposal one) {
         var known = one.result;
         if (known != null) {
             return known;
@@ -197,9 +182,7 @@ final class ProposalQueue implements AutoCloseable {
         lock.lock();
         try {
             if (!one.sent) {
-                if (waiting.remove(one)) {
-                    waitingBytes -= one.bytes;
-                }
+                waiting.remove(one);
                 return new ProposalResult.Refused("the log did not accept the change in time");
             }
             return new ProposalResult.Unknown("the log did not respond in time");
@@ -209,43 +192,36 @@ final class ProposalQueue implements AutoCloseable {
     }
 
     private void run() {
-        var batch = nextBatch();
+        var batch = nextBatch(Duration.ZERO);
         while (!batch.isEmpty()) {
             send(batch);
-            batch = nextBatch();
+            batch = nextBatch(
+                    Durations.min(MAX_PAUSE, PAUSE_PER_CALL.multipliedBy(WaitingProposals.calls(batch) - FEW_CALLS)));
         }
     }
 
     /** The change sets for the next entry; empty when the queue is closed. */
-    private List<Waiting> nextBatch() {
+    private List<Proposal> nextBatch(Duration pause) {
         lock.lock();
         try {
-            while (!closed && (waiting.isEmpty() || inFlight >= IN_FLIGHT)) {
-                work.awaitUninterruptibly();
+            long nanos = pause.toNanos();
+            while (!closed && !waiting.urgent() && nanos > 0) {
+                nanos = work.awaitNanos(nanos);
             }
-            var batch = new ArrayList<Waiting>();
-            int bytes = 0;
-            while (!closed
-                    && !waiting.isEmpty()
-                    && batch.size() < EntryBounds.MAX_CHANGE_SETS
-                    && bytes + waiting.getFirst().bytes <= EntryBounds.limit()) {
-                var one = waiting.removeFirst();
-                one.sent = true;
-                bytes += one.bytes;
-                batch.add(one);
+            while (!closed && (waiting.size() == 0 || inFlight >= IN_FLIGHT)) {
+                work.await();
             }
-            if (!batch.isEmpty()) {
-                waitingBytes -= bytes;
-                inFlight++;
-                notFull.signalAll();
-            }
-            return batch;
+            inFlight++;
+            notFull.signalAll();
+            return waiting.takeEntry();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("nothing interrupts the queue's thread", e);
         } finally {
             lock.unlock();
         }
     }
 
-    private void send(List<Waiting> batch) {
+    private void send(List<Proposal> batch) {
         var entry = LogEntry.newBuilder()
                 .setFormat(ClusterReducer.ENTRY_FORMAT)
                 .setFence(Fence.newBuilder().setEpoch(states.current().epoch()).setTerm(term));

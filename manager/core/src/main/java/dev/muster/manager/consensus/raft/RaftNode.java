@@ -5,6 +5,7 @@ import static java.lang.System.Logger.Level.WARNING;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.host.AtomicFiles;
+import dev.muster.manager.consensus.raft.WaitingProposals.Origin;
 import dev.muster.manager.consensus.raft.disk.GroupDirectories;
 import dev.muster.manager.consensus.raft.ratis.ClosedMemberCheck;
 import dev.muster.manager.consensus.raft.ratis.EventLoops;
@@ -186,7 +187,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     @Override
     public List<ProposalResult> propose(List<ChangeSet> changeSets) {
         var open = queue;
-        return open == null ? notLeader(changeSets) : meters.timed(() -> open.propose(changeSets));
+        return open == null ? notLeader(changeSets) : meters.timed(() -> open.propose(Origin.REQUEST, changeSets));
     }
 
     /** Proposes only if this member leads in that very term. */
@@ -194,7 +195,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
         var open = queue;
         return open == null || open.term() != term
                 ? notLeader(changeSets)
-                : meters.timed(() -> open.propose(changeSets));
+                : meters.timed(() -> open.propose(Origin.REQUEST, changeSets));
     }
 
     /** The term in which this member takes proposals; 0 if it does not. */
@@ -311,7 +312,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
                 return new Leadership(term, new Proposer() {
                     @Override
                     public List<ProposalResult> propose(List<ChangeSet> changeSets) {
-                        return meters.timed(() -> opened.propose(changeSets));
+                        return meters.timed(() -> opened.propose(Origin.LEADER, changeSets));
                     }
 
                     @Override

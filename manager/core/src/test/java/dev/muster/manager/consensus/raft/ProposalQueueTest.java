@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Config;
 import dev.muster.api.LogEntry;
+import dev.muster.manager.consensus.raft.WaitingProposals.Origin;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
@@ -82,7 +83,7 @@ class ProposalQueueTest {
     void eachChangeSetGetsItsOwnAnswer() {
         var rejection = new Rejection.Illegal(dev.muster.manager.state.ObjectKey.config("b"), "no");
         var proposing = Thread.ofVirtual()
-                .start(() -> assertThat(queue.propose(List.of(changes("a"), changes("b"))))
+                .start(() -> assertThat(queue.propose(Origin.REQUEST, List.of(changes("a"), changes("b"))))
                         .containsExactly(
                                 new ProposalResult.Accepted(5), new ProposalResult.Rejected(List.of(rejection)))
                         .satisfies(answers -> results.put("done", answers.getFirst())));
@@ -129,9 +130,32 @@ class ProposalQueueTest {
         assertThat(queue.waiting()).isZero();
     }
 
+    @Test
+    void aRequestDoesNotWaitBehindTheLeadersOwnChanges() {
+        int full = WaitingProposals.MAX_CHANGES;
+        var own = IntStream.range(0, 5 * full).mapToObj(i -> "own" + i).toList();
+        Thread.ofVirtual()
+                .start(() -> queue.propose(
+                        Origin.LEADER, own.stream().map(id -> changes(id)).toList()));
+        await("two entries", () -> sent.size() == 2);
+        propose("a");
+        await("the request waits", () -> queue.waiting() == 3 * full + 1);
+
+        for (int i = 0; i < 3; i++) {
+            sent.get(i).accept(1);
+            int entries = i + 3;
+            await("the next entry", () -> sent.size() == entries);
+        }
+
+        assertThat(sent.get(2).ids()).startsWith("a").hasSize(full + 1);
+        assertThat(sent.stream().flatMap(one -> one.ids().stream()).filter(id -> !id.equals("a")))
+                .isEqualTo(own);
+    }
+
     private Thread propose(String id) {
         return Thread.ofVirtual()
-                .start(() -> results.put(id, queue.propose(List.of(changes(id))).getFirst()));
+                .start(() -> results.put(
+                        id, queue.propose(Origin.REQUEST, List.of(changes(id))).getFirst()));
     }
 
     private static ChangeSet changes(String id) {
