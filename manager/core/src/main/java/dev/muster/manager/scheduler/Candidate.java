@@ -12,6 +12,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.manager.service.placement.FreeResources;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeLoad;
+import dev.muster.manager.state.NodeRanking;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,17 +49,18 @@ final class Candidate {
         free.take(load.nanoCpus(), load.memoryBytes());
     }
 
+    /** The order of a {@link NodeRanking}. */
+    static int emptiestFirst(Candidate one, Candidate other) {
+        int byTasks = Integer.compare(one.activeTasks(), other.activeTasks());
+        return byTasks != 0 ? byTasks : one.node.getId().compareTo(other.node.getId());
+    }
+
     Node node() {
         return node;
     }
 
     int activeTasks() {
         return load.activeTasks() + placed - leaving;
-    }
-
-    /** Whether this pass has placed a task here. */
-    boolean wasChosen() {
-        return placed > 0;
     }
 
     /** The service's tasks that count for spreading. */
@@ -76,7 +78,6 @@ final class Candidate {
                         : 0);
     }
 
-    /** Leaves out of the spread a task whose successor this pass places. */
     void leaves(Task former) {
         leaving++;
         leavingByService.merge(former.getServiceId(), 1, Integer::sum);

@@ -2,18 +2,23 @@ package dev.muster.manager.scheduler;
 
 import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
+import dev.muster.api.Task;
 import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeRanking;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The nodes of one pass. A node is read when it is first asked for: most passes need few. Mutable, one thread. */
@@ -23,8 +28,15 @@ final class Candidates {
     private final Map<String, Set<Candidate>> chosenByService = new HashMap<>();
     private List<Candidate> all = List.of();
 
+    /** Includes this pass's placements, except those on the nodes in {@link #unranked}. */
+    private NodeRanking ranking;
+
+    /** The nodes whose number of tasks has changed, with the number that the ranking has. */
+    private final Map<Candidate, Integer> unranked = new LinkedHashMap<>();
+
     Candidates(ClusterState state) {
         this.state = state;
+        this.ranking = state.nodeRanking();
     }
 
     Optional<Candidate> of(String nodeId) {
@@ -43,8 +55,17 @@ final class Candidates {
         return all;
     }
 
-    /** Notes that this pass has placed a task of the service on the node. */
+    /** Leaves out of the spread a task whose successor this pass places. */
+    void leaves(Task former) {
+        of(former.getNodeId()).ifPresent(candidate -> {
+            unranked.putIfAbsent(candidate, candidate.activeTasks());
+            candidate.leaves(former);
+        });
+    }
+
+    /** Notes that this pass is about to place a task of the service on the node. */
     void chosen(String serviceId, Candidate candidate) {
+        unranked.putIfAbsent(candidate, candidate.activeTasks());
         chosenByService.computeIfAbsent(serviceId, _ -> new LinkedHashSet<>()).add(candidate);
     }
 
@@ -57,30 +78,45 @@ final class Candidates {
 
     /**
      * A subset of the nodes that pass the filters, which contains the best places for a number of tasks. Each family of
-     * nodes is read from its emptiest node on, until it has an ideal node for each task: the nodes after these are in
-     * the same branch of any spread, and are worse places.
+     * nodes is read from its emptiest node on, until its branch of the spread has an emptier ideal node for each task.
      *
+     * @param branch the values by which a node's family is spread
      * @param ideal whether a passing node can lose only against one with fewer tasks
      */
     List<Candidate> shortlist(
-            int tasks, Constraints constraints, Predicate<Candidate> passes, Predicate<Candidate> ideal) {
+            int tasks,
+            Constraints constraints,
+            Function<Node, List<String>> branch,
+            Predicate<Candidate> passes,
+            Predicate<Candidate> ideal) {
         var named =
                 constraints.all().stream().flatMap(one -> named(one).stream()).findFirst();
         if (named.isPresent()) {
             return named.get().stream().map(this::of).filter(passes).toList();
         }
+        unranked.forEach((candidate, ranked) ->
+                ranking = ranking.moved(candidate.node().getId(), ranked, candidate.activeTasks()));
+        unranked.clear();
         var found = new ArrayList<Candidate>();
-        for (var family : state.nodeFamilies()) {
-            if (excludesFamily(constraints, state.node(family.iterator().next()).orElseThrow())) {
+        var best = new HashMap<List<String>, PriorityQueue<Candidate>>();
+        for (var family : ranking.nodeIds()) {
+            var member = state.node(family.iterator().next()).orElseThrow();
+            if (excludesFamily(constraints, member)) {
                 continue;
             }
-            int missing = tasks;
-            for (var ids = family.iterator(); missing > 0 && ids.hasNext(); ) {
-                var candidate = of(ids.next()).orElseThrow();
+            var fullestFirst = best.computeIfAbsent(
+                    branch.apply(member),
+                    _ -> new PriorityQueue<>((one, other) -> Candidate.emptiestFirst(other, one)));
+            for (var id : family) {
+                var candidate = of(id).orElseThrow();
+                if (fullestFirst.size() == tasks && Candidate.emptiestFirst(candidate, fullestFirst.element()) > 0) {
+                    break;
+                }
                 if (passes.test(candidate)) {
                     found.add(candidate);
-                    // The ranking does not include this pass's placements.
-                    missing -= !candidate.wasChosen() && ideal.test(candidate) ? 1 : 0;
+                    if (ideal.test(candidate) && fullestFirst.add(candidate) && fullestFirst.size() > tasks) {
+                        fullestFirst.remove();
+                    }
                 }
             }
         }

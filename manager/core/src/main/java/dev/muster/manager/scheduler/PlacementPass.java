@@ -121,9 +121,7 @@ final class PlacementPass {
 
     private void choose(TaskGroup group) {
         for (var task : group.tasks()) {
-            Candidate.formerOf(state, task)
-                    .filter(TaskStates::active)
-                    .ifPresent(former -> candidates.of(former.getNodeId()).ifPresent(node -> node.leaves(former)));
+            Candidate.formerOf(state, task).filter(TaskStates::active).ifPresent(candidates::leaves);
         }
         var filters = NodeFilter.of(state, group, addresses, clusterVolumes);
         var free = new ArrayList<VolumeHomes>();
@@ -292,6 +290,9 @@ final class PlacementPass {
         var passing = candidates.shortlist(
                 emptiestAreBest ? tasks : Integer.MAX_VALUE,
                 Constraints.of(group.revision().getTask().getPlacement().getConstraintsList()),
+                node -> descriptors.stream()
+                        .map(descriptor -> Constraint.label(descriptor, node).orElse(""))
+                        .toList(),
                 candidate -> passes(filters, candidate, Optional.empty()),
                 candidate -> candidate.activeOf(group.serviceId()) == 0
                         && !failing.contains(candidate.node().getId()));

@@ -41,18 +41,16 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterState {
     /** The state before the first entry of the log. */
     public static final ClusterState EMPTY =
-            new ClusterState(0, 0, PersistentMap.rankedBy(Kind::ordinal), StateIndexes.EMPTY);
+            new ClusterState(0, 0, new PersistentMap<?, ?>[Kind.values().length], StateIndexes.EMPTY);
 
     private final long version;
     private final long heapBytes;
-    private final PersistentMap<Kind, PersistentMap<String, Message>> tables;
+    /** By the ordinal of their kind. */
+    private final PersistentMap<?, ?>[] tables;
+
     final StateIndexes indexes;
 
-    private ClusterState(
-            long version,
-            long heapBytes,
-            PersistentMap<Kind, PersistentMap<String, Message>> tables,
-            StateIndexes indexes) {
+    private ClusterState(long version, long heapBytes, PersistentMap<?, ?>[] tables, StateIndexes indexes) {
         this.version = version;
         this.heapBytes = heapBytes;
         this.tables = tables;
@@ -81,8 +79,7 @@ public final class ClusterState {
 
     /** The cluster itself; absent only before the first change set. */
     public Optional<Cluster> cluster() {
-        var clusters = this.<Cluster>table(Kind.KIND_CLUSTER);
-        return clusters.isEmpty() ? Optional.empty() : Optional.ofNullable(clusters.get(clusters.firstKey()));
+        return this.<Cluster>table(Kind.KIND_CLUSTER).firstValue();
     }
 
     public SortedMap<String, Node> nodes() {
@@ -114,12 +111,8 @@ public final class ClusterState {
         return indexes.nodes().firstIn(subnet);
     }
 
-    /**
-     * Ids of nodes in groups with the same state, availability, role, platform and labels, apart from labels that
-     * {@linkplain NodeLabels#identifies identify} nodes: those with fewer active tasks first.
-     */
-    public List<Collection<String>> nodeFamilies() {
-        return indexes.ranking().nodeIds();
+    public NodeRanking nodeRanking() {
+        return indexes.ranking();
     }
 
     public NodeLabels nodeLabels() {
@@ -374,11 +367,12 @@ public final class ClusterState {
     /** The same for a caller that knows the previous object; it is null if there is none. */
     ClusterState with(ObjectKey key, @Nullable Message before, @Nullable Message after) {
         var table = this.<Message>table(key.kind());
-        var newTable = after == null ? table.minus(key.id()) : table.plus(key.id(), after);
+        var newTables = tables.clone();
+        newTables[key.kind().ordinal()] = after == null ? table.minus(key.id()) : table.plus(key.id(), after);
         return new ClusterState(
                 version,
                 heapBytes + StateBounds.heapBytes(after) - StateBounds.heapBytes(before),
-                tables.plus(key.kind(), newTable),
+                newTables,
                 indexes.with(key, before, after, table(Kind.KIND_REVISION)));
     }
 
@@ -393,7 +387,7 @@ public final class ClusterState {
 
     @SuppressWarnings("unchecked") // a table holds the messages of its kind: with() takes kind and message together
     private <T extends Message> PersistentMap<String, T> table(Kind kind) {
-        var table = tables.get(kind);
-        return table == null ? PersistentMap.ofTexts() : (PersistentMap<String, T>) (PersistentMap<String, ?>) table;
+        var table = tables[kind.ordinal()];
+        return table == null ? PersistentMap.ofTexts() : (PersistentMap<String, T>) table;
     }
 }

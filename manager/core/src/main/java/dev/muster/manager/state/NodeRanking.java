@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param families the ids of the nodes of each family
  */
-record NodeRanking(
+public record NodeRanking(
         PersistentMap<Family, PersistentMap<Place, String>> families,
         PersistentMap<String, Member> members,
         NodeLabels labels) {
@@ -75,7 +75,8 @@ record NodeRanking(
         }
     }
 
-    List<Collection<String>> nodeIds() {
+    /** The ids of the nodes of each family, those with fewer active tasks first. */
+    public List<Collection<String>> nodeIds() {
         var all = new ArrayList<Collection<String>>(families.size());
         families.values().forEach(family -> all.add(family.values()));
         return all;
@@ -129,7 +130,7 @@ record NodeRanking(
     }
 
     /** The ranking after the number of a node's active tasks has changed. */
-    NodeRanking moved(String id, int before, int after) {
+    public NodeRanking moved(String id, int before, int after) {
         var member = before == after ? null : members.get(id);
         if (member == null) {
             return this;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
@@ -126,6 +127,14 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
     @Override
     public K firstKey() {
         return keySet().iterator().next();
+    }
+
+    public Optional<V> firstValue() {
+        var node = root;
+        while (node.height() > 0) {
+            node = node.child(0);
+        }
+        return node.width() == 0 ? Optional.empty() : Optional.of(value(node, 0));
     }
 
     @Override

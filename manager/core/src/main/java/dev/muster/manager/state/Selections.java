@@ -39,7 +39,7 @@ public record Selections(
 
     /** The network of published ports, if the cluster has one. */
     public Optional<Network> ingress() {
-        return ingressNetworks.values().stream().findFirst();
+        return ingressNetworks.firstValue();
     }
 
     public boolean servesPorts(String nodeId) {

@@ -34,30 +34,32 @@ record StateIndexes(
             @Nullable Message before,
             @Nullable Message after,
             PersistentMap<String, ServiceRevision> revisions) {
-        var newNodes = nodes;
-        var newTasks = tasks;
-        var newRanking = ranking;
-        if (key.kind() == Kind.KIND_NODE) {
-            newNodes = nodes.with(key.id(), (Node) before, (Node) after);
-            newRanking =
-                    ranking.with(key.id(), (Node) after, tasks.load(key.id()).activeTasks());
-        } else if (key.kind() == Kind.KIND_TASK) {
-            newTasks = tasks.with(key.id(), (Task) before, (Task) after, revisions);
-            var from = before instanceof Task task ? task.getNodeId() : "";
-            var to = after instanceof Task task ? task.getNodeId() : "";
-            newRanking = moved(from.equals(to) ? ranking : moved(ranking, from, newTasks), to, newTasks);
+        if (key.kind() == Kind.KIND_TASK) {
+            return withTask(key.id(), (Task) before, (Task) after, revisions);
         }
+        boolean node = key.kind() == Kind.KIND_NODE;
         return new StateIndexes(
-                newNodes,
-                newTasks,
+                node ? nodes.with(key.id(), (Node) before, (Node) after) : nodes,
+                tasks,
                 references.with(key, before, after),
                 addresses.with(before, after),
-                newRanking,
+                node ? ranking.with(key.id(), (Node) after, tasks.load(key.id()).activeTasks()) : ranking,
                 selections.with(key, before, after),
                 routes.with(key, before, after),
                 key.kind() == Kind.KIND_AUDIT
                         ? auditByGroup.with(key.id(), category(before), category(after), (AuditEntry) after)
                         : auditByGroup);
+    }
+
+    /** Most changes are those of tasks, which few indexes have. */
+    private StateIndexes withTask(
+            String id, @Nullable Task before, @Nullable Task after, PersistentMap<String, ServiceRevision> revisions) {
+        var next = tasks.with(id, before, after, revisions);
+        var from = before == null ? "" : before.getNodeId();
+        var to = after == null ? "" : after.getNodeId();
+        var newRanking = moved(from.equals(to) ? ranking : moved(ranking, from, next), to, next);
+        return new StateIndexes(
+                nodes, next, references, addresses.with(before, after), newRanking, selections, routes, auditByGroup);
     }
 
     private static @Nullable Integer category(@Nullable Message object) {

@@ -3,12 +3,15 @@ package dev.muster.manager.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Availability;
+import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
+import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;
@@ -19,7 +22,11 @@ import dev.muster.manager.state.Touched;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class CandidatesTest {
@@ -35,7 +42,7 @@ class CandidatesTest {
             "node.hostname==N5");
 
     @Test
-    void asksOnlyTheEmptiestNodesOfEachFamilyThatMeetsTheConstraints() {
+    void asksOnlyNodesThatMeetTheConstraintsAndMayBeTheEmptiest() {
         var state = new ClusterStateBuilder();
         for (int i = 1000; i < 2000; i++) {
             var node = Specs.node("n" + i);
@@ -52,10 +59,11 @@ class CandidatesTest {
                 .shortlist(
                         2,
                         Constraints.of(List.of("node.labels.zone!=z0")),
+                        _ -> List.of(),
                         one -> asked.add(one.node().getId()),
                         _ -> true);
 
-        assertThat(asked).containsExactlyInAnyOrder("n1003", "n1006", "n1001", "n1004");
+        assertThat(asked).containsExactlyInAnyOrder("n1003", "n1006", "n1001");
     }
 
     @Test
@@ -66,6 +74,7 @@ class CandidatesTest {
                 .shortlist(
                         2,
                         Constraints.of(List.of("node.labels.serial==S8")),
+                        _ -> List.of(),
                         one -> asked.add(one.node().getId()),
                         _ -> true);
 
@@ -76,15 +85,16 @@ class CandidatesTest {
     void aLabelDividesFamiliesOnlyWhileItHasFewValues() {
         var state = new ClusterStateBuilder();
         for (int i = 0; i < 65; i++) {
-            assertThat(state.build().nodeFamilies()).hasSize(i);
+            assertThat(state.build().nodeRanking().nodeIds()).hasSize(i);
             var node = Specs.node("n" + i);
             node.getDescriptionBuilder().putEngineLabels("serial", "s" + i);
             state.put(node.build());
         }
-        assertThat(state.build().nodeFamilies())
+        assertThat(state.build().nodeRanking().nodeIds())
                 .singleElement()
                 .satisfies(family -> assertThat(family).hasSize(65));
-        assertThat(state.remove(ObjectKey.node("n3")).build().nodeFamilies()).hasSize(64);
+        assertThat(state.remove(ObjectKey.node("n3")).build().nodeRanking().nodeIds())
+                .hasSize(64);
     }
 
     /** A label with a name of its own makes each node a family, so that all are compared. */
@@ -98,8 +108,41 @@ class CandidatesTest {
                 own.getSpecBuilder().getAnnotationsBuilder().putLabels(node.getId(), "own");
                 apart.put(own.build());
             }
-            assertThat(apart.build().nodeFamilies()).hasSize(state.nodes().size());
+            assertThat(apart.build().nodeRanking().nodeIds())
+                    .hasSize(state.nodes().size());
             assertThat(places(state)).as("seed " + seed).isNotEmpty().isEqualTo(places(apart.build()));
+        }
+    }
+
+    @Test
+    void theShortlistHasTheEmptiestNodesOfEachBranchWhileThePassPlacesTasks() {
+        for (int seed = 0; seed < 20; seed++) {
+            var random = new SplittableRandom(seed);
+            var state = cluster(random);
+            var candidates = new Candidates(state);
+            var group = new TaskGroup(state.revision("a", 1).orElseThrow(), List.of());
+            Function<Node, List<String>> zone =
+                    node -> List.of(Constraint.label("node.labels.zone", node).orElseThrow());
+            Predicate<Candidate> passes =
+                    one -> NodeEligibility.takesTasks(one.node()) && one.covers(group.reservations(), Optional.empty());
+            for (int round = 0; round < 10; round++) {
+                int tasks = random.nextInt(1, 6);
+                var branches = candidates.all().stream()
+                        .filter(passes)
+                        .sorted(Candidate::emptiestFirst)
+                        .collect(Collectors.groupingBy(one -> zone.apply(one.node())));
+                var best = branches.values().stream()
+                        .flatMap(branch -> branch.stream().limit(tasks))
+                        .toList();
+
+                assertThat(candidates.shortlist(tasks, Constraints.of(List.of()), zone, passes, _ -> true))
+                        .containsAll(best);
+
+                for (var chosen : best) {
+                    candidates.chosen("a", chosen);
+                    var _ = chosen.place(group, Task.getDefaultInstance(), Optional.empty());
+                }
+            }
         }
     }
 

@@ -60,6 +60,12 @@ public final class ConstraintCheck {
     /** Warns if the image fits none of the nodes that meet the constraints; for a global mode, if it misses any. */
     public static List<String> unsupported(ClusterState state, ServiceSpec spec) {
         var placement = spec.getTask().getPlacement();
+        if (state.nodeRanking().nodeIds().stream()
+                .allMatch(family -> Platforms.fits(
+                        placement.getPlatformsList(),
+                        state.node(family.iterator().next()).orElseThrow()))) {
+            return List.of();
+        }
         var constraints = Constraints.of(placement.getConstraintsList());
         var nodes = state.nodes().values().stream()
                 .filter(node -> node.getDescription().hasPlatform() && constraints.matches(node))
