@@ -11,7 +11,11 @@ import java.time.Instant;
 import java.util.random.RandomGenerator;
 
 /** A control loop whose passes are timed. */
-public record TimedLoop(ControlLoop loop, MeterRegistry meters) implements ControlLoop {
+public record TimedLoop(ControlLoop loop, MeterRegistry meters, Timer succeeded) implements ControlLoop {
+    public TimedLoop(ControlLoop loop, MeterRegistry meters) {
+        this(loop, meters, timer(loop, meters, "ok"));
+    }
+
     @Override
     public String name() {
         return loop.name();
@@ -20,20 +24,24 @@ public record TimedLoop(ControlLoop loop, MeterRegistry meters) implements Contr
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var sample = Timer.start(meters);
-        var outcome = "failed";
         try {
             var decision = loop.decide(state, now, random, touched);
-            outcome = "ok";
+            sample.stop(succeeded);
             return decision;
-        } finally {
-            sample.stop(Histograms.COARSE.of(
-                    meters,
-                    "muster.loop.pass.duration",
-                    "One pass of a control loop over the cluster's state",
-                    "loop",
-                    name(),
-                    "outcome",
-                    outcome));
+        } catch (RuntimeException e) {
+            sample.stop(timer(loop, meters, "failed"));
+            throw e;
         }
+    }
+
+    private static Timer timer(ControlLoop loop, MeterRegistry meters, String outcome) {
+        return Histograms.COARSE.of(
+                meters,
+                "muster.loop.pass.duration",
+                "One pass of a control loop over the cluster's state",
+                "loop",
+                loop.name(),
+                "outcome",
+                outcome);
     }
 }
