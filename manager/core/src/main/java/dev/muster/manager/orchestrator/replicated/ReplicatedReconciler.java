@@ -94,7 +94,7 @@ public final class ReplicatedReconciler implements ControlLoop {
         List<SlotTasks> surplus = List.of();
         if (Long.compareUnsigned(held.size(), replicas) < 0) {
             int creations = limit.creations(replicas - held.size());
-            fill(service, held, dead, creations, now, random, changeSets);
+            fill(state, service, held, dead, creations, now, random, changeSets);
         } else if (Long.compareUnsigned(held.size(), replicas) > 0) {
             surplus = ScaleDown.byPriority(held).subList((int) replicas, held.size());
         }
@@ -104,6 +104,7 @@ public final class ReplicatedReconciler implements ControlLoop {
 
     /** Creates tasks in the lowest free slots. A dead slot that is used again keeps its history. */
     private void fill(
+            ClusterState state,
             Service service,
             List<SlotTasks> held,
             Map<Long, SlotTasks> dead,
@@ -114,15 +115,15 @@ public final class ReplicatedReconciler implements ControlLoop {
         var taken = new HashSet<Long>();
         held.forEach(slot -> taken.add(slot.slot().number()));
         var changes = new ChangeSetBuilder(now, name()).require(service);
+        boolean allocated = NewTasks.needNoAllocation(state, service);
         int missing = creations;
         for (long number = 1; missing > 0; number++) {
             if (taken.contains(number)) {
                 continue;
             }
             var leaving = Optional.ofNullable(dead.remove(number));
-            changes.create(NewTasks.inSlot(service, leaving, random, now)
-                    .setSlot(number)
-                    .build());
+            var task = NewTasks.inSlot(service, leaving, random, now).setSlot(number);
+            changes.create((allocated ? NewTasks.pending(task) : task).build());
             missing--;
             if (changes.size() == CHUNK) {
                 changeSets.add(changes.build());

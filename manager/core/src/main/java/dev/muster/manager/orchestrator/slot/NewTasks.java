@@ -8,6 +8,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
+import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -36,6 +37,22 @@ public final class NewTasks {
                 ? task.setDesiredState(TaskState.TASK_COMPLETE)
                         .setJobIteration(service.getJobStatus().getIteration())
                 : task;
+    }
+
+    /** Whether the service's tasks have no network and no port, so that they can skip the allocator. */
+    public static boolean needNoAllocation(ClusterState state, Service service) {
+        return service.getEndpoint().getErr().isEmpty()
+                && state.revision(service.getId(), service.getRevision())
+                        .filter(revision -> revision.getTask().getNetworksCount() == 0
+                                && revision.getEndpoint().getPortsCount() == 0
+                                && revision.getRoutePortsCount() == 0)
+                        .isPresent();
+    }
+
+    /** The task as the allocator would leave it. */
+    public static Task.Builder pending(Task.Builder task) {
+        task.getStatusBuilder().setState(TaskState.TASK_PENDING).setMessage("pending task scheduling");
+        return task;
     }
 
     /**
