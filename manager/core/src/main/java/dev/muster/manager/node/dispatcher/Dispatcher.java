@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
@@ -55,6 +56,12 @@ final class Dispatcher implements AutoCloseable {
      * leader a quarter of that. So a busy cluster gets larger sets, and the leader keeps time for its other work.
      */
     private static final Duration PAUSE_PER_NODE = Duration.ofMillis(1);
+
+    /** The same for each task that a node is told of. While thousands start, each set then brings a node several. */
+    private static final Duration PAUSE_PER_TASK = Duration.ofMillis(1);
+
+    private static final int FEW_TASKS = 100;
+    private static final int MAX_COUNTED_TASKS = 1000;
 
     /** A round for so few nodes needs no pause. */
     private static final int FEW_NODES = 10;
@@ -126,14 +133,14 @@ final class Dispatcher implements AutoCloseable {
     void runUpdates() {
         try {
             while (!isClosed()) {
-                int told = updates.await(stops.untilNextDeadline(nanoTime.getAsLong())
+                var pause = updates.await(stops.untilNextDeadline(nanoTime.getAsLong())
                                 .map(wait -> Durations.min(wait, MAX_WAIT))
                                 .orElse(MAX_WAIT))
                         .map(update -> deliver(update.listed()))
-                        .orElse(0);
+                        .orElse(Duration.ZERO);
                 moveFeedsOn();
                 releaseStops();
-                var _ = closed.await(PAUSE_PER_NODE.toNanos() * (told - FEW_NODES), TimeUnit.NANOSECONDS);
+                var _ = closed.await(pause.toNanos(), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -306,8 +313,8 @@ final class Dispatcher implements AutoCloseable {
         return tables;
     }
 
-    /** Returns the number of nodes that may be told something. */
-    private int deliver(ClusterStates.Update update) {
+    /** Returns the pause before the next round. */
+    private Duration deliver(ClusterStates.Update update) {
         var changes = TableChanges.of(update);
         var next = tables().after(update, changes);
         var concerned = new TreeSet<>(changes.concerned(update.after()));
@@ -337,7 +344,11 @@ final class Dispatcher implements AutoCloseable {
         update.touched().ids(Kind.KIND_NODE).stream()
                 .filter(nodeId -> update.after().node(nodeId).isEmpty())
                 .forEach(this::removed);
-        return told;
+        int tasks =
+                changes.nodes().tasks().values().stream().mapToInt(Set::size).sum();
+        return PAUSE_PER_NODE
+                .multipliedBy(told - FEW_NODES)
+                .plus(PAUSE_PER_TASK.multipliedBy(Math.clamp(tasks - FEW_TASKS, 0, MAX_COUNTED_TASKS)));
     }
 
     /** Lets feeds for which nothing differs go on to the newest state, so that none keeps an old one in memory. Once a second. */
