@@ -79,8 +79,8 @@ class CfsslAuthorityTest {
                 .build();
     }
 
-    private static byte[] request(KeyPair keys) {
-        return CertificateRequests.create(keys, RANDOM);
+    private static CertificateRequests.Verified request(KeyPair keys) {
+        return CertificateRequests.verify(CertificateRequests.create(keys, RANDOM));
     }
 
     @Test
@@ -112,7 +112,11 @@ class CfsslAuthorityTest {
             var root = Pem.readCertificates(arguments[1].getBytes(StandardCharsets.US_ASCII))
                     .getFirst();
             new CfsslAuthority(Optional::empty, Proxies.NONE)
-                    .sign(authority, root, request(NodeKeys.generate(RANDOM)), WORKER);
+                    .sign(
+                            authority,
+                            root,
+                            request(NodeKeys.generate(RANDOM)).pem().toByteArray(),
+                            WORKER);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.muster.pki;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -7,13 +8,14 @@ import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
+import java.security.Signature;
+import org.bouncycastle.asn1.ASN1Encoding;
+import org.bouncycastle.asn1.pkcs.CertificationRequest;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
-import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
@@ -46,8 +48,11 @@ public final class CertificateRequests {
         }
     }
 
-    /** The requested key, after checking that the sender owns it, and that it is on P-256. */
-    public static PublicKey read(byte[] pem) {
+    /** A request whose sender owns the key, which is on P-256. */
+    public record Verified(ByteString pem, PublicKey key) {}
+
+    /** @throws PkiFailure if the request is not what {@link Verified} says */
+    public static Verified verify(byte[] pem) {
         if (pem.length > MAX_PEM_BYTES) {
             throw new PkiFailure("a certificate request of " + pem.length + " bytes is too large");
         }
@@ -58,12 +63,22 @@ public final class CertificateRequests {
             if (!NodeKeys.isP256(key)) {
                 throw new PkiFailure("a node's key must be ECDSA on P-256");
             }
-            if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(key))) {
+            if (!isSignedBy(request.toASN1Structure(), key)) {
                 throw new PkiFailure("the certificate request is not signed by its own key");
             }
-            return key;
-        } catch (IOException | GeneralSecurityException | OperatorCreationException | PKCSException e) {
+            return new Verified(ByteString.copyFrom(pem), key);
+        } catch (IOException | GeneralSecurityException e) {
             throw new PkiFailure("not a certificate request: " + e.getMessage(), e);
         }
+    }
+
+    /** BouncyCastle's own check computes each ECDSA signature twice. */
+    private static boolean isSignedBy(CertificationRequest request, PublicKey key)
+            throws IOException, GeneralSecurityException {
+        var verifier = Signature.getInstance(
+                request.getSignatureAlgorithm().getAlgorithm().getId());
+        verifier.initVerify(key);
+        verifier.update(request.getCertificationRequestInfo().getEncoded(ASN1Encoding.DER));
+        return verifier.verify(request.getSignature().getBytes());
     }
 }

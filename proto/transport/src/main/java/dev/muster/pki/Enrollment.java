@@ -9,6 +9,8 @@ import dev.muster.api.NodeCaGrpc;
 import dev.muster.api.RootCertificateRequest;
 import dev.muster.host.Backoff;
 import dev.muster.pki.EnrollmentFailure.Reason;
+import io.grpc.Channel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.netty.handler.ssl.SslContext;
 import java.net.ConnectException;
@@ -72,9 +74,17 @@ public final class Enrollment {
                 .build();
         var shortTimeout = Durations.min(timeout, RESTART);
         return attempt(managers, timeout, shortTimeout, address -> {
-            var roots = fetchRoots(address, joinToken);
-            var tls = TlsContexts.anonymous(EnrollmentTrust.managers(roots, clock));
-            return identity(keys, issue(address, tls, request), roots);
+            var trust = new EnrollmentTrust(clock);
+            return onChannel(address, TlsContexts.anonymous(trust), channel -> {
+                var roots = fetchRoots(channel, address, joinToken);
+                try {
+                    trust.pin(roots);
+                } catch (CertificateException e) {
+                    // As if the handshake had failed.
+                    throw Status.UNAVAILABLE.withCause(e).asRuntimeException();
+                }
+                return identity(keys, stub(channel).issueCertificate(request), roots);
+            });
         });
     }
 
@@ -86,39 +96,33 @@ public final class Enrollment {
                 .build();
         var tls = current.client();
         return attempt(managers, timeout, timeout, address -> {
-            var response = issue(address, tls, request);
+            var response = onChannel(address, tls, channel -> stub(channel).issueCertificate(request));
             return identity(
                     keys, response, TrustRoots.read(response.getRootCaPem().toByteArray()));
         });
     }
 
-    private TrustRoots fetchRoots(ManagerAddress address, JoinToken token) {
-        var channel = ManagerChannel.shortLived(address, TlsContexts.anonymous(EnrollmentTrust.anyServer()));
-        try {
-            var response = NodeCaGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(CALL_TIMEOUT)
-                    .rootCertificate(RootCertificateRequest.getDefaultInstance());
-            var roots = TrustRoots.read(response.getCertificatePem().toByteArray());
-            if (!roots.digest().equals(token.rootDigest())) {
-                throw new EnrollmentFailure(
-                        Reason.WRONG_CLUSTER,
-                        "remote CA does not match fingerprint. The manager at " + address.text()
-                                + " has a root certificate that does not match the join token: either the token is for"
-                                + " another cluster, or something else responds at this address");
-            }
-            return roots;
-        } finally {
-            channel.shutdownNow();
+    private static TrustRoots fetchRoots(Channel channel, ManagerAddress address, JoinToken token) {
+        var response = stub(channel).rootCertificate(RootCertificateRequest.getDefaultInstance());
+        var roots = TrustRoots.read(response.getCertificatePem().toByteArray());
+        if (!roots.digest().equals(token.rootDigest())) {
+            throw new EnrollmentFailure(
+                    Reason.WRONG_CLUSTER,
+                    "remote CA does not match fingerprint. The manager at " + address.text()
+                            + " has a root certificate that does not match the join token: either the token is for"
+                            + " another cluster, or something else responds at this address");
         }
+        return roots;
     }
 
-    private static IssueCertificateResponse issue(
-            ManagerAddress address, SslContext tls, IssueCertificateRequest request) {
+    private static NodeCaGrpc.NodeCaBlockingStub stub(Channel channel) {
+        return NodeCaGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_TIMEOUT);
+    }
+
+    private static <T> T onChannel(ManagerAddress address, SslContext tls, Function<Channel, T> calls) {
         var channel = ManagerChannel.shortLived(address, tls);
         try {
-            return NodeCaGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(CALL_TIMEOUT)
-                    .issueCertificate(request);
+            return calls.apply(channel);
         } finally {
             channel.shutdownNow();
         }

@@ -4,43 +4,50 @@ import dev.muster.api.NodeRole;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
-/** The servers that a joining node trusts, before it knows more about its cluster. For clients only. */
+/**
+ * The server that a joining node trusts. At first that is any server, for fetching a root certificate that is then
+ * checked against the join token's digest. Nothing secret may be sent before {@link #pin}. For clients only; any thread.
+ */
 final class EnrollmentTrust extends ChainTrust {
-    private interface Check {
-        void verify(List<X509Certificate> chain) throws CertificateException;
-    }
+    private final InstantSource clock;
+    private final Set<List<X509Certificate>> unchecked = new HashSet<>();
+    private Optional<TrustRoots> roots = Optional.empty();
 
-    private final List<X509Certificate> issuers;
-    private final Check check;
-
-    private EnrollmentTrust(List<X509Certificate> issuers, Check check) {
-        this.issuers = issuers;
-        this.check = check;
+    EnrollmentTrust(InstantSource clock) {
+        this.clock = clock;
     }
 
     /**
-     * Trusts any server. It is only for fetching a root certificate that is then checked against a join token's digest.
-     * Nothing secret is sent over such a connection, and nothing from it is trusted before that check.
+     * Trusts only managers under these roots from now on.
+     *
+     * @throws CertificateException if a server that was accepted before is not one
      */
-    static EnrollmentTrust anyServer() {
-        return new EnrollmentTrust(List.of(), _ -> {});
-    }
-
-    /** Trusts managers under the given roots. */
-    static EnrollmentTrust managers(TrustRoots roots, InstantSource clock) {
-        return new EnrollmentTrust(roots.certificates(), chain -> {
-            var peer = roots.verify(chain, clock.instant());
-            if (peer.role() != NodeRole.ROLE_MANAGER) {
-                throw new CertificateException("node " + peer.nodeId() + " is not a manager");
-            }
-        });
+    synchronized void pin(TrustRoots pinned) throws CertificateException {
+        roots = Optional.of(pinned);
+        for (var chain : unchecked) {
+            requireManager(pinned, chain);
+        }
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        check.verify(List.of(chain));
+    public synchronized void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+        if (roots.isPresent()) {
+            requireManager(roots.get(), List.of(chain));
+        } else {
+            unchecked.add(List.of(chain));
+        }
+    }
+
+    private void requireManager(TrustRoots pinned, List<X509Certificate> chain) throws CertificateException {
+        var peer = pinned.verify(chain, clock.instant());
+        if (peer.role() != NodeRole.ROLE_MANAGER) {
+            throw new CertificateException("node " + peer.nodeId() + " is not a manager");
+        }
     }
 
     @Override
@@ -50,6 +57,6 @@ final class EnrollmentTrust extends ChainTrust {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return issuers.toArray(X509Certificate[]::new);
+        return new X509Certificate[0];
     }
 }

@@ -31,7 +31,7 @@ class CertificateAuthorityTest {
         var keys = NodeKeys.generate(RANDOM);
         var csr = CertificateRequests.create(keys, RANDOM);
 
-        var chain = authority.issue(CertificateRequests.read(csr), WORKER, NOW, Duration.ofDays(90));
+        var chain = authority.issue(CertificateRequests.verify(csr).key(), WORKER, NOW, Duration.ofDays(90));
 
         var leaf = chain.getFirst();
         assertThat(authority.roots().verify(chain, NOW)).isEqualTo(WORKER);
@@ -98,8 +98,8 @@ class CertificateAuthorityTest {
         der[der.length - 1] ^= 1;
         var forged = Pem.block(Pem.REQUEST, der).getBytes(StandardCharsets.US_ASCII);
 
-        assertThatThrownBy(() -> CertificateRequests.read(forged)).isInstanceOf(PkiFailure.class);
-        assertThatThrownBy(() -> CertificateRequests.read(new byte[0])).isInstanceOf(PkiFailure.class);
+        assertThatThrownBy(() -> CertificateRequests.verify(forged)).isInstanceOf(PkiFailure.class);
+        assertThatThrownBy(() -> CertificateRequests.verify(new byte[0])).isInstanceOf(PkiFailure.class);
     }
 
     @Test

@@ -91,7 +91,8 @@ class TlsTest {
                         .asRuntimeException());
                 return;
             }
-            var key = CertificateRequests.read(request.getCsrPem().toByteArray());
+            var key = CertificateRequests.verify(request.getCsrPem().toByteArray())
+                    .key();
             var subject = peer.orElse(new PeerIdentity("joiner", NodeRole.ROLE_WORKER, "c1"));
             responses.onNext(IssueCertificateResponse.newBuilder()
                     .setNodeId(subject.nodeId())
@@ -170,6 +171,21 @@ class TlsTest {
                         failure -> assertThat(failure.reason()).isEqualTo(Reason.WRONG_CLUSTER))
                 .hasMessageContaining("remote CA does not match fingerprint");
         assertThat(peers).hasSize(1);
+    }
+
+    @Test
+    void theSecretIsNotSentToAServerThatShowsTheRootButIsNoManagerUnderIt() {
+        var foreign = identity("m1", NodeRole.ROLE_MANAGER, CertificateAuthority.create(RANDOM, NOW));
+        var impostor = new NodeIdentity(foreign.key(), foreign.chain(), authority.roots());
+        for (var shown : List.of(impostor, identity("m1", NodeRole.ROLE_WORKER, authority))) {
+            serverTls.replace(shown);
+            peers.clear();
+
+            assertThatThrownBy(() -> enrollment()
+                            .enroll(List.of(address), token, Availability.AVAILABILITY_ACTIVE, Duration.ZERO))
+                    .isInstanceOf(EnrollmentFailure.class);
+            assertThat(peers).as("only the call for the root").hasSize(1);
+        }
     }
 
     @Test

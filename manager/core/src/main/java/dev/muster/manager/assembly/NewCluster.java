@@ -138,7 +138,7 @@ public final class NewCluster {
                     spec,
                     root.getCertificatePem(),
                     root.getKeyPem(),
-                    CertificateRequests.create(keys, random),
+                    CertificateRequests.verify(CertificateRequests.create(keys, random)),
                     subject);
             return new NodeIdentity(
                     keys.getPrivate(),

@@ -24,7 +24,6 @@ import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;
 import dev.muster.pki.TrustRoots;
 import io.grpc.Status;
-import java.security.PublicKey;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -58,21 +57,28 @@ public final class NodeAdmission {
      * @param caller the identity in the connection's certificate, if there is a certificate
      */
     public IssueCertificateResponse issue(IssueCertificateRequest request, Optional<PeerIdentity> caller) {
-        var key = key(request);
-        var cluster = cluster(writer.read());
-        var nodeId = request.getToken().isEmpty() ? renewing(cluster, caller) : NodeKeys.nodeId(key, cluster.getId());
+        var signed = signed(request);
+        boolean renews = request.getToken().isEmpty();
+        var subject = writer.commit(renews ? "RenewCertificate" : "IssueCertificate", (state, changes) -> {
+            var cluster = cluster(state);
+            var nodeId = renews ? renewing(cluster, caller) : NodeKeys.nodeId(signed.key(), cluster.getId());
+            requireNotRemoved(cluster, nodeId);
+            var role = renews
+                    ? renewed(state, nodeId, changes)
+                    : admitted(state, nodeId, role(cluster, request.getToken()), request.getAvailability(), changes);
+            return new PeerIdentity(nodeId, role, cluster.getId());
+        });
+        // Read after the node is stored: a root rotation ends only when every node that it sees has a new certificate.
+        return certificate(cluster(writer.current()), subject, signed);
+    }
+
+    private static void requireNotRemoved(Cluster cluster, String nodeId) {
         if (cluster.getRemovedNodesList().stream()
                 .anyMatch(removed -> removed.getNodeId().equals(nodeId))) {
             throw Status.PERMISSION_DENIED
                     .withDescription("node " + nodeId + " was removed from the cluster: leave, and join again")
                     .asRuntimeException();
         }
-        var role = request.getToken().isEmpty()
-                ? renewed(nodeId)
-                : admitted(nodeId, role(cluster, request.getToken()), request.getAvailability());
-        // Read after the node is stored: a root rotation ends only when every node that it sees has a new certificate.
-        return certificate(
-                cluster(writer.current()), new PeerIdentity(nodeId, role, cluster.getId()), request.getCsrPem());
     }
 
     private static String renewing(Cluster cluster, Optional<PeerIdentity> caller) {
@@ -99,33 +105,29 @@ public final class NodeAdmission {
         throw tokenNeeded();
     }
 
-    /** The node is in the cluster when this returns. */
-    private NodeRole admitted(String nodeId, NodeRole role, Availability availability) {
-        return writer.commit("IssueCertificate", (state, changes) -> {
-            var known = state.node(nodeId);
-            if (known.isPresent()) {
-                return certified(known.get(), changes);
-            }
-            changes.create(Node.newBuilder()
-                    .setId(nodeId)
-                    .setSpec(NodeSpec.newBuilder().setRole(role).setAvailability(availability))
-                    .setRole(role)
-                    .setStatus(NodeStatus.newBuilder()
-                            .setState(NodeState.NODE_UNKNOWN)
-                            .setSince(Timestamps.of(clock.instant())))
-                    .build());
-            return role;
-        });
+    private NodeRole admitted(
+            ClusterState state, String nodeId, NodeRole role, Availability availability, ChangeSetBuilder changes) {
+        var known = state.node(nodeId);
+        if (known.isPresent()) {
+            return certified(known.get(), changes);
+        }
+        changes.create(Node.newBuilder()
+                .setId(nodeId)
+                .setSpec(NodeSpec.newBuilder().setRole(role).setAvailability(availability))
+                .setRole(role)
+                .setStatus(NodeStatus.newBuilder()
+                        .setState(NodeState.NODE_UNKNOWN)
+                        .setSince(Timestamps.of(clock.instant())))
+                .build());
+        return role;
     }
 
-    private NodeRole renewed(String nodeId) {
-        return writer.commit("RenewCertificate", (state, changes) -> {
-            var node = state.node(nodeId)
-                    .orElseThrow(() -> Status.NOT_FOUND
-                            .withDescription("node " + nodeId + " not found")
-                            .asRuntimeException());
-            return certified(node, changes);
-        });
+    private NodeRole renewed(ClusterState state, String nodeId, ChangeSetBuilder changes) {
+        var node = state.node(nodeId)
+                .orElseThrow(() -> Status.NOT_FOUND
+                        .withDescription("node " + nodeId + " not found")
+                        .asRuntimeException());
+        return certified(node, changes);
     }
 
     /**
@@ -144,9 +146,10 @@ public final class NodeAdmission {
         return role;
     }
 
-    private IssueCertificateResponse certificate(Cluster cluster, PeerIdentity subject, ByteString request) {
+    private IssueCertificateResponse certificate(
+            Cluster cluster, PeerIdentity subject, CertificateRequests.Verified request) {
         try {
-            var chain = signers.issue(cluster, request.toByteArray(), subject);
+            var chain = signers.issue(cluster, request, subject);
             return IssueCertificateResponse.newBuilder()
                     .setNodeId(subject.nodeId())
                     .setRole(subject.role())
@@ -160,9 +163,9 @@ public final class NodeAdmission {
         }
     }
 
-    private static PublicKey key(IssueCertificateRequest request) {
+    private static CertificateRequests.Verified signed(IssueCertificateRequest request) {
         try {
-            return CertificateRequests.read(request.getCsrPem().toByteArray());
+            return CertificateRequests.verify(request.getCsrPem().toByteArray());
         } catch (PkiFailure e) {
             throw Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException();
         }

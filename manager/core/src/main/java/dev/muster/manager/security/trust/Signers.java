@@ -15,6 +15,7 @@ import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Signs nodes' certificates with the root that the cluster has, or is moving to. External CAs come first if the cluster
@@ -24,6 +25,11 @@ public final class Signers {
     private final ExternalAuthority outside;
     private final SecureRandom random;
     private final InstantSource clock;
+
+    /** Reading a root checks its key, which costs more than signing a certificate. */
+    private volatile Optional<ParsedRoot> last = Optional.empty();
+
+    private record ParsedRoot(ByteString certificatePem, ByteString keyPem, CertificateAuthority authority) {}
 
     public Signers(ExternalAuthority outside, SecureRandom random, InstantSource clock) {
         this.outside = outside;
@@ -40,7 +46,7 @@ public final class Signers {
      *
      * @throws TrustFailure if no authority signs now
      */
-    public List<X509Certificate> issue(Cluster cluster, byte[] request, PeerIdentity subject) {
+    public List<X509Certificate> issue(Cluster cluster, CertificateRequests.Verified request, PeerIdentity subject) {
         var root = cluster.getRootCa();
         var rotation = root.getRotation();
         var chain = root.hasRotation()
@@ -61,7 +67,11 @@ public final class Signers {
      * @param keyPem empty if an external CA has the root's key
      */
     public List<X509Certificate> issue(
-            ClusterSpec spec, ByteString certificatePem, ByteString keyPem, byte[] request, PeerIdentity subject) {
+            ClusterSpec spec,
+            ByteString certificatePem,
+            ByteString keyPem,
+            CertificateRequests.Verified request,
+            PeerIdentity subject) {
         var root = certificate(certificatePem);
         var authorities = authorities(spec, root);
         if (!authorities.isEmpty()) {
@@ -71,21 +81,31 @@ public final class Signers {
             throw TrustFailure.temporary("no external CA is known that has the key of the cluster's root certificate:"
                     + " specify one with `muster swarm update --external-ca`");
         }
-        return CertificateAuthority.read(certificatePem.toByteArray(), keyPem.toByteArray(), random)
-                .issue(
-                        CertificateRequests.read(request),
-                        subject,
-                        clock.instant(),
-                        ClusterSettings.certificateLifetime(spec));
+        return authority(certificatePem, keyPem)
+                .issue(request.key(), subject, clock.instant(), ClusterSettings.certificateLifetime(spec));
+    }
+
+    private CertificateAuthority authority(ByteString certificatePem, ByteString keyPem) {
+        var root = last.filter(one -> one.certificatePem().equals(certificatePem)
+                        && one.keyPem().equals(keyPem))
+                .orElseGet(() -> new ParsedRoot(
+                        certificatePem,
+                        keyPem,
+                        CertificateAuthority.read(certificatePem.toByteArray(), keyPem.toByteArray(), random)));
+        last = Optional.of(root);
+        return root.authority();
     }
 
     /** The chain from the first external CA that signs. If none does, the failure lists their answers. */
     private List<X509Certificate> outside(
-            List<ExternalCa> authorities, X509Certificate root, byte[] request, PeerIdentity subject) {
+            List<ExternalCa> authorities,
+            X509Certificate root,
+            CertificateRequests.Verified request,
+            PeerIdentity subject) {
         var refusals = new ArrayList<String>();
         for (var authority : authorities) {
             try {
-                var chain = outside.sign(authority, root, request, subject);
+                var chain = outside.sign(authority, root, request.pem().toByteArray(), subject);
                 check(authority, chain, root, request, subject);
                 return chain;
             } catch (TrustFailure e) {
@@ -99,11 +119,11 @@ public final class Signers {
             ExternalCa authority,
             List<X509Certificate> chain,
             X509Certificate root,
-            byte[] request,
+            CertificateRequests.Verified request,
             PeerIdentity subject) {
         var leaf = chain.getFirst();
         String problem;
-        if (!leaf.getPublicKey().equals(CertificateRequests.read(request))) {
+        if (!leaf.getPublicKey().equals(request.key())) {
             problem = "for another key";
         } else if (PeerIdentity.of(leaf).filter(subject::equals).isEmpty()) {
             problem = "for " + leaf.getSubjectX500Principal() + " instead of " + subject;

@@ -208,7 +208,7 @@ class RootRotationLoopTest {
     private List<X509Certificate> managersChain() {
         return signers.issue(
                 cluster(),
-                CertificateRequests.create(NodeKeys.generate(RANDOM), RANDOM),
+                CertificateRequests.verify(CertificateRequests.create(NodeKeys.generate(RANDOM), RANDOM)),
                 new PeerIdentity("m1", NodeRole.ROLE_MANAGER, "c1"));
     }
 
