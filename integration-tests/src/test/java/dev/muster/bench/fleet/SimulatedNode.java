@@ -2,7 +2,6 @@ package dev.muster.bench.fleet;
 
 import dev.muster.api.NodeDescription;
 import dev.muster.api.label.IngressLabel;
-import dev.muster.pki.ManagerAddress;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.NodeIdentity;
 import dev.muster.pki.TlsContexts;
@@ -11,7 +10,6 @@ import dev.muster.worker.agent.ManagerSearch;
 import io.grpc.Attributes;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,7 +26,7 @@ final class SimulatedNode {
     private final SslContext tls;
     private final InetAddress address;
     private final NodeDescription description;
-    private final ManagerSearch search;
+    final ManagerSearch search;
     final SimulatedTasks tasks;
     final SimulatedTables tables;
     private Optional<SimulatedSession> session = Optional.empty();
@@ -40,7 +38,8 @@ final class SimulatedNode {
         this.tls = new TlsContexts(identity, fleet.clock()).client();
         this.address = address;
         this.description = description;
-        this.search = new ManagerSearch(fleet.managers(), fleet.nanoTime(), fleet.random());
+        this.search =
+                new ManagerSearch(fleet.managers(), this::channel, () -> identity, fleet.nanoTime(), fleet.random());
         this.tasks = new SimulatedTasks(fleet, () -> session.ifPresent(SimulatedSession::report));
         this.tables = new SimulatedTables(fleet.rows());
     }
@@ -55,34 +54,25 @@ final class SimulatedNode {
 
     void connect() {
         if (!killed) {
-            var manager = search.next();
-            var next = new SimulatedSession(fleet, this, manager, channel(ManagerAddress.parse(manager)));
+            var next = new SimulatedSession(fleet, this, search.next());
             session = Optional.of(next);
             next.register(description);
         }
     }
 
-    /** Like {@link ManagerChannel#open}, but from this node's address, and with all work on the fleet's thread. */
-    private ManagedChannel channel(ManagerAddress manager) {
-        return NettyChannelBuilder.forAddress(new InetSocketAddress(manager.host(), manager.port()))
+    /** An agent's channel, but from this node's address, and with all work on the fleet's thread. */
+    private ManagedChannel channel(String manager) {
+        return ManagerChannel.ofAgent(manager, tls, fleet.loop())
                 .localSocketPicker(new NettyChannelBuilder.LocalSocketPicker() {
                     @Override
                     public SocketAddress createSocketAddress(SocketAddress remote, Attributes attributes) {
                         return new InetSocketAddress(address, 0);
                     }
                 })
-                .sslContext(tls)
-                .flowControlWindow(ManagerChannel.FLOW_WINDOW_BYTES)
-                .maxInboundMessageSize(ManagerChannel.MAX_MESSAGE_BYTES)
-                .eventLoopGroup(fleet.loop())
-                .channelType(EpollSocketChannel.class, InetSocketAddress.class)
                 .executor(fleet.loop())
+                .offloadExecutor(fleet.loop())
                 .disableRetry()
                 .build();
-    }
-
-    void registered() {
-        search.registered();
     }
 
     void failed(LinkFailure failure) {
@@ -95,10 +85,11 @@ final class SimulatedNode {
         return session.map(SimulatedSession::term).orElse(0L);
     }
 
-    /** Drops the connection for good. */
+    /** Drops the connections for good. */
     void kill() {
         killed = true;
         session.ifPresent(SimulatedSession::close);
+        search.disconnect();
         session = Optional.empty();
     }
 }

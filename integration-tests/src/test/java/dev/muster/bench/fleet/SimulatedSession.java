@@ -13,9 +13,9 @@ import dev.muster.api.SessionRequest;
 import dev.muster.api.SubscriptionsRequest;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.worker.agent.LinkFailure;
-import dev.muster.worker.agent.ManagerSearch;
+import dev.muster.worker.agent.ManagerLink;
 import io.grpc.CallOptions;
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
@@ -43,8 +43,8 @@ final class SimulatedSession {
 
     private final Fleet fleet;
     private final SimulatedNode node;
-    private final String manager;
-    private final ManagedChannel channel;
+    private final ManagerLink link;
+    private final Channel channel;
     private final DispatcherGrpc.DispatcherStub dispatcher;
     private String id = "";
     private StreamObserver<AssignmentsRequest> acknowledgements;
@@ -54,11 +54,11 @@ final class SimulatedSession {
     private boolean reporting;
     private boolean over;
 
-    SimulatedSession(Fleet fleet, SimulatedNode node, String manager, ManagedChannel channel) {
+    SimulatedSession(Fleet fleet, SimulatedNode node, ManagerLink link) {
         this.fleet = fleet;
         this.node = node;
-        this.manager = manager;
-        this.channel = channel;
+        this.link = link;
+        this.channel = link.channel();
         this.dispatcher = DispatcherGrpc.newStub(channel);
         this.set = new ReceivedSet(fleet.rows());
     }
@@ -66,11 +66,12 @@ final class SimulatedSession {
     void register(NodeDescription description) {
         dispatcher.session(
                 SessionRequest.newBuilder().setDescription(description).build(), answers("session", message -> {
+                    node.search.learn(message.getManagersList());
                     if (id.isEmpty()) {
                         begin(message);
                     }
                 }));
-        fleet.after(ManagerSearch.REGISTRATION_TIMEOUT, () -> {
+        fleet.after(link.registrationTimeout(), () -> {
             if (id.isEmpty()) {
                 fail("session", Status.DEADLINE_EXCEEDED.asRuntimeException());
             }
@@ -79,7 +80,7 @@ final class SimulatedSession {
 
     private void begin(SessionMessage first) {
         id = first.getSessionId();
-        node.registered();
+        node.search.registered();
         acknowledgements = ClientCalls.asyncBidiStreamingCall(
                 channel.newCall(ASSIGNMENTS, CallOptions.DEFAULT), answers("assignments", this::assigned));
         acknowledgements.onNext(AssignmentsRequest.newBuilder()
@@ -92,7 +93,17 @@ final class SimulatedSession {
                 .subscriptions(
                         SubscriptionsRequest.newBuilder().setSessionId(id).build(), answers("logs", _ -> {}));
         heartbeatAfter(first.getHeartbeatPeriod());
+        standByLater();
         report();
+    }
+
+    private void standByLater() {
+        fleet.after(node.search.beforeStandBy(), () -> {
+            if (!over) {
+                node.search.standBy();
+                standByLater();
+            }
+        });
     }
 
     private void assigned(byte[] message) {
@@ -189,13 +200,13 @@ final class SimulatedSession {
         if (!over) {
             close();
             fleet.failed(call + " " + Status.fromThrowable(failure).getCode());
-            node.failed(LinkFailure.of(manager, failure));
+            node.failed(LinkFailure.of(link.address(), failure));
         }
     }
 
     void close() {
         over = true;
-        channel.shutdownNow();
+        link.close();
     }
 
     private static final class Encoded implements MethodDescriptor.Marshaller<byte[]> {

@@ -3,6 +3,7 @@ package dev.muster.pki;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetSocketAddress;
@@ -24,6 +25,12 @@ public final class ManagerChannel {
 
     private static final long KEEPALIVE_TIMEOUT_SECONDS = 5;
 
+    /** Longer than the interval of a manager's pings, so the kernel probes only a manager that has fallen silent. */
+    private static final int TCP_KEEPALIVE_SECONDS = 30;
+
+    /** gRPC takes 30 days or more as "never". */
+    private static final long NO_IDLE_TIMEOUT_DAYS = 30;
+
     private ManagerChannel() {}
 
     /**
@@ -32,14 +39,28 @@ public final class ManagerChannel {
      * @throws IllegalArgumentException if the address is not HOST:PORT
      */
     public static ManagedChannel open(String address, SslContext tls, EventLoopGroup loops) {
+        return lasting(address, tls, loops)
+                // Some firewalls silently drop idle connections, and otherwise only the next call would notice.
+                .keepAliveWithoutCalls(true)
+                .build();
+    }
+
+    /**
+     * The same for an agent, whose connection may stand by for months. Without calls it sends no pings, because every
+     * manager has such a connection from every node. The manager's own pings keep it open.
+     */
+    public static NettyChannelBuilder ofAgent(String address, SslContext tls, EventLoopGroup loops) {
+        return lasting(address, tls, loops)
+                .idleTimeout(NO_IDLE_TIMEOUT_DAYS, TimeUnit.DAYS)
+                .withOption(EpollChannelOption.TCP_KEEPIDLE, TCP_KEEPALIVE_SECONDS);
+    }
+
+    private static NettyChannelBuilder lasting(String address, SslContext tls, EventLoopGroup loops) {
         return builder(ManagerAddress.parse(address), tls)
                 .eventLoopGroup(loops)
                 .channelType(EpollSocketChannel.class, InetSocketAddress.class)
                 .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                // Some firewalls silently drop idle connections, and otherwise only the next call would notice.
-                .keepAliveWithoutCalls(true)
-                .build();
+                .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     /** A channel for a few calls. It uses gRPC's shared event loops, which gRPC stops when nothing uses them. */

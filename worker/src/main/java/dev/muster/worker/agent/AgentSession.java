@@ -19,6 +19,7 @@ import dev.muster.api.UpdateNodeDescriptionRequest;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.host.DurationText;
 import dev.muster.worker.usage.UsageReport;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -83,7 +84,7 @@ final class AgentSession {
     }
 
     /** Never returns normally: throws {@link LinkFailure} when the session is over. */
-    void run(SessionRequest request) throws InterruptedException {
+    void run(SessionRequest request, ManagerSearch search) throws InterruptedException {
         try (var stream = link.session(request)) {
             var first = register(stream);
             var sessionId = first.getSessionId();
@@ -101,7 +102,9 @@ final class AgentSession {
             loop("layers", () -> parts.node().images().shared().follow(new LayerCalls(link, links, sessionId)));
             loop("calls", () -> followCalls(sessionId));
             loop("subscriptions", () -> followSubscriptions(sessionId));
-            over.await();
+            while (!over.await(search.beforeStandBy().toNanos(), TimeUnit.NANOSECONDS)) {
+                search.standBy();
+            }
         } finally {
             link.close();
             for (var thread : threads) {
@@ -114,9 +117,11 @@ final class AgentSession {
 
     private SessionMessage register(MessageStream<SessionRequest, SessionMessage> stream) throws InterruptedException {
         try {
-            return stream.poll(ManagerSearch.REGISTRATION_TIMEOUT)
-                    .orElseThrow(() -> new LinkFailure("manager " + link.address() + " does not respond within "
-                            + DurationText.exact(ManagerSearch.REGISTRATION_TIMEOUT)));
+            return stream.poll(link.registrationTimeout())
+                    .orElseThrow(() -> new LinkFailure(
+                            "manager " + link.address() + " does not respond within "
+                                    + DurationText.exact(link.registrationTimeout()),
+                            Status.Code.DEADLINE_EXCEEDED));
         } catch (LinkFailure e) {
             throw e.whileRegistering();
         }

@@ -24,8 +24,12 @@ public final class LinkFailure extends RuntimeException {
     }
 
     LinkFailure(String message) {
+        this(message, Status.Code.UNAVAILABLE);
+    }
+
+    LinkFailure(String message, Status.Code code) {
         super(message);
-        this.code = Status.Code.UNAVAILABLE;
+        this.code = code;
         this.leader = Optional.empty();
         this.registering = false;
     }
@@ -66,6 +70,11 @@ public final class LinkFailure extends RuntimeException {
     /** The manager answers, but does not lead: another does, or will soon. */
     boolean electing() {
         return code == Status.Code.FAILED_PRECONDITION;
+    }
+
+    /** The manager has not answered in time, which may be the connection's fault. */
+    boolean timedOut() {
+        return code == Status.Code.DEADLINE_EXCEEDED;
     }
 
     /** The manager is of an earlier version that does not have the call. */

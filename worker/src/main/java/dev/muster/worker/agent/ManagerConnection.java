@@ -5,7 +5,6 @@ import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Generation;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeUsage;
-import dev.muster.api.Peer;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.worker.agent.AssignmentApplier.NetworkSettings;
@@ -60,6 +59,7 @@ final class ManagerConnection {
     private final ClusterListener listener;
     private final ManagerDirectory directory;
     private final ReconnectPauses backoff;
+    private final ManagerChannels channels;
     private final ManagerSearch search;
     private final CountDownLatch never = new CountDownLatch(1);
     private String address = "";
@@ -72,8 +72,10 @@ final class ManagerConnection {
         this.listener = listener;
         this.backoff = new ReconnectPauses(parts.random());
         this.directory = new ManagerDirectory(config.managers());
-        this.search = new ManagerSearch(directory, backoff, parts.node().nanoClock());
-        directory.learn(addresses(parts.memory().session().getManagersList()));
+        this.channels = new ManagerChannels(links::open, links.tls()::identity);
+        this.search =
+                new ManagerSearch(directory, channels, backoff, parts.node().nanoClock());
+        search.learn(parts.memory().session().getManagersList());
     }
 
     void run() {
@@ -87,6 +89,7 @@ final class ManagerConnection {
         } catch (InterruptedException e) {
             LOG.log(Level.DEBUG, "disconnected");
         } finally {
+            search.disconnect();
             setConnected(false, "disconnected");
         }
     }
@@ -94,13 +97,14 @@ final class ManagerConnection {
     /** Tries to run one session; returns how long to wait before the next attempt. */
     private Duration attempt() throws InterruptedException {
         try {
-            address = search.next();
-            var session = new AgentSession(links.open(address), links, this, parts);
-            session.run(SessionRequest.newBuilder()
+            var request = SessionRequest.newBuilder()
                     .setDescription(parts.description().get())
                     .setDataPathAddress(config.dataPathAddress())
                     .setSessionId(parts.memory().sessionId())
-                    .build());
+                    .build();
+            var link = search.next();
+            address = link.address();
+            new AgentSession(link, links, this, parts).run(request, search);
             return Duration.ZERO;
         } catch (LinkFailure e) {
             setConnected(false, String.valueOf(e.getMessage()));
@@ -137,11 +141,19 @@ final class ManagerConnection {
      * new session would cancel the announcement.
      */
     void announceRestart() throws InterruptedException {
+        try {
+            announceToLeader();
+        } finally {
+            search.disconnect();
+        }
+    }
+
+    private void announceToLeader() throws InterruptedException {
         long deadline = parts.node().nanoClock().getAsLong() + ANNOUNCEMENT_TIMEOUT.toNanos();
         directory.follow(address);
         int unanswered = 0;
         while (true) {
-            try (var link = links.open(directory.next())) {
+            try (var link = channels.link(directory.next())) {
                 var request = AnnounceRestartRequest.getDefaultInstance();
                 link.call(ANNOUNCEMENT_CALL_TIMEOUT, manager -> manager.announceRestart(request));
                 return;
@@ -227,7 +239,7 @@ final class ManagerConnection {
 
     private void notifyListener(SessionMessage before, SessionMessage now) {
         if (!now.getManagersList().isEmpty()) {
-            directory.learn(addresses(now.getManagersList()));
+            search.learn(now.getManagersList());
             if (!now.getManagersList().equals(before.getManagersList())) {
                 listener.managersChanged(now.getManagersList());
             }
@@ -256,9 +268,5 @@ final class ManagerConnection {
             parts.resend().accept(next.get());
         }
         return true;
-    }
-
-    private static List<String> addresses(List<Peer> peers) {
-        return peers.stream().map(Peer::getAddress).toList();
     }
 }

@@ -6,13 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Chooses the manager to try next: the leader if a manager has named it, otherwise each in turn. Not thread-safe. */
+/**
+ * Chooses the manager to try next: the leader if a manager has named it, otherwise each in turn. Only {@link #learn} may
+ * be called from another thread.
+ */
 final class ManagerDirectory {
     /** Limits redirects: around an election, managers may name each other as the leader. */
     private static final int MAX_HOPS = 3;
 
     private final List<String> seeds;
-    private List<String> known = List.of();
+    private volatile List<String> known = List.of();
     private Optional<String> leader = Optional.empty();
     private int hops;
     private int next;
@@ -56,6 +59,11 @@ final class ManagerDirectory {
         }
         next = Math.floorMod(next, all.size());
         return all.get(next++);
+    }
+
+    /** The managers that the cluster has, without seeds that may be outdated. */
+    List<String> known() {
+        return known;
     }
 
     List<String> all() {

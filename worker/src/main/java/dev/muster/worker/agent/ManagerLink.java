@@ -20,7 +20,13 @@ import dev.muster.api.SubscriptionMessage;
 import dev.muster.api.SubscriptionsRequest;
 import dev.muster.rpc.Conversation;
 import dev.muster.wire.GrpcConversation;
-import io.grpc.ManagedChannel;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.Context;
+import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
@@ -28,8 +34,41 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** A channel to one manager and the calls that agents make on it. Thread-safe. All calls throw {@link LinkFailure}. */
-record ManagerLink(String address, ManagedChannel channel) implements AutoCloseable {
+/**
+ * The calls of one session or attempt, on a connection that outlives them. Thread-safe. All calls throw
+ * {@link LinkFailure}.
+ *
+ * @param calls the context of all calls on the channel
+ * @param registrationTimeout how long the manager may take to answer a registration
+ */
+public record ManagerLink(
+        String address, Channel channel, Context.CancellableContext calls, Duration registrationTimeout)
+        implements AutoCloseable {
+    /** Swarm's timeout for registration. */
+    private static final Duration NEW_CONNECTION_TIMEOUT = Duration.ofSeconds(5);
+
+    /**
+     * On an open connection, keepalive notices a manager that is gone. One that is only slow may have all nodes to
+     * register, and new connections would slow it further. A new leader waits longer than this for its nodes.
+     */
+    private static final Duration OPEN_CONNECTION_TIMEOUT = Duration.ofSeconds(20);
+
+    static ManagerLink on(String address, Channel connection, boolean connected) {
+        var calls = Context.ROOT.withCancellation();
+        var channel = ClientInterceptors.intercept(connection, new ClientInterceptor() {
+            @Override
+            public <Q, R> ClientCall<Q, R> interceptCall(
+                    MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+                var previous = calls.attach();
+                try {
+                    return next.newCall(method, options);
+                } finally {
+                    calls.detach(previous);
+                }
+            }
+        });
+        return new ManagerLink(address, channel, calls, connected ? OPEN_CONNECTION_TIMEOUT : NEW_CONNECTION_TIMEOUT);
+    }
 
     MessageStream<SessionRequest, SessionMessage> session(SessionRequest request) {
         var stream = new MessageStream<SessionRequest, SessionMessage>(address);
@@ -87,6 +126,6 @@ record ManagerLink(String address, ManagedChannel channel) implements AutoClosea
     /** Ends every call on this link. */
     @Override
     public void close() {
-        channel.shutdownNow();
+        calls.cancel(null);
     }
 }

@@ -2,6 +2,7 @@ package dev.muster.worker.agent;
 
 import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
+import io.grpc.ManagedChannel;
 import io.netty.channel.EventLoopGroup;
 
 /**
@@ -11,11 +12,7 @@ import io.netty.channel.EventLoopGroup;
  */
 public record ManagerLinks(TlsContexts tls, EventLoopGroup loops) {
 
-    ManagerLink open(String address) {
-        try {
-            return new ManagerLink(address, ManagerChannel.open(address, tls.client(), loops));
-        } catch (IllegalArgumentException e) {
-            throw new LinkFailure(String.valueOf(e.getMessage()));
-        }
+    ManagedChannel open(String address) {
+        return ManagerChannel.ofAgent(address, tls.client(), loops).build();
     }
 }

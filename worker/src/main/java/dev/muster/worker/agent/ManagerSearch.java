@@ -1,35 +1,58 @@
 package dev.muster.worker.agent;
 
+import dev.muster.api.Peer;
+import dev.muster.pki.NodeIdentity;
+import io.grpc.ManagedChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Decides which manager an agent tries next, and how long it waits before that. Not thread-safe. */
+/**
+ * Decides which manager an agent tries next, on which connection, and how long it waits before that. Only
+ * {@link #learn} may be called from another thread.
+ */
 public final class ManagerSearch {
-    /** Swarm's timeout for registration. */
-    public static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
-
     private final ManagerDirectory directory;
+    private final ManagerChannels channels;
     private final ReconnectPauses backoff;
     private final LongSupplier nanoClock;
+    private String address = "";
     private boolean registered;
     private long registeredNanos;
 
-    /** @param seeds addresses that are always tried first, such as a manager on this host */
-    public ManagerSearch(List<String> seeds, LongSupplier nanoClock, RandomGenerator random) {
-        this(new ManagerDirectory(seeds), new ReconnectPauses(random), nanoClock);
+    /**
+     * @param seeds addresses that are always tried first, such as a manager on this host
+     * @param open opens a channel to HOST:PORT, with the node's current identity
+     */
+    public ManagerSearch(
+            List<String> seeds,
+            Function<String, ManagedChannel> open,
+            Supplier<NodeIdentity> identity,
+            LongSupplier nanoClock,
+            RandomGenerator random) {
+        this(new ManagerDirectory(seeds), new ManagerChannels(open, identity), new ReconnectPauses(random), nanoClock);
     }
 
-    ManagerSearch(ManagerDirectory directory, ReconnectPauses backoff, LongSupplier nanoClock) {
+    ManagerSearch(
+            ManagerDirectory directory, ManagerChannels channels, ReconnectPauses backoff, LongSupplier nanoClock) {
         this.directory = directory;
+        this.channels = channels;
         this.backoff = backoff;
         this.nanoClock = nanoClock;
     }
 
-    /** The address for the next attempt. */
-    public String next() {
-        return directory.next();
+    /** Notes the managers that a session has named. */
+    public void learn(List<Peer> managers) {
+        directory.learn(managers.stream().map(Peer::getAddress).toList());
+    }
+
+    /** The link for the next attempt. */
+    public ManagerLink next() {
+        address = directory.next();
+        return channels.link(address);
     }
 
     /** The attempt has become a session. */
@@ -39,16 +62,36 @@ public final class ManagerSearch {
         registeredNanos = nanoClock.getAsLong();
     }
 
+    /** The pause before each call of {@link #standBy}. */
+    public Duration beforeStandBy() {
+        return backoff.beforeStandBy();
+    }
+
+    /** Keeps a connection to each of the other managers. Call it during a session. */
+    public void standBy() {
+        channels.standBy(directory.known(), address);
+    }
+
     /** The attempt or its session has failed. Returns the pause before the next attempt. */
     public Duration failed(LinkFailure failure) {
         boolean lost = registered;
         registered = false;
+        if (failure.timedOut() || failure.refused() || !channels.isConnected(address)) {
+            channels.close(address);
+        }
         // When sessions keep failing quickly, the pause between them grows.
         if (lost && nanoClock.getAsLong() - registeredNanos > ReconnectPauses.MAX_DURATION.toNanos()) {
             backoff.reset();
         }
         if (failure.leader().filter(directory::follow).isPresent()) {
             return backoff.beforeFollowing();
+        }
+        if (lost) {
+            // That manager is the next leader, or names it as soon as there is one.
+            channels.connected().stream()
+                    .filter(other -> !other.equals(address))
+                    .findFirst()
+                    .ifPresent(directory::follow);
         }
         if (failure.refused()) {
             backoff.slowDown();
@@ -61,5 +104,10 @@ public final class ManagerSearch {
     Duration failedHere() {
         registered = false;
         return backoff.pause();
+    }
+
+    /** Closes all connections. The next attempt opens a new one. */
+    public void disconnect() {
+        channels.closeAll();
     }
 }

@@ -19,10 +19,13 @@ final class ReconnectPauses {
     static final Duration ELECTION = Duration.ofSeconds(1);
 
     /**
-     * All nodes learn of a new leader at the same time, and the leader stores each registration before it answers. When
-     * attempts are spread over this time, hundreds of nodes do not queue up and a few nodes hardly wait.
+     * All nodes learn of a new leader at the same time. When attempts are spread over this time, hundreds of nodes do not
+     * queue up and a few nodes hardly wait.
      */
     static final Duration MAX_BEFORE_FOLLOWING = Duration.ofMillis(200);
+
+    /** Connections to the other managers are not urgent. Their handshakes come after a node's start, and spread out. */
+    static final Duration STANDBY = Duration.ofSeconds(5);
 
     private final RandomGenerator random;
     private Duration next = FIRST;
@@ -55,6 +58,11 @@ final class ReconnectPauses {
     /** The pause before trying the leader that a manager has named. */
     Duration beforeFollowing() {
         return Duration.ofNanos(random.nextLong(MAX_BEFORE_FOLLOWING.toNanos()));
+    }
+
+    /** Between {@link #STANDBY} and twice that. */
+    Duration beforeStandBy() {
+        return STANDBY.plusNanos(random.nextLong(STANDBY.toNanos()));
     }
 
     /** Uses the longest pause from now on, until reset. */

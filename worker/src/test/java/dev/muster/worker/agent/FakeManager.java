@@ -37,8 +37,10 @@ import dev.muster.pki.PeerIdentity;
 import dev.muster.pki.TlsContexts;
 import dev.muster.rpc.Conversation;
 import dev.muster.wire.GrpcConversation;
+import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerTransportFilter;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -101,6 +103,11 @@ public final class FakeManager implements AutoCloseable {
     /** Conversations with nodes that accept a legacy call. */
     public final BlockingQueue<Conversation<ExecInput, ExecOutput>> execs = new LinkedBlockingQueue<>();
 
+    /** The connections that have been opened, and those that have ended. */
+    public final AtomicInteger handshakes = new AtomicInteger();
+
+    public final AtomicInteger hangUps = new AtomicInteger();
+
     public final AtomicInteger restarts = new AtomicInteger();
     public final AtomicInteger heartbeats = new AtomicInteger();
     public volatile Duration period = Duration.ofMillis(200);
@@ -124,6 +131,18 @@ public final class FakeManager implements AutoCloseable {
     public FakeManager(Cluster cluster, int port) throws IOException {
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                 .sslContext(cluster.tls("manager1", NodeRole.ROLE_MANAGER).server())
+                .addTransportFilter(new ServerTransportFilter() {
+                    @Override
+                    public Attributes transportReady(Attributes connection) {
+                        handshakes.incrementAndGet();
+                        return connection;
+                    }
+
+                    @Override
+                    public void transportTerminated(Attributes connection) {
+                        hangUps.incrementAndGet();
+                    }
+                })
                 .addService(new Dispatcher())
                 .addService(new Broker())
                 .addService(new Calls())

@@ -61,7 +61,7 @@ public final class ChannelEndpoint extends NodeChannelGrpc.NodeChannelImplBase {
         return listener != null && listener.send(announcement);
     }
 
-    /** The stream lasts until the agent closes its connection, which it does whenever its session ends. */
+    /** The stream lasts until the agent cancels it, which it does whenever its session ends. */
     @Override
     public void listen(ListenRequest request, StreamObserver<CallAnnouncement> observer) {
         var nodeId = Caller.current().node().nodeId();
