@@ -3,6 +3,7 @@ package dev.muster.pki;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Grpc;
+import io.grpc.ServerTransportFilter;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  */
 public record Caller(Optional<PeerIdentity> identity, String address) {
     private static final Context.Key<Caller> KEY = Context.key("muster-caller");
+    private static final Attributes.Key<Caller> OF_CONNECTION = Attributes.Key.create("muster-caller");
 
     /** The caller of the call that this thread serves; empty if it serves none. */
     public static Optional<Caller> known() {
@@ -39,8 +41,22 @@ public record Caller(Optional<PeerIdentity> identity, String address) {
         return context.withValue(KEY, this);
     }
 
+    /** Lets a server read the certificate of a connection once, instead of at each call. */
+    public static ServerTransportFilter identifyingFilter() {
+        return new ServerTransportFilter() {
+            @Override
+            public Attributes transportReady(Attributes connection) {
+                return connection.toBuilder().set(OF_CONNECTION, of(connection)).build();
+            }
+        };
+    }
+
     /** The caller behind a connection. */
     public static Caller of(Attributes connection) {
+        var known = connection.get(OF_CONNECTION);
+        if (known != null) {
+            return known;
+        }
         var session = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         var remote = connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
         var address = remote instanceof InetSocketAddress socket && socket.getAddress() != null

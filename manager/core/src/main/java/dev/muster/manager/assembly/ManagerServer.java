@@ -1,5 +1,6 @@
 package dev.muster.manager.assembly;
 
+import dev.muster.api.DispatcherGrpc;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.security.access.AccessInterceptor;
 import dev.muster.manager.security.access.AccessWatch;
@@ -7,23 +8,27 @@ import dev.muster.manager.security.access.AnonymousLimits;
 import dev.muster.manager.security.access.HandshakeQueue;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
+import dev.muster.pki.Caller;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
 import io.grpc.BindableService;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The gRPC server of a manager. Calls run on virtual threads, so they may block; the event loops, which are the
- * daemon's, only move bytes.
+ * The gRPC server of a manager. Calls run on virtual threads, so they may block. The event loops, which are the
+ * daemon's, move bytes and answer heartbeats, which thus need no thread and wait behind no other call.
  */
 final class ManagerServer implements AutoCloseable {
     /** A connection belongs to one node: it has a session, assignments, logs and a few calls open at a time. */
@@ -70,8 +75,10 @@ final class ManagerServer implements AutoCloseable {
         var builder = NettyServerBuilder.forAddress(listen)
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)
-                .executor(handshakes.beside(calls))
+                .executor(handshakes.beside(Runnable::run))
+                .callExecutor(this::executor)
                 .sslContext(tls.server())
+                .addTransportFilter(Caller.identifyingFilter())
                 .intercept(unary)
                 .intercept(access)
                 .flowControlWindow(ManagerChannel.FLOW_WINDOW_BYTES)
@@ -86,6 +93,11 @@ final class ManagerServer implements AutoCloseable {
         new AnonymousLimits().guard(builder, handshakes);
         services.forEach(builder::addService);
         this.server = builder.build();
+    }
+
+    private Executor executor(ServerCall<?, ?> call, Metadata headers) {
+        var method = call.getMethodDescriptor().getFullMethodName();
+        return method.equals(DispatcherGrpc.getHeartbeatMethod().getFullMethodName()) ? Runnable::run : calls;
     }
 
     /** Listens when this returns. */

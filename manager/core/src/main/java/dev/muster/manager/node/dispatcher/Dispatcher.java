@@ -29,8 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -84,8 +84,8 @@ final class Dispatcher implements AutoCloseable {
     private final StopOrder stops = new StopOrder();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    // This object's lock guards what follows, and the random source.
-    private final Map<String, AgentSession> sessions = new TreeMap<>();
+    // This object's lock guards changes of what follows. Heartbeats do without it, and the random source has its own.
+    private final Map<String, AgentSession> sessions = new ConcurrentSkipListMap<>();
 
     private final SessionUpdates sessionUpdates = new SessionUpdates();
 
@@ -202,7 +202,7 @@ final class Dispatcher implements AutoCloseable {
             if (isClosed()) {
                 throw DispatcherStatus.notLeader(leader.get());
             }
-            var session = new AgentSession(Ids.create(random), nodeId, messageStream);
+            var session = new AgentSession(newSessionId(), nodeId, messageStream);
             var earlier = Optional.ofNullable(sessions.put(nodeId, session));
             earlier.ifPresent(old -> old.end(DispatcherStatus.over("node " + nodeId + " has registered again")));
             sessionUpdates.sendFirst(session, states.current());
@@ -211,12 +211,19 @@ final class Dispatcher implements AutoCloseable {
         }
     }
 
+    private String newSessionId() {
+        synchronized (random) {
+            return Ids.create(random);
+        }
+    }
+
     /** The node's session, if it has this id. */
-    synchronized AgentSession session(String nodeId, String sessionId) {
+    AgentSession session(String nodeId, String sessionId) {
+        var found = sessions.get(nodeId);
         if (isClosed()) {
             throw DispatcherStatus.notLeader(leader.get());
         }
-        return Optional.ofNullable(sessions.get(nodeId))
+        return Optional.ofNullable(found)
                 .filter(session -> session.id().equals(sessionId))
                 .orElseThrow(() -> DispatcherStatus.unknownSession(sessionId));
     }
@@ -226,7 +233,7 @@ final class Dispatcher implements AutoCloseable {
         var session = session(nodeId, sessionId);
         var state = states.current();
         presence.lives(session.nodeId(), state);
-        synchronized (this) {
+        synchronized (random) {
             double factor = 1 + JITTER * (2 * random.nextDouble() - 1);
             return Duration.ofNanos((long) (SessionMessages.period(state).toNanos() * factor));
         }
