@@ -91,8 +91,9 @@ record LeaderWork(
         new FeatureLevelRaiser(term, nodeId, config.featureLevel(), tls, loops, clock).begin();
         new Autoscaler(usages).begin(term, clock);
         JobRunner.begin(term, jobs(term), context.sources(), context.meters());
-        dispatcher.begin(term);
         logs.begin(term);
+        // After the logs, which agents ask for as soon as they are registered.
+        dispatcher.begin(term);
         firstTerm.begun();
     }
 

@@ -122,13 +122,15 @@ public final class ManagerNode implements AutoCloseable {
                 () -> raft.leader().filter(leader -> !leader.equals(nodeId)).flatMap(known::addressOfNode);
         var clock = sources.clock();
         var usages = new UsageStore(sources.nanoTime());
-        var dispatcher = new DispatcherEndpoint(
-                clock, sources.nanoTime(), sources.random().split(), otherLeader, usages::report);
         var logs = new LogBroker(states, sources.nanoTime(), sources.secureRandom());
         var dataKeys = new RingKeys(keys, raft, sources.secureRandom());
         var tasks = new TaskWatch(context.meters());
         var peers = new PeerLinks(tls);
         var link = new LeaderLink(peers, otherLeader);
+        var log = new PeerLog(raft, stored.epoch());
+        this.reads = new LinearizableReads(log, states, link, known::address);
+        var dispatcher = new DispatcherEndpoint(
+                clock, sources.nanoTime(), sources.random().split(), otherLeader, reads::read, usages::report);
         this.usage = new ClusterUsage(usages, new UsageLink(link), clock, sources.nanoTime());
         this.health = new HealthCache(usage::latest, clock);
         var work = new LeaderWork(
@@ -139,8 +141,6 @@ public final class ManagerNode implements AutoCloseable {
 
         this.usageCopier = new UsageCopier(usages, new UsageLink(link));
         this.recordUsage = () -> usages.recordServices(states.current(), clock.instant(), dispatcher.serves());
-        var log = new PeerLog(raft, stored.epoch());
-        this.reads = new LinearizableReads(log, states, link, known::address);
         this.readiness = new Readiness(peers, known::all, raftConfig.member().nodeId(), raft, reads, clock);
         this.proposer = new ProposalGate(
                 new LeaderProposer(raft, reads, states, link, log, sources.nanoTime(), sources.secureRandom()), states);

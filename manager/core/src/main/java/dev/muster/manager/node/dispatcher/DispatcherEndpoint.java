@@ -8,6 +8,7 @@ import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.AssignmentsRequest;
 import dev.muster.api.AttachContainersRequest;
 import dev.muster.api.AttachContainersResponse;
+import dev.muster.api.ChangeSet;
 import dev.muster.api.DispatcherGrpc;
 import dev.muster.api.Durations;
 import dev.muster.api.FindSourceRequest;
@@ -26,12 +27,17 @@ import dev.muster.api.UpdateNodeDescriptionResponse;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.UpdateTaskStatusResponse;
 import dev.muster.manager.loop.LeaderTerm;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ProposalResult;
+import dev.muster.manager.state.Proposer;
 import dev.muster.pki.Caller;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -41,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The gRPC service that agents talk to. Its server identifies the caller ({@link Caller#current}) and has checked
- * the caller's role; calls block, so give the server an executor of virtual threads. Answers only while this manager
+ * the caller's role; calls other than heartbeats block, so give the server an executor of virtual threads. Answers only while this manager
  * leads. Any thread.
  */
 public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase {
@@ -51,12 +57,15 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
     private final LongSupplier nanoTime;
     private final RandomGenerator.SplittableGenerator random;
     private final Supplier<Optional<String>> leader;
+    private final Supplier<ClusterState> reads;
     private final HeartbeatListener listener;
+    private final LeaderWait election;
     private final AtomicReference<@Nullable Dispatcher> current = new AtomicReference<>();
 
     /**
      * @param random for session ids and jitter; a session id is no secret, as its node's certificate goes with it
      * @param leader HOST:PORT of the leading manager's gRPC endpoint, if it is known
+     * @param reads reads with a majority's confirmation, or throws {@link ReadFailedException}
      * @param listener told of the heartbeats that count
      */
     public DispatcherEndpoint(
@@ -64,18 +73,32 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
             LongSupplier nanoTime,
             RandomGenerator.SplittableGenerator random,
             Supplier<Optional<String>> leader,
+            Supplier<ClusterState> reads,
             HeartbeatListener listener) {
         this.clock = clock;
         this.nanoTime = nanoTime;
         this.random = random;
         this.leader = leader;
+        this.reads = reads;
         this.listener = listener;
+        this.election = new LeaderWait(() -> serves() || leader.get().isPresent(), nanoTime);
     }
 
     /** Serves agents as long as this leadership lasts. Call it while the term's work is registered. */
     public void begin(LeaderTerm term) {
-        var dispatcher =
-                new Dispatcher(term.states(), term.proposer(), term.term(), clock, nanoTime, random.split(), leader);
+        // The term's own reads may reuse an earlier confirmation.
+        var proposer = new Proposer() {
+            @Override
+            public List<ProposalResult> propose(List<ChangeSet> changeSets) {
+                return term.proposer().propose(changeSets);
+            }
+
+            @Override
+            public ClusterState read() {
+                return reads.get();
+            }
+        };
+        var dispatcher = new Dispatcher(term.states(), proposer, term.term(), clock, nanoTime, random.split(), leader);
         term.own(() -> {
             current.compareAndSet(dispatcher, null);
             dispatcher.close();
@@ -112,6 +135,11 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
         var stream = (ServerCallStreamObserver<SessionMessage>) observer;
         var messageStream = LatestOnlyStream.to(stream);
         var caller = Caller.current();
+        election.await();
+        if (Context.current().isCancelled()) {
+            // The agent has given up, and this must not replace its next session.
+            return;
+        }
         try {
             dispatcher().register(caller.node().nodeId(), caller.address(), request, messageStream);
         } catch (StatusRuntimeException e) {

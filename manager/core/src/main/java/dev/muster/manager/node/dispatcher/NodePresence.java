@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks which nodes are present during one leadership, and writes that into the state: a node is unknown until its
- * agent has registered, disconnected while it has no session, and down when it was silent for too long. Only a node
+ * Tracks which nodes are present during one leadership, and writes that into the state: a node is unknown if its
+ * agent has not registered yet, disconnected while it has no session, and down when it was silent for too long. Only a node
  * that is down loses its tasks. A daemon that has announced a restart may be silent for longer, also under the next
  * leader, because the announcement is in the state. Any thread; methods that write block.
  */
@@ -56,6 +56,12 @@ final class NodePresence {
     private final NodeReports reports;
     private final Heartbeats heartbeats;
     private final AgentConnections connections;
+    private final LongSupplier nanoTime;
+
+    /** The nodes that keep their last state for now, and until when. Only the thread of the passes uses these two. */
+    private List<String> presumed = List.of();
+
+    private long presumedUntilNanos;
 
     /** The awaited nodes: those of the last leadership or of a crowd, until they register or are called down. */
     private final Set<String> returning = ConcurrentHashMap.newKeySet();
@@ -66,6 +72,7 @@ final class NodePresence {
     /** Begins a leadership with the nodes in the state, none of which has been heard from. */
     NodePresence(ClusterState state, NodeReports reports, LongSupplier nanoTime) {
         this.reports = reports;
+        this.nanoTime = nanoTime;
         this.heartbeats = new Heartbeats(nanoTime);
         this.connections = new AgentConnections(nanoTime);
         for (var node : state.nodes().values()) {
@@ -104,11 +111,26 @@ final class NodePresence {
     void forget(String nodeId) {
         connections.forget(nodeId);
         heartbeats.forget(nodeId);
+        reports.forget(nodeId);
     }
 
-    /** Marks each node of the state as not heard from, unless it has registered. */
+    /**
+     * Marks the nodes that have not registered as unknown. In a crowd, workers first get the time of any silent node.
+     * Nearly all register within it, which saves two writes for each. Managers do not: the last leader is one of them.
+     */
     void markUnknown(ClusterState state) {
-        var unheard = state.nodes().keySet().stream()
+        var nodeIds = List.copyOf(state.nodes().keySet());
+        if (nodeIds.size() < CROWD) {
+            markUnknown(nodeIds);
+            return;
+        }
+        presumed = nodeIds;
+        presumedUntilNanos = nanoTime.getAsLong() + timeToLive(state).toNanos();
+        markUnknown(List.copyOf(state.managers().keySet()));
+    }
+
+    private void markUnknown(List<String> nodeIds) {
+        var unheard = nodeIds.stream()
                 .filter(nodeId -> heartbeats.alive(nodeId) && !heartbeats.registered(nodeId))
                 .toList();
         reports.move(
@@ -127,6 +149,10 @@ final class NodePresence {
      */
     void pass(Consumer<String> silent) {
         markDown(silent);
+        if (!presumed.isEmpty() && nanoTime.getAsLong() - presumedUntilNanos >= 0) {
+            markUnknown(presumed);
+            presumed = List.of();
+        }
         var missed = connections.missed();
         awaitCrowd(missed);
         reports.move(

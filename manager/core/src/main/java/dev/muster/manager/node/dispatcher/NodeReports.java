@@ -18,6 +18,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.ReadFailedException;
 import dev.muster.manager.storage.CsiWorks;
 import dev.muster.manager.storage.Works;
 import java.time.Duration;
@@ -26,12 +27,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Writes what is learned about nodes into the state. Blocks until it is committed. Any thread. */
-record NodeReports(ClusterStates states, Proposer proposer, InstantSource clock) {
+final class NodeReports {
     private static final System.Logger LOG = System.getLogger(NodeReports.class.getName());
 
     /** Others write a node too (allocator, users), but each only now and then. */
@@ -45,18 +48,51 @@ record NodeReports(ClusterStates states, Proposer proposer, InstantSource clock)
 
     static final String RESTART_MESSAGE = "its daemon was stopped, and its containers keep running";
 
+    private final ClusterStates states;
+    private final Proposer proposer;
+    private final InstantSource clock;
+
+    /** The nodes that this leadership may have proposed a change for. A node is added before it is read for one. */
+    private final Set<String> proposedFor = ConcurrentHashMap.newKeySet();
+
+    NodeReports(ClusterStates states, Proposer proposer, InstantSource clock) {
+        this.states = states;
+        this.proposer = proposer;
+        this.clock = clock;
+    }
+
     /**
-     * The node has registered. Empty if there is no such node. The node is written even if nothing is new, so that a
-     * pending change that marks it as down is rejected.
+     * The node has registered. Empty if there is no such node. If a change of the node may be pending, such as one that
+     * marks it as down, it is written even if nothing is new, so that that change is rejected. A node that only comes to
+     * a new leader is not written.
      */
     Optional<ProposalResult> ready(String nodeId, NodeDescription description, String address) {
-        return write(
-                nodeId,
-                true,
-                node -> node.toBuilder()
-                        .setDescription(NodeClaims.description(states.current(), node, description))
-                        .setStatus(status(node, NodeState.NODE_READY, "").setAddress(address))
-                        .build());
+        UnaryOperator<Node> ready = node -> node.toBuilder()
+                .setDescription(NodeClaims.description(states.current(), node, description))
+                .setStatus(status(node, NodeState.NODE_READY, "").setAddress(address))
+                .build();
+        boolean unchanged = proposedFor.add(nodeId)
+                && states.current()
+                        .node(nodeId)
+                        .filter(node -> ready.apply(node).equals(node))
+                        .isPresent();
+        return write(nodeId, !(unchanged && isStateCurrent()), ready);
+    }
+
+    /** Without a write, only a read shows that no other leader has changed what the node is about to be told. */
+    private boolean isStateCurrent() {
+        try {
+            var _ = proposer.read();
+            return true;
+        } catch (ReadFailedException e) {
+            LOG.log(DEBUG, "the leadership is not confirmed: {0}", e.getMessage());
+            return false;
+        }
+    }
+
+    /** The node was removed. */
+    void forget(String nodeId) {
+        proposedFor.remove(nodeId);
     }
 
     /** The node describes itself. Empty if there is no such node. */
@@ -144,6 +180,7 @@ record NodeReports(ClusterStates states, Proposer proposer, InstantSource clock)
      * @return the nodes that could not be written and for which the condition still holds
      */
     List<String> move(Collection<String> nodeIds, NodeState to, String message, Predicate<Node> applies) {
+        proposedFor.addAll(nodeIds);
         var open = List.copyOf(nodeIds);
         for (int tries = 0; tries < MAX_TRIES && !open.isEmpty(); tries++) {
             var proposed = new ArrayList<String>();
@@ -184,6 +221,7 @@ record NodeReports(ClusterStates states, Proposer proposer, InstantSource clock)
     }
 
     private Optional<ProposalResult> write(String nodeId, boolean always, UnaryOperator<Node> change) {
+        proposedFor.add(nodeId);
         ProposalResult result = new ProposalResult.Refused("node " + nodeId + " has too many concurrent updates");
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             var node = states.current().node(nodeId);

@@ -65,11 +65,13 @@ class DispatcherEndpointTest {
     private final Cluster3 cluster = new Cluster3();
     private final List<String> heard = new CopyOnWriteArrayList<>();
     private volatile LongSupplier nanoTime = System::nanoTime;
+
     private final DispatcherEndpoint endpoint = new DispatcherEndpoint(
             () -> Cluster3.NOW,
             () -> nanoTime.getAsLong(),
             new SplittableRandom(5),
             () -> Optional.of("10.9.9.9:2377"),
+            cluster.log::read,
             (nodeId, heartbeat, _) -> heard.add(nodeId + " " + heartbeat.getSessionId()));
     private Server server;
     private ManagedChannel channel;

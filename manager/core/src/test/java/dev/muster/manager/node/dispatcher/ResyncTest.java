@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.NodeState;
 import dev.muster.api.SessionMessage;
+import dev.muster.api.Timestamps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +21,8 @@ import org.junit.jupiter.api.Timeout;
 class ResyncTest {
     private static final int NODES = 500;
 
-    /**
-     * For each node: one entry that it has not been heard from, and one that it is ready, retried if the two conflict.
-     */
-    private static final int MAX_ENTRIES_PER_NODE = 3;
+    /** Half of the nodes have a new description, and are written once. */
+    private static final int UNCHANGED = NODES / 2;
 
     private final Cluster3 cluster = new Cluster3();
 
@@ -35,6 +34,15 @@ class ResyncTest {
             cluster.create(Cluster3.node(number, List.of(Cluster3.attachment(Cluster3.FRONT, address))));
         }
         cluster.node("node3", node -> node.addAttachments(Cluster3.attachment(Cluster3.FRONT, "10.0.1.13/16")));
+        for (var nodeId : List.copyOf(cluster.state().nodes().keySet()).subList(0, UNCHANGED)) {
+            cluster.node(
+                    nodeId,
+                    node -> node.setDescription(
+                                    DispatcherFixture.request(nodeId).getDescription())
+                            .getStatusBuilder()
+                            .setAddress("192.0.2.1")
+                            .setSince(Timestamps.of(Cluster3.NOW)));
+        }
         int before = cluster.log.entries().size();
         var dispatcher = new Dispatcher(
                 cluster.log.states(),
@@ -59,14 +67,12 @@ class ResyncTest {
 
         var written =
                 cluster.log.entries().subList(before, cluster.log.entries().size());
-        assertThat(written).hasSizeLessThanOrEqualTo(MAX_ENTRIES_PER_NODE * NODES);
+        assertThat(written).hasSize(NODES - UNCHANGED);
         var states = written.stream()
                 .flatMap(entry -> entry.getChangeSets(0).getChangesList().stream())
                 .map(change -> change.getObject().getNode().getStatus().getState())
                 .collect(Collectors.toSet());
-        assertThat(states)
-                .as("nobody is written off")
-                .containsExactlyInAnyOrder(NodeState.NODE_UNKNOWN, NodeState.NODE_READY);
+        assertThat(states).as("nobody is written off").containsExactly(NodeState.NODE_READY);
         assertThat(cluster.state().nodes().values())
                 .hasSize(NODES)
                 .allMatch(node -> node.getStatus().getState() == NodeState.NODE_READY);

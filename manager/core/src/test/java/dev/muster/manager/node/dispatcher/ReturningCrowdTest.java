@@ -2,8 +2,14 @@ package dev.muster.manager.node.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.ChangeSet;
 import dev.muster.api.Node;
+import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ProposalResult;
+import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.ReadFailedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -46,6 +52,57 @@ class ReturningCrowdTest {
         var nodes = disconnect(NodePresence.CROWD);
 
         assertThat(after(15, nodes.getLast())).isEqualTo(NodeState.NODE_DOWN);
+    }
+
+    @Test
+    void aNewLeaderWritesOnlyTheNodesThatStayAway() {
+        var nodes = disconnect(NodePresence.CROWD);
+        fixture.cluster.node(
+                "node1",
+                node -> node.setRole(NodeRole.ROLE_MANAGER)
+                        .getManagerStatusBuilder()
+                        .setAddress("m:1"));
+        var next = fixture.dispatcher(fixture.cluster.log);
+        next.markUnknown();
+        assertThat(after(0, "node1")).as("may have been the leader").isEqualTo(NodeState.NODE_UNKNOWN);
+        long version = fixture.cluster.state().version();
+
+        nodes.subList(1, nodes.size()).forEach(node -> register(next, node));
+        fixture.pass(next, Duration.ofSeconds(14));
+        assertThat(fixture.cluster.state().version()).isEqualTo(version);
+
+        fixture.pass(next, Duration.ofSeconds(1));
+        assertThat(after(0, nodes.getFirst())).isEqualTo(NodeState.NODE_UNKNOWN);
+    }
+
+    @Test
+    void aLeaderThatCannotConfirmItsStateWritesTheNode() {
+        fixture.agent("node1");
+        long version = fixture.cluster.state().version();
+
+        register(
+                fixture.dispatcher(new Proposer() {
+                    @Override
+                    public List<ProposalResult> propose(List<ChangeSet> changeSets) {
+                        return fixture.cluster.log.propose(changeSets);
+                    }
+
+                    @Override
+                    public ClusterState read() {
+                        throw new ReadFailedException("no majority");
+                    }
+                }),
+                "node1");
+
+        assertThat(fixture.cluster.state().version()).isEqualTo(version + 1);
+    }
+
+    private static void register(Dispatcher leader, String nodeId) {
+        leader.register(
+                nodeId,
+                "192.168.0." + nodeId.substring(4),
+                DispatcherFixture.request(nodeId),
+                LatestOnlyStream.to(new FakeStream<>()));
     }
 
     @Test
