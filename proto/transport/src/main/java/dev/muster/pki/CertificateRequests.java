@@ -51,7 +51,7 @@ public final class CertificateRequests {
     /** A request whose sender owns the key, which is on P-256. */
     public record Verified(ByteString pem, PublicKey key) {}
 
-    /** @throws PkiFailure if the request is not what {@link Verified} says */
+    /** Reads and checks a request, or throws {@link PkiFailure}. */
     public static Verified verify(byte[] pem) {
         if (pem.length > MAX_PEM_BYTES) {
             throw new PkiFailure("a certificate request of " + pem.length + " bytes is too large");
