@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
@@ -50,24 +49,6 @@ final class Dispatcher implements AutoCloseable {
 
     /** The longest wait for updates before the clock is read again, because the clock may be set meanwhile. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(1);
-
-    /**
-     * The pause after a round of updates, for each node that was told something. A set and its confirmation cost the
-     * leader a quarter of that. So a busy cluster gets larger sets, and the leader keeps time for its other work.
-     */
-    private static final Duration PAUSE_PER_NODE = Duration.ofMillis(1);
-
-    /** The same for each task that a node is told of. While thousands start, each set then brings a node several. */
-    private static final Duration PAUSE_PER_TASK = Duration.ofMillis(1);
-
-    private static final int FEW_TASKS = 100;
-    private static final int MAX_COUNTED_TASKS = 1000;
-
-    /** A round for so few nodes needs no pause. */
-    private static final int FEW_NODES = 10;
-
-    /** The nodes that get the changes that can wait. Otherwise each join would cost a set for every node. */
-    private static final int UNHURRIED_PER_SECOND = 50;
 
     private final ClusterStates.Subscription updates;
     private final ClusterStates states;
@@ -351,21 +332,18 @@ final class Dispatcher implements AutoCloseable {
         update.touched().ids(Kind.KIND_NODE).stream()
                 .filter(nodeId -> update.after().node(nodeId).isEmpty())
                 .forEach(this::removed);
-        int tasks =
-                changes.nodes().tasks().values().stream().mapToInt(Set::size).sum();
-        return PAUSE_PER_NODE
-                .multipliedBy(told - FEW_NODES)
-                .plus(PAUSE_PER_TASK.multipliedBy(Math.clamp(tasks - FEW_TASKS, 0, MAX_COUNTED_TASKS)));
+        return Pacing.pauseAfter(told, changes.nodes());
     }
 
     /** Lets feeds for which nothing differs go on to the newest state, so that none keeps an old one in memory. Once a second. */
     private void moveFeedsOn() {
         long now = nanoTime.getAsLong();
         if ((feedsBehind || !unhurried.isEmpty()) && now - feedsMovedNanos >= MAX_WAIT.toNanos()) {
-            for (int i = 0; i < UNHURRIED_PER_SECOND && !unhurried.isEmpty(); i++) {
+            var newest = tables();
+            int count = Pacing.unhurriedPerSecond(newest.state().nodes().size());
+            for (int i = 0; i < count && !unhurried.isEmpty(); i++) {
                 unhurried.removeFirst().hurry();
             }
-            var newest = tables();
             feeds().forEach(feed -> feed.mark(newest, TableChanges.NONE));
             feedsBehind = false;
             feedsMovedNanos = now;

@@ -1,0 +1,37 @@
+package dev.muster.manager.node.dispatcher;
+
+import java.time.Duration;
+import java.util.Set;
+
+/** How fast the leader sends assignments. A busy cluster gets larger sets, not more of them. Pure. */
+final class Pacing {
+    /** A set and its confirmation cost the leader a quarter of this, so it keeps time for its other work. */
+    private static final Duration PER_NODE = Duration.ofMillis(1);
+
+    private static final int FEW_NODES = 10;
+
+    /** While thousands of tasks start, each set then brings a node several, and so does each report. */
+    private static final Duration PER_TASK = Duration.ofMillis(1);
+
+    private static final int FEW_TASKS = 100;
+    private static final int MAX_COUNTED_TASKS = 1000;
+
+    /** The changes that can wait reach all nodes within this time. Otherwise each join would cost a set for every node. */
+    private static final int UNHURRIED_SECONDS = 100;
+
+    private static final int MIN_UNHURRIED_PER_SECOND = 5;
+
+    private Pacing() {}
+
+    /** The pause after a round that has told so many nodes of these changes. */
+    static Duration pauseAfter(int nodes, NodeChanges changes) {
+        int tasks = changes.tasks().values().stream().mapToInt(Set::size).sum();
+        return PER_NODE.multipliedBy(Math.max(0, nodes - FEW_NODES))
+                .plus(PER_TASK.multipliedBy(Math.clamp(tasks - FEW_TASKS, 0, MAX_COUNTED_TASKS)));
+    }
+
+    /** How many nodes get the changes that {@linkplain TableChanges#unhurried can wait}, in each second. */
+    static int unhurriedPerSecond(int nodes) {
+        return Math.max(MIN_UNHURRIED_PER_SECOND, Math.ceilDiv(nodes, UNHURRIED_SECONDS));
+    }
+}
