@@ -25,10 +25,11 @@
 #       a leader's processor time for one event in a large cluster (5,000 nodes, 100,000 tasks), and its ratio to the
 #       time in a cluster of a tenth of the size: about 1, unless the cost grows with the cluster. All in one process,
 #       without a network, containers or root
-#   bench.sh fleet [--nodes N] [--tasks N] [--ingress N] [--dir DIR]
+#   bench.sh fleet [--nodes N] [--tasks N] [--ingress N] [--warm] [--release COMMIT] [--dir DIR]
 #       three real managers from the package, with simulated agents that run no containers (500 nodes, 100,000 tasks):
 #       joins, tasks per second, the leader's processor time, memory and pauses, and the latency of API and dashboard.
 #       Then the leader is killed, and then a tenth of the nodes. With --ingress, only N nodes serve published ports.
+#       --warm removes the services and starts them again, under the same leader. --release gives the managers that version.
 #       A cluster in DIR needs MUSTERD_JAVA_OPTS='-Xlog:safepoint -XX:+PrintClassHistogram', and is of no use afterwards
 #   bench.sh api [--against SOCKET] [--services N] [--tasks N] [--dir DIR]
 #       the latency of the Docker API in a cluster with many objects (2,000 services with 20,000 tasks, which no node
@@ -115,10 +116,15 @@ package_is_new() {
 
 # Memory and start time depend on the Java runtime, so the hosts get the runtime that users have.
 take_package() {
-    if ! package_is_new; then "$deploy/dist/build.sh" >&2; fi
+    local packages=$deploy/dist/target
+    if [ -n "$release" ]; then
+        packages=$("$deploy/dist/released.sh" "$release")
+    elif ! package_is_new; then
+        "$deploy/dist/build.sh" >&2
+    fi
     MUSTER_PACKAGE=$(mktemp -d /tmp/muster-package.XXXX)
     export MUSTER_PACKAGE
-    dpkg-deb -x "$deploy"/dist/target/muster_*_"$(dpkg --print-architecture)".deb "$MUSTER_PACKAGE"
+    dpkg-deb -x "$packages"/muster_*_"$(dpkg --print-architecture)".deb "$MUSTER_PACKAGE"
 }
 
 prepare() {
@@ -140,6 +146,7 @@ number() { case $2 in '' | *[!0-9]* | ????????*) die "$1 needs a number, not '$2
 name=$1
 shift
 against=() rounds=5 writes=2 kills=7 cuts=5 stops=3 load=20 state=200 nodes='' ingress='' tasks='' services=2000 dir='' build=yes
+warm=false release=''
 while [ $# -gt 0 ]; do
     case $1 in
     --against) against+=("${2:?--against needs SOCKET[=IMAGE]}"); shift ;;
@@ -155,6 +162,8 @@ while [ $# -gt 0 ]; do
     --ingress) number --ingress "${2:-}"; ingress=$2; shift ;;
     --services) number --services "${2:-}"; services=$2; shift ;;
     --dir) dir=${2:?--dir needs a directory}; shift ;;
+    --release) release=${2:?--release needs a commit}; shift ;;
+    --warm) warm=true ;;
     --no-build) build=no ;;
     *) usage ;;
     esac

@@ -48,5 +48,5 @@ bench_fleet() {
         managers+=("$(address "$i"),$dir/node-$i,$(fleet_process "$i" MusterdMain)")
     done
     step "$nodes simulated nodes, $tasks tasks"
-    LINK=$(on 1 muster dashboard 2>/dev/null) simulated_nodes FleetMain "$nodes" "${ingress:-$nodes}" "$tasks" "${managers[@]}"
+    LINK=$(on 1 muster dashboard 2>/dev/null) simulated_nodes FleetMain "$nodes" "${ingress:-$nodes}" "$tasks" "$warm" "${managers[@]}"
 }

@@ -4,7 +4,9 @@ import dev.muster.api.Availability;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.ListNodesRequest;
+import dev.muster.api.ListServicesRequest;
 import dev.muster.api.Node;
+import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.api.label.IngressLabel;
@@ -48,11 +50,21 @@ final class FleetBench {
         this.leader = managers.getFirst();
     }
 
-    /** @param ingress the number of nodes that serve published ports */
-    void run(int ingress, String token, String dashboardLink) throws Exception {
+    /**
+     * @param ingress the number of nodes that serve published ports
+     * @param warm whether the services are started a second time
+     */
+    void run(int ingress, boolean warm, String token, String dashboardLink) throws Exception {
         join(ingress, token);
-        start(dashboardLink);
+        var roots = fleet.ask(all -> all.getFirst().identity().roots());
+        var users = new Users(dashboardLink, roots, fleet.nanoTime());
+        start("", users);
         check();
+        if (warm) {
+            removeServices();
+            start("warm.", users);
+            check();
+        }
         idle();
         killLeader();
         killNodes();
@@ -96,15 +108,18 @@ final class FleetBench {
         expectedTerm = term();
     }
 
-    private void start(String dashboardLink) throws Exception {
+    private void start(String prefix, Users users) throws Exception {
         var services = Workload.services(tasks);
         var node = fleet.ask(all -> all.getFirst().identity());
-        var users = new Users(leader, dashboardLink, node.roots(), fleet.nanoTime());
+        var follower =
+                managers.stream().filter(one -> !one.equals(leader)).findFirst().orElseThrow();
+        users.begin();
         var step = new Step();
         create(services.getFirst());
         var name = services.getFirst().getAnnotations().getName();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var api = threads.submit(() -> users.callApi(name, node.nodeId()));
+            var api = threads.submit(() -> users.callApi(leader, name, node.nodeId()));
+            var followerApi = threads.submit(() -> users.callApi(follower, name, node.nodeId()));
             var pages = threads.submit(() -> users.loadPages(name, node.nodeId()));
             try {
                 Parallel.forEach(services.size() - 1, CREATES_AT_ONCE, i -> {
@@ -117,12 +132,34 @@ final class FleetBench {
             } finally {
                 users.stop();
             }
-            figure("start.rate", tasks / step.seconds(), "tasks/s", "to RUNNING, by wall time");
-            figure("start.rate.leader", tasks / step.leaderSeconds(), "tasks/s", "by the leader's processor time");
-            step.print("start", tasks + " tasks in " + services.size() + " services");
-            latency("api", api.get());
-            latency("dashboard", pages.get());
+            figure(prefix + "start.rate", tasks / step.seconds(), "tasks/s", "to RUNNING, by wall time");
+            figure(
+                    prefix + "start.rate.leader",
+                    tasks / step.leaderSeconds(),
+                    "tasks/s",
+                    "by the leader's processor time");
+            step.print(prefix + "start", tasks + " tasks in " + services.size() + " services");
+            latency(prefix + "api", api.get());
+            latency(prefix + "api.follower", followerApi.get());
+            latency(prefix + "dashboard", pages.get());
         }
+    }
+
+    private void removeServices() throws IOException {
+        var api = leader.api();
+        var all = ListServicesRequest.getDefaultInstance();
+        var services = api.call(ControlCalls.listServices(), all).getServicesList();
+        var step = new Step();
+        Parallel.forEach(
+                services.size(),
+                CREATES_AT_ONCE,
+                i -> api.call(
+                        ControlCalls.removeService(),
+                        RemoveServiceRequest.newBuilder()
+                                .setId(services.get(i).getId())
+                                .build()));
+        fleet.await("tasks are left", 0, limit, node -> node.tasks.held());
+        step.print("remove", "until no node has a task");
     }
 
     private void create(ServiceSpec spec) throws IOException {

@@ -157,6 +157,10 @@ final class SimulatedTasks {
         return running;
     }
 
+    int held() {
+        return tasks.size();
+    }
+
     Set<String> runningIds() {
         return tasks.values().stream()
                 .filter(held -> held.state == TaskState.TASK_RUNNING)

@@ -1,6 +1,5 @@
 package dev.muster.bench.fleet;
 
-import dev.muster.cluster.UnixHttp;
 import dev.muster.pki.TrustRoots;
 import java.io.IOException;
 import java.net.URI;
@@ -20,7 +19,7 @@ import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Two users: one calls the leader's Docker API, one looks at the dashboard. Each makes one request at a time. */
+/** Users of the Docker API and of the dashboard. Each makes one request at a time. */
 final class Users {
     private static final Duration API_PAUSE = Duration.ofMillis(100);
     private static final Duration PAGE_PAUSE = Duration.ofMillis(500);
@@ -34,7 +33,7 @@ final class Users {
     }
 
     private final LongSupplier nanoTime;
-    private final UnixHttp docker;
+
     private final HttpClient browser;
     private final String site;
     private final String key;
@@ -42,9 +41,9 @@ final class Users {
     private volatile boolean stopped;
 
     /** @param link from {@code muster dashboard} on any manager */
-    Users(RealManager leader, String link, TrustRoots roots, LongSupplier nanoTime) throws IOException {
+    Users(String link, TrustRoots roots, LongSupplier nanoTime) throws IOException {
         this.nanoTime = nanoTime;
-        this.docker = leader.docker();
+
         this.browser = HttpClient.newBuilder().sslContext(trusting(roots)).build();
         this.site = link.substring(0, link.indexOf("/#"));
         var login = send(HttpRequest.newBuilder(URI.create(site + "/login"))
@@ -71,7 +70,8 @@ final class Users {
     }
 
     /** Calls about one service or node until {@link #stop}. Every 50th call lists all services. */
-    Latency callApi(String service, String node) {
+    Latency callApi(RealManager manager, String service, String node) {
+        var docker = manager.docker();
         var paths = new ArrayList<String>();
         for (int i = 0; i < 10; i++) {
             paths.addAll(List.of(
@@ -94,6 +94,10 @@ final class Users {
                 path -> send(HttpRequest.newBuilder(URI.create(site + path))
                         .header("Muster-Key", key)
                         .header("Cookie", cookie)));
+    }
+
+    void begin() {
+        stopped = false;
     }
 
     void stop() {
