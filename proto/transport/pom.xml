@@ -58,6 +58,37 @@
             <classifier>linux-aarch_64</classifier>
             <scope>runtime</scope>
         </dependency>
+        <!-- BoringSSL, for TLS between nodes: the Java half. -->
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-tcnative-classes</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <!-- BoringSSL: the native half, without the libraries for other systems that each of these jars asks for. -->
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-tcnative-boringssl-static</artifactId>
+            <classifier>linux-x86_64</classifier>
+            <scope>runtime</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-tcnative-boringssl-static</artifactId>
+            <classifier>linux-aarch_64</classifier>
+            <scope>runtime</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
         <!-- Certificate requests and certificates of dev.muster.pki. -->
         <dependency>
             <groupId>org.bouncycastle</groupId>

@@ -45,6 +45,7 @@ check_package() {
     dpkg-deb -x "$dist"/muster_*_"$1".deb "$root"
     has_code "$root" "$1" "the package for $1"
     if compgen -G "$lib/native/libnetty_transport_native_epoll_*.so" >/dev/null; then pass; else fail "the package for $1 has no epoll"; fi
+    if compgen -G "$lib/native/libnetty_tcnative_linux_*.so" >/dev/null; then pass; else fail "the package for $1 has no BoringSSL"; fi
     # A start-up cache fits only the architecture that has made it.
     case $([ "$1" = "$own" ] && echo own),$(cd "$lib" && find . -name muster.jsa -o -name startup-cache.sh) in
     own,./cli/cache/muster.jsa | ,./startup-cache.sh) pass ;;

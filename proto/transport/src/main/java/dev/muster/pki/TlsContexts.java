@@ -14,7 +14,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * TLS with the node's current identity. {@link #replace} applies from the next handshake, also of existing servers and
- * clients. Open connections continue. Thread-safe.
+ * clients. Open connections continue. The contexts for gRPC are BoringSSL's, and the checks of certificates are ours.
+ * Thread-safe.
  */
 public final class TlsContexts {
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
@@ -65,11 +66,11 @@ public final class TlsContexts {
 
     /** For a gRPC server. A client may come without a certificate: which calls it can make is checked per call. */
     public SslContext server() {
-        var builder = SslContextBuilder.forServer(key)
-                .trustManager(trustManager())
-                .clientAuth(ClientAuth.OPTIONAL)
-                .protocols(PROTOCOLS);
-        return build(GrpcSslContexts.configure(builder, SslProvider.JDK));
+        return new CurrentContext(
+                key::identity,
+                () -> build(SslContextBuilder.forServer(key)
+                        .trustManager(trustManager())
+                        .clientAuth(ClientAuth.OPTIONAL)));
     }
 
     /** For gRPC to a manager. */
@@ -93,26 +94,22 @@ public final class TlsContexts {
     }
 
     private SslContext client(X509ExtendedTrustManager trust) {
-        var builder = SslContextBuilder.forClient()
-                .keyManager(key)
-                .trustManager(trust)
-                .endpointIdentificationAlgorithm(null)
-                .protocols(PROTOCOLS);
-        return build(GrpcSslContexts.configure(builder, SslProvider.JDK));
+        return new CurrentContext(key::identity, () -> build(trusting(trust).keyManager(key)));
     }
 
     /** For gRPC without a certificate, trusting what is given. */
     static SslContext anonymous(X509ExtendedTrustManager trust) {
-        var builder = SslContextBuilder.forClient()
-                .trustManager(trust)
-                .endpointIdentificationAlgorithm(null)
-                .protocols(PROTOCOLS);
-        return build(GrpcSslContexts.configure(builder, SslProvider.JDK));
+        return build(trusting(trust));
+    }
+
+    private static SslContextBuilder trusting(X509ExtendedTrustManager trust) {
+        return SslContextBuilder.forClient().trustManager(trust).endpointIdentificationAlgorithm(null);
     }
 
     private static SslContext build(SslContextBuilder builder) {
         try {
-            return builder.build();
+            return GrpcSslContexts.configure(builder.protocols(PROTOCOLS), SslProvider.OPENSSL)
+                    .build();
         } catch (SSLException e) {
             throw new PkiFailure("could not set up TLS", e);
         }

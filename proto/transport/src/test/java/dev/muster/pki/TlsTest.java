@@ -23,10 +23,15 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -37,6 +42,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -107,6 +113,10 @@ class TlsTest {
     @BeforeEach
     void startServer() throws IOException {
         serverTls = new TlsContexts(identity("m1", NodeRole.ROLE_MANAGER, authority), CLOCK);
+        listen(serverTls.server());
+    }
+
+    private void listen(SslContext tls) throws IOException {
         var peerInterceptor = new ServerInterceptor() {
             @Override
             public <Q, R> ServerCall.Listener<Q> interceptCall(
@@ -117,7 +127,7 @@ class TlsTest {
             }
         };
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .sslContext(serverTls.server())
+                .sslContext(tls)
                 .addService(new Ca())
                 .intercept(peerInterceptor)
                 .build()
@@ -256,12 +266,8 @@ class TlsTest {
     @Test
     void refusesAManagerWithAnotherIdentity() {
         var manager = new TlsContexts(identity("m2", NodeRole.ROLE_MANAGER, authority), CLOCK);
-        var right = ManagerChannel.open(address, manager.client("m1"), loops);
-        call(right);
-        right.shutdownNow();
-        var wrong = ManagerChannel.open(address, manager.client("m3"), loops);
-        assertThatThrownBy(() -> call(wrong)).isInstanceOf(StatusRuntimeException.class);
-        wrong.shutdownNow();
+        callOnce(manager.client("m1"));
+        assertThatThrownBy(() -> callOnce(manager.client("m3"))).isInstanceOf(StatusRuntimeException.class);
         assertThat(peers).hasSize(1);
     }
 
@@ -271,9 +277,7 @@ class TlsTest {
         var worker = new TlsContexts(identity("w1", NodeRole.ROLE_WORKER, authority), CLOCK);
         var context = worker.client();
         for (var i = 0; i < 3; i++) {
-            var channel = ManagerChannel.open(address, context, loops);
-            call(channel);
-            channel.shutdownNow();
+            callOnce(context);
         }
         serverTls.replace(moved(serverTls.identity(), CertificateAuthority.create(RANDOM, NOW)));
 
@@ -282,6 +286,62 @@ class TlsTest {
         worker.replace(moved(worker.identity(), CertificateAuthority.create(RANDOM, NOW)));
         assertThatThrownBy(() -> call(ManagerChannel.open(address, context, loops)))
                 .isInstanceOf(StatusRuntimeException.class);
+    }
+
+    /** A node shows its certificate only to a server that names its root. */
+    @Test
+    void aRunningServerAsksForCertificatesOfItsNewRoot() throws Exception {
+        var root = UserRootTest.Kind.RSA.authority();
+        var worker = new TlsContexts(identity("w1", NodeRole.ROLE_WORKER, root), CLOCK);
+        serverTls.replace(identity("m1", NodeRole.ROLE_MANAGER, root));
+
+        callOnce(worker.client());
+
+        assertThat(peers).containsExactly(Optional.of(worker.identity().subject()));
+    }
+
+    @Test
+    void aNodeWhoseRootTheServerDoesNotNameComesWithoutItsCertificate() throws Exception {
+        var ahead = identity("w1", NodeRole.ROLE_WORKER, UserRootTest.Kind.P384.authority());
+
+        callOnce(new TlsContexts(ahead.under(authority.roots()), CLOCK).client());
+
+        assertThat(peers).containsExactly(Optional.empty());
+    }
+
+    @Test
+    void aServerRefusesACertificateOfAnotherRootWithTheSameName() {
+        var forged = identity("w1", NodeRole.ROLE_WORKER, CertificateAuthority.create(RANDOM, NOW));
+
+        assertThatThrownBy(() -> callOnce(new TlsContexts(forged.under(authority.roots()), CLOCK).client()))
+                .isInstanceOf(StatusRuntimeException.class);
+        assertThat(peers).isEmpty();
+    }
+
+    /** Older nodes have the JDK's TLS. Each second connection resumes the session of the first. */
+    @Test
+    void aNodeIsKnownAtEachConnectionIfEitherSideHasTheJdksTls() throws IOException {
+        var worker = new TlsContexts(identity("w1", NodeRole.ROLE_WORKER, authority), CLOCK);
+        Collections.nCopies(2, older(SslContextBuilder.forClient(), worker)).forEach(this::callOnce);
+        server.shutdownNow();
+        listen(older(SslContextBuilder.forServer(serverTls.keyManager()), serverTls));
+        Collections.nCopies(2, worker.client()).forEach(this::callOnce);
+
+        assertThat(peers).hasSize(4).containsOnly(Optional.of(worker.identity().subject()));
+    }
+
+    private static SslContext older(SslContextBuilder side, TlsContexts tls) throws IOException {
+        side.keyManager(tls.keyManager()).trustManager(tls.trustManager()).clientAuth(ClientAuth.OPTIONAL);
+        return GrpcSslContexts.configure(side, SslProvider.JDK).build();
+    }
+
+    private void callOnce(SslContext tls) {
+        var channel = ManagerChannel.open(address, tls, loops);
+        try {
+            call(channel);
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     /** The same node under another root, which the first one has vouched for. */

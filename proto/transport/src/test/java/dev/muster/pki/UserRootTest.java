@@ -71,7 +71,7 @@ class UserRootTest {
         }
 
         /** From the two files that the user has. */
-        private CertificateAuthority authority() throws Exception {
+        CertificateAuthority authority() throws Exception {
             var keys = keys();
             var name = new X500Name("C=NL,O=Example,CN=Example " + this);
             var builder = new JcaX509v3CertificateBuilder(
