@@ -6,15 +6,20 @@ import static java.lang.System.Logger.Level.WARNING;
 import dev.muster.api.ChangeSet;
 import dev.muster.host.Backoff;
 import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
 import dev.muster.manager.state.Touched;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Carries out passes of one control loop: observe, decide, propose, remember when to run again. It blocks only for the
@@ -51,6 +56,9 @@ public final class LoopDriver implements AutoCloseable {
     private Duration pause = Duration.ZERO;
     private int errors;
     private int rejections;
+
+    /** The objects that others wrote first in the last pass. */
+    private Set<ObjectKey> contested = Set.of();
 
     public LoopDriver(
             ControlLoop loop, ClusterStates states, Proposer proposer, InstantSource clock, RandomGenerator random) {
@@ -162,6 +170,12 @@ public final class LoopDriver implements AutoCloseable {
         updates.close();
     }
 
+    private static Stream<ObjectKey> contested(ProposalResult result) {
+        return result instanceof ProposalResult.Rejected rejected
+                ? rejected.reasons().stream().flatMap(reason -> reason.conflict().stream())
+                : Stream.empty();
+    }
+
     private void settle(List<ProposalResult> results) {
         errors = 0;
         var failed = results.stream().filter(result -> !result.accepted()).toList();
@@ -170,7 +184,14 @@ public final class LoopDriver implements AutoCloseable {
             rejections = 0;
             return;
         }
-        rejections++;
+        var objects = failed.stream().flatMap(LoopDriver::contested).collect(Collectors.toSet());
+        // While thousands of objects change, each pass loses a few, and wins them in the next one.
+        boolean wonTheLast = !contested.isEmpty()
+                && !objects.isEmpty()
+                && failed.size() < results.size()
+                && Collections.disjoint(contested, objects);
+        rejections = wonTheLast ? 1 : rejections + 1;
+        contested = objects;
         boolean conflictsOnly = failed.stream().allMatch(ProposalResult.Rejected.class::isInstance);
         if (!conflictsOnly || rejections >= ORDINARY_REJECTIONS) {
             pauseFor(rejections);

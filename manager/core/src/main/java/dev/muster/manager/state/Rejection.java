@@ -1,11 +1,21 @@
 package dev.muster.manager.state;
 
 import dev.muster.api.Kind;
+import java.util.Optional;
 
 /** Why the reducer left a change set out. The same on every manager. */
 public sealed interface Rejection {
     /** A human-readable description of the problem. */
     String message();
+
+    /** The object that somebody else has written in between, if that is the reason. Trying again is then likely to succeed. */
+    default Optional<ObjectKey> conflict() {
+        return switch (this) {
+            case VersionConflict conflict -> Optional.of(conflict.key());
+            case RequirementFailed failed -> Optional.of(failed.key());
+            default -> Optional.empty();
+        };
+    }
 
     /** The object was written since it was read: read again and decide again. */
     record VersionConflict(ObjectKey key, long read, long stored) implements Rejection {

@@ -205,6 +205,27 @@ class LoopDriverTest {
     }
 
     @Test
+    void doesNotPauseWhileEachPassLosesOtherObjects() {
+        var stale = new ArrayList<Config>();
+        for (int i = 0; i < 10; i++) {
+            create("old" + i);
+            stale.add(states.current().config("old" + i).orElseThrow());
+            log.propose(new ChangeSetBuilder(clock.instant(), "other")
+                    .update(stale.getLast())
+                    .build());
+        }
+        try (var driver = driver((_, now) -> Decision.propose(
+                        new ChangeSetBuilder(now, "test").update(stale.get(hints.size() - 1)))
+                .with(new ChangeSetBuilder(now, "test")
+                        .create(config("new" + hints.size()))
+                        .build()))) {
+            for (int pass = 0; pass < stale.size(); pass++) {
+                assertThat(driver.step()).as("pass %d", pass).isTrue();
+            }
+        }
+    }
+
+    @Test
     void leavesEmptyChangeSetsOut() {
         try (var driver = driver((_, now) -> Decision.propose(new ChangeSetBuilder(now, "test")))) {
             driver.step();

@@ -12,10 +12,8 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
-import dev.muster.manager.state.Rejection;
 import dev.muster.manager.state.StoredObjects;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -122,7 +120,7 @@ public final class Writer {
             if (!(outcome instanceof ProposalResult.Rejected rejected)) {
                 throw new WriteFailure(outcome);
             }
-            if (!isConflict(rejected.reasons())) {
+            if (rejected.reasons().stream().anyMatch(reason -> reason.conflict().isEmpty())) {
                 refusals++;
             }
             if (refusals >= MAX_REFUSALS || attempt >= MAX_ATTEMPTS) {
@@ -165,12 +163,5 @@ public final class Writer {
             }
         }
         AuditLog.write(categorized.build());
-    }
-
-    /** Whether somebody else wrote in between, so that trying again is likely to go through. */
-    private static boolean isConflict(List<Rejection> reasons) {
-        return reasons.stream()
-                .allMatch(reason ->
-                        reason instanceof Rejection.VersionConflict || reason instanceof Rejection.RequirementFailed);
     }
 }
