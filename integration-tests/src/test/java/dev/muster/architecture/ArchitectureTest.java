@@ -342,7 +342,7 @@ class ArchitectureTest {
                 .and()
                 .doNotHaveFullyQualifiedName("dev.muster.worker.runtime.containerd.NamedPipe")
                 .and()
-                .doNotHaveFullyQualifiedName("dev.muster.node.host.ThreadPriority")
+                .doNotHaveFullyQualifiedName("dev.muster.host.ThreadPriority")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("java.lang.foreign..")

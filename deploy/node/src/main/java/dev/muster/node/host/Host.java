@@ -2,6 +2,7 @@ package dev.muster.node.host;
 
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.docker.container.ContainerApi;
+import dev.muster.host.ThreadPriority;
 import dev.muster.net.repair.PreflightFinding;
 import dev.muster.worker.HostCheck;
 import dev.muster.worker.WorkerConfig;

@@ -6,6 +6,7 @@ import static java.lang.System.Logger.Level.INFO;
 import dev.muster.api.Cluster;
 import dev.muster.api.Kind;
 import dev.muster.api.LogEntry;
+import dev.muster.host.ThreadPriority;
 import dev.muster.manager.consensus.raft.disk.GroupDirectories;
 import dev.muster.manager.consensus.raft.ratis.KeptMembers;
 import dev.muster.manager.consensus.raft.ratis.PendingTruncations;
@@ -58,6 +59,7 @@ final class ClusterStateMachine extends BaseStateMachine {
     private final AppliedIndex appliedIndex = new AppliedIndex();
     private final LogParts parts = new LogParts();
     private final PendingTruncations truncations = new PendingTruncations();
+    private boolean priorityRaised;
 
     /**
      * @param storage this member's snapshots
@@ -199,6 +201,11 @@ final class ClusterStateMachine extends BaseStateMachine {
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        if (!priorityRaised) {
+            // Every read and every write waits for this thread.
+            ThreadPriority.raise();
+            priorityRaised = true;
+        }
         var logged = Objects.requireNonNull(transaction.getLogEntry());
         try {
             // A record that this leader has just made is not read again, and its entry not opened.

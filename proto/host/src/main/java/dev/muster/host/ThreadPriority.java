@@ -1,4 +1,4 @@
-package dev.muster.node.host;
+package dev.muster.host;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -14,7 +14,7 @@ import java.lang.invoke.MethodHandle;
  * containers, would inherit them.
  */
 @SuppressWarnings("restricted") // native access is what this class is for; the launcher enables it
-final class ThreadPriority {
+public final class ThreadPriority {
     private static final System.Logger LOG = System.getLogger(ThreadPriority.class.getName());
     private static final int SCHED_RESET_ON_FORK = 0x40000000;
 
@@ -24,13 +24,16 @@ final class ThreadPriority {
     private ThreadPriority() {}
 
     /** For the calling thread, which must be a platform thread. Without CAP_SYS_NICE it stays as it is. */
-    static void raise() {
+    public static void raise() {
         try (var arena = Arena.ofConfined()) {
             var setScheduler = function("sched_setscheduler", JAVA_INT, JAVA_INT, ADDRESS);
             var nice = function("nice", JAVA_INT);
             if ((int) setScheduler.invokeExact(0, SCHED_RESET_ON_FORK, arena.allocate(JAVA_INT)) == -1
                     || (int) nice.invokeExact(NICE) == -1) {
-                LOG.log(System.Logger.Level.INFO, "cannot raise the priority of the daemon's network thread");
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "cannot raise the priority of the thread {0}",
+                        Thread.currentThread().getName());
             }
         } catch (Throwable e) {
             throw new IllegalStateException("could not call the C library", e);

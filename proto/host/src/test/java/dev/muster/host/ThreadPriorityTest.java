@@ -1,4 +1,4 @@
-package dev.muster.node.host;
+package dev.muster.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
