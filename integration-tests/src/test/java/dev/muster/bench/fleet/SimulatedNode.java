@@ -60,7 +60,7 @@ final class SimulatedNode {
         }
     }
 
-    /** An agent's channel, but from this node's address, and with all work on the fleet's thread. */
+    /** An agent's channel, but from this node's address, and with its callbacks on the fleet's thread. */
     private ManagedChannel channel(String manager) {
         return ManagerChannel.ofAgent(manager, tls, fleet.loop())
                 .localSocketPicker(new NettyChannelBuilder.LocalSocketPicker() {
@@ -70,7 +70,6 @@ final class SimulatedNode {
                     }
                 })
                 .executor(fleet.loop())
-                .offloadExecutor(fleet.loop())
                 .disableRetry()
                 .build();
     }
