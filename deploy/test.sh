@@ -5,7 +5,7 @@
 #   test.sh --no-cluster  without the tests that start clusters (counted as skipped)
 # Each run draws a seed for the tests that use chance, and one of the groups of tests that take turns. It prints both.
 # MUSTER_SEED=N repeats a run. MUSTER_GROUP chooses the group: clients, containers, copies, dashboard, faults, guide, install,
-# managers, routes, stacks, storage, or all.
+# managers, routes, stacks, storage, upgrade, or all.
 
 set -euo pipefail
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
@@ -27,7 +27,7 @@ for argument in "$@"; do
     esac
 done
 
-groups=(clients containers copies dashboard faults guide install managers routes stacks storage)
+groups=(clients containers copies dashboard faults guide install managers routes stacks storage upgrade)
 seed=${MUSTER_SEED:-$RANDOM}
 number MUSTER_SEED "$seed"
 group=${MUSTER_GROUP:-${groups[10#$seed % ${#groups[@]}]}}
@@ -55,10 +55,12 @@ test_manager() {
 }
 test_worker() { junit worker worker "$without_cluster" '.*'; }
 test_overlay() { junit overlay-net overlay-net "$without_cluster" '.*'; }
+test_integration() { junit integration-tests integration-tests "$without_cluster" '(?!architecture[.]).*'; }
+test_architecture() { junit architecture integration-tests "$without_cluster" 'architecture[.].*'; }
 
 test_other_modules() {
     local module
-    for module in $(modules | grep -vxE 'manager/core|worker|overlay-net'); do
+    for module in $(modules | grep -vxE 'manager/core|worker|overlay-net|integration-tests'); do
         junit "${module//\//-}" "$module" "$without_cluster" '.*'
     done
 }
@@ -116,7 +118,7 @@ cluster_others() {
 
 # In each list the longest job comes first, so that the lanes end together.
 linters="test_scripts test_other_languages test_monitoring test_jdk test_unsteady"
-units="test_other_modules test_manager test_worker ${all:+test_sid test_trixie}"
+units="test_manager test_worker test_other_modules test_integration ${all:+test_sid test_trixie}"
 beside_life="test_overlay test_simulation test_sim_script"
 on_clusters="cluster_dashboard cluster_console cluster_others cluster_managers ${all:+cluster_newest} cluster_guide cluster_clients cluster_tutorial"
 on_clusters+=" cluster_upgrade test_packages cluster_faults cluster_trust"
@@ -131,14 +133,16 @@ if grep -q ^build_ "$results/failed"; then
     skip "all tests of the program" "the build failed"
 elif [ -n "$with_clusters" ]; then
     # Unit tests have short time limits, so they do not share the processors with many daemons.
-    side_by_side "$units" "$units" "$units" "build_daemon_cache build_package"
+    side_by_side "$units" "$units" "$units" "build_daemon_cache build_package $units"
     # A node that misses its heartbeats on a busy machine rightly loses its tasks, which this test would take for a fault.
     side_by_side cluster_life "$beside_life"
     side_by_side "$on_clusters" "$on_clusters" "$on_clusters"
     job repeat_unsteady_classes
-    job test_quickstart
+    # The quickstart compares the whole machine before and after, so it runs only beside tests that leave no trace there.
+    side_by_side test_quickstart test_architecture
 else
-    side_by_side "$units $beside_life" "$units $beside_life" "$units $beside_life"
+    units+=" $beside_life test_architecture"
+    side_by_side "$units" "$units" "$units"
     job repeat_unsteady_classes
     skip "real clusters, package, quickstart.sh" "--no-cluster was given"
 fi

@@ -7,6 +7,7 @@ dist=$deploy/dist/target
 own=$(own_architecture)
 
 build_package() {
+    in_group install || in_group upgrade || return 0
     lower_priority
     step "dist/build.sh"
     rm -rf "$dist"
@@ -16,6 +17,7 @@ build_package() {
 
 # The packages from which a cluster is upgraded. Without the history, the test that needs them says that it is skipped.
 build_release() {
+    in_group upgrade || return 0
     lower_priority
     "$deploy/dist/released.sh" || [ $? -eq 3 ]
 }

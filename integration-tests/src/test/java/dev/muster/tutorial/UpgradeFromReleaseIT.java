@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
  * {@code node upgrade} takes a cluster with autolock from the last release's package to this build's, as the manual
  * says, under requests and writes. {@code MUSTER_RELEASE=COMMIT} starts from another release.
  */
+@Tag("group.upgrade")
 @OnCluster(managers = 2, workers = 1, empty = true)
 @EnabledIf(value = "hasHistory", disabledReason = "the release cannot be built from a shallow clone or an archive")
 class UpgradeFromReleaseIT {
