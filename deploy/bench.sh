@@ -4,9 +4,9 @@
 # are noisy.
 #   bench.sh start [--against SOCKET[=IMAGE]]... [--rounds N] [--dir DIR]
 #       the time from a request to running containers, compared with containerd's own create and start. Then musterd's
-#       resident memory and the command line's wall time. With --against, a manager of a Docker Swarm of three managers,
+#       private memory and the command line's wall time. With --against, a manager of a Docker Swarm of three managers,
 #       both clusters do the same work in turns, Muster has three managers too, and only the times are measured.
-#       The hosts use the Debian package with its own Java runtime; the package is built if it is missing or old
+#       The hosts use the Debian package with its own Java runtime and start-up cache; the package is built if it is missing or old
 #   bench.sh pull [--rounds N] [--dir DIR]
 #       the time to pull and unpack an image of 400 MB over TLS, in turns with ctr on the same containerd; then over a limited link.
 #       Then the time until a new image of 100 MB runs on three nodes: shared, in turns with a push and three pulls
@@ -84,13 +84,13 @@ figure() { printf '%s\t%s\t%s\t%s\n' "$@"; }
 
 on() { "$deploy/cluster.sh" exec --dir "$dir" "$@"; }
 
-# resident NODE: the resident memory of musterd and of its containerd, in MiB.
+# resident NODE: the private resident memory of musterd and of its containerd, in MiB. Mapped files do not count.
 resident() {
     # shellcheck disable=SC2016 # expanded on the host
     on "$1" bash -c 'for what in MusterdMain /containerd.toml; do
         for process in /proc/[0-9]*; do
             if tr "\0" " " <"$process/cmdline" 2>/dev/null | grep -q -- "$what" && [ "$(cat "$process/comm")" != bash ]; then
-                awk -v what="$what" "/^VmRSS/ { printf \"%s %.0f\n\", what, \$2 / 1024 }" "$process/status"
+                awk -v what="$what" "/^RssAnon/ { printf \"%s %.0f\n\", what, \$2 / 1024 }" "$process/status"
             fi
         done
     done'
@@ -125,6 +125,7 @@ take_package() {
     MUSTER_PACKAGE=$(mktemp -d /tmp/muster-package.XXXX)
     export MUSTER_PACKAGE
     dpkg-deb -x "$packages"/muster_*_"$(dpkg --print-architecture)".deb "$MUSTER_PACKAGE"
+    "$MUSTER_PACKAGE/usr/sbin/musterd" --make-cache
 }
 
 prepare() {

@@ -13,7 +13,7 @@ deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 tree=$(cd "$deploy/.." && pwd)
 # shellcheck disable=SC2034 # used by the sourced scripts
 results=$deploy/target/test-results
-for part in say jdk cgroups build test/{tally,jobs,junit,unsteady,lint,hosts,package,daemon-cache}; do
+for part in say jdk cgroups build test/{tally,jobs,junit,unsteady,lint,hosts,package,cached-daemons}; do
     # shellcheck source=/dev/null
     . "$deploy/lib/$part.sh"
 done
@@ -121,7 +121,7 @@ linters="test_scripts test_other_languages test_monitoring test_jdk test_unstead
 units="test_manager test_worker test_other_modules test_integration ${all:+test_sid test_trixie}"
 beside_life="test_overlay test_simulation test_sim_script"
 on_clusters="cluster_dashboard cluster_console cluster_others cluster_managers ${all:+cluster_newest} cluster_guide cluster_clients cluster_tutorial"
-on_clusters+=" cluster_upgrade test_packages cluster_faults cluster_trust"
+on_clusters+=" cluster_upgrade test_daemon_cache test_packages cluster_faults cluster_trust"
 
 need_root
 say "seed $seed, group $group"

@@ -65,7 +65,7 @@ build_tree() {
     step "package: jars"
     copy_jars
     cp "$deploy/bin/muster" "$deploy/bin/musterd" "$root/bin/"
-    cp "$deploy/lib/say.sh" "$root/lib/"
+    cp "$deploy"/lib/{say,daemon-cache}.sh "$root/lib/"
     cp -r "$dist/systemd" "$dist/monitoring" "$dist/install.sh" "$deploy/../README.md" "$deploy/../CHANGELOG.md" "$deploy/../LICENSE" "$root/"
     # The docs go where the README's links point.
     mkdir -p "$root/deploy"

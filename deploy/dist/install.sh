@@ -26,7 +26,7 @@ fi
 
 ln -sf /opt/muster/bin/muster /usr/local/bin/muster
 ln -sf /opt/muster/bin/musterd /usr/local/bin/musterd
-install -D -m 644 "$root/systemd/musterd.service" /etc/systemd/system/musterd.service
+install -D -m 644 -t /etc/systemd/system "$root"/systemd/*.service
 if [ -d /usr/share/bash-completion ]; then
     install -D -m 644 "$root/completion/muster.bash" /usr/share/bash-completion/completions/muster
 fi

@@ -64,6 +64,8 @@ choose_services() {
     mkdir -p /etc/systemd/system/multi-user.target.wants
     printf '[Journal]\nStorage=volatile\nReadKMsg=no\nAudit=\n' >/etc/systemd/journald.conf
     ln -s /dev/null /etc/systemd/system/systemd-journald-audit.socket
+    # All hosts share this machine's processors, and each would compute for minutes.
+    ln -s /dev/null /etc/systemd/system/musterd-cache.service
     cat >/etc/systemd/system/copy-log.service <<END
 [Unit]
 Wants=systemd-journald.service

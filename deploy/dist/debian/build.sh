@@ -24,8 +24,8 @@ package_files() {
         gzip -9n <"$page" >"$package/usr/share/man/man$section/${page##*/}.gz"
     done
     mkdir -p "$package/lib/systemd/system"
-    sed -e 's|/opt/muster/bin/musterd|/usr/sbin/musterd|; s|^Documentation=.*|Documentation=man:musterd(8)|' \
-        "$root/systemd/musterd.service" >"$package/lib/systemd/system/musterd.service"
+    cp "$root"/systemd/*.service "$package/lib/systemd/system/"
+    sed -i 's|/opt/muster/bin/musterd|/usr/sbin/musterd|; s|^Documentation=.*|Documentation=man:musterd(8)|' "$package"/lib/systemd/system/*.service
     mkdir -p "$package/usr/share/muster"
     cp -r "$root/monitoring" "$package/usr/share/muster/"
     install_file 644 "$dist/debian/musterd.default" etc/default/musterd

@@ -103,6 +103,40 @@ test_packages() {
     if [ -n "$all" ]; then test_packaged_quickstart; fi
 }
 
+# The package's daemon makes its start-up cache without root and without a network, and never depends on it.
+test_daemon_cache() {
+    in_group upgrade || return 0
+    local root cache options
+    step "musterd --make-cache"
+    root=$(mktemp -d /tmp/muster-package.XXXX)
+    dpkg-deb -x "$dist"/muster_*_"$own".deb "$root"
+    local -x CACHE_DIRECTORY=$root/cache
+    install -d -o nobody "$CACHE_DIRECTORY"
+    # takes_classes_from SOURCE [JAVA OPTIONS]
+    takes_classes_from() {
+        MUSTERD_JAVA_OPTS="-Xlog:class+load ${2:-}" "$root/usr/sbin/musterd" --version >"$root/classes" &&
+            grep -q "MusterdMain source: $1" "$root/classes"
+    }
+    if unshare --net sh -c 'ip link set lo up && exec setpriv --reuid nobody --regid nogroup --clear-groups "$@"' \
+        make "$root/usr/sbin/musterd" --make-cache; then
+        cache=$(compgen -G "$CACHE_DIRECTORY/*.aot")
+        if takes_classes_from shared; then pass; else fail "the daemon does not use its cache"; fi
+        if grep -qaE 'SWMTKN-1-[0-9a-z]{50}|PRIVATE KEY-----.?M' "$cache"; then fail "a token or a key in the daemon's cache"; else pass; fi
+        for options in -XX:+Use{Serial,Shenandoah,Z}GC -Xmx40g -Xshare:off; do
+            if takes_classes_from '' "$options"; then pass; else fail "the daemon's cache, with $options"; fi
+        done
+        cp "$cache" "$root/whole"
+        printf damaged | dd of="$cache" bs=1M seek=20 conv=notrunc status=none
+        if takes_classes_from file; then pass; else fail "the daemon's cache, damaged"; fi
+        mv "$root/whole" "$cache"
+        touch "$root"/usr/lib/muster/lib/node/muster-node-*.jar
+        if takes_classes_from file; then pass; else fail "the daemon's cache, after a change of a jar"; fi
+    else
+        fail "musterd --make-cache"
+    fi
+    rm -rf "$root"
+}
+
 test_packaged_quickstart() {
     local root
     step "the guide's stack on hosts that have the package, and no JDK"
@@ -140,7 +174,7 @@ installs() {
             words=(muster serv) CURRENT=2
             _muster")
         [ "$completed" = service ] || { echo "zsh completes serv to $completed"; exit 1; }
-        if command -v systemd-analyze >/dev/null; then systemd-analyze verify /etc/systemd/system/musterd.service; fi
+        if command -v systemd-analyze >/dev/null; then systemd-analyze verify /etc/systemd/system/musterd{,-cache}.service; fi
     ' installs "$1" >&2 || outcome=$?
     rmdir --ignore-fail-on-non-empty /opt/muster || true
     return "$outcome"

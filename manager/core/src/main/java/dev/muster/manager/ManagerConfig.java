@@ -59,6 +59,19 @@ public record ManagerConfig(
                 directory, listen, advertise, raftListen, raftAdvertise, timings, snapshotEntries, level);
     }
 
+    /** A copy for managers that get little processor time: they wait ten times as long for each other. */
+    public ManagerConfig withLongTimeouts() {
+        var longer = new RaftTimings(
+                timings.electionMin().multipliedBy(10),
+                timings.electionMax().multipliedBy(10),
+                timings.firstElectionMin(),
+                timings.firstElectionMax(),
+                timings.request().multipliedBy(10),
+                timings.followerTimeout().multipliedBy(10));
+        return new ManagerConfig(
+                directory, listen, advertise, raftListen, raftAdvertise, longer, snapshotEntries, featureLevel);
+    }
+
     /** Where the blobs of shared images are. They outlive a lost log, so they are not in its directory. */
     public Path imagesDirectory() {
         return imagesBeside(directory);

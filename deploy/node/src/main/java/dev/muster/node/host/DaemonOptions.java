@@ -29,6 +29,8 @@ import picocli.CommandLine.Option;
         usageHelpAutoWidth = true,
         footer = {
             "",
+            "`musterd --make-cache` makes the cache from which later daemons start faster. Systemd runs it.",
+            "",
             "Environment:",
             "      MUSTER_HEAP            Maximum heap size of the daemon, such as 2g or 800m (default: a"
                     + " quarter of the",

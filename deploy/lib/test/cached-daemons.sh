@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
-# The cluster tests start dozens of daemons. With the JVM's cache of loaded classes, each needs four seconds less of
-# processor time. The cache costs resident memory, so users' daemons have none. Neither have those of the
-# package and the quickstart. Needs $deploy and $results; sourced after tally.sh.
+# The cluster tests start dozens of daemons. They share a cache of classes that is recorded from a real daemon: unlike
+# the users' cache (lib/daemon-cache.sh), it also has what runs containers and networks. The daemons of the package and
+# the quickstart have none. Needs $deploy and $results; sourced after tally.sh.
 
 daemon_cache=$results/musterd.aot
 
