@@ -68,10 +68,6 @@ final class ManagerChannels {
         }
     }
 
-    List<String> connected() {
-        return kept.keySet().stream().filter(this::isConnected).toList();
-    }
-
     boolean isConnected(String address) {
         return isCurrent(address) && channel(address).getState(false) == ConnectivityState.READY;
     }

@@ -4,6 +4,7 @@ import dev.muster.api.Peer;
 import dev.muster.pki.NodeIdentity;
 import io.grpc.ManagedChannel;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -46,7 +47,10 @@ public final class ManagerSearch {
 
     /** Notes the managers that a session has named. */
     public void learn(List<Peer> managers) {
-        directory.learn(managers.stream().map(Peer::getAddress).toList());
+        directory.learn(managers.stream()
+                .sorted(Comparator.comparing(Peer::getNodeId))
+                .map(Peer::getAddress)
+                .toList());
     }
 
     /** The link for the next attempt. */
@@ -87,9 +91,9 @@ public final class ManagerSearch {
             return backoff.beforeFollowing();
         }
         if (lost) {
-            // That manager is the next leader, or names it as soon as there is one.
-            channels.connected().stream()
-                    .filter(other -> !other.equals(address))
+            // Managers stand for election in the order of their ids. If this one loses, it names the winner.
+            directory.known().stream()
+                    .filter(other -> !other.equals(address) && channels.isConnected(other))
                     .findFirst()
                     .ifPresent(directory::follow);
         }

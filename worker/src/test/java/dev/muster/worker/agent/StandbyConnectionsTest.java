@@ -72,7 +72,7 @@ class StandbyConnectionsTest {
         link.close();
         search.failed(catchThrowableOfType(LinkFailure.class, calls::take));
 
-        assertThat(channels.connected()).containsExactly(first.address(), second.address());
+        assertThat(List.of(first.address(), second.address())).allMatch(channels::isConnected);
     }
 
     @Test

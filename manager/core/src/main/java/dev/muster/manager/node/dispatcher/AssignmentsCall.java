@@ -8,6 +8,8 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,20 +24,32 @@ final class AssignmentsCall implements StreamObserver<AssignmentsRequest> {
     private final ServerCallStreamObserver<AssignmentsMessage> stream;
     private final String nodeId;
     private final Supplier<Dispatcher> dispatchers;
+    private final Semaphore firstSets;
     private volatile @Nullable AssignmentFeed feed;
     private @Nullable Dispatcher dispatcher;
 
     private AssignmentsCall(
-            ServerCallStreamObserver<AssignmentsMessage> stream, String nodeId, Supplier<Dispatcher> dispatchers) {
+            ServerCallStreamObserver<AssignmentsMessage> stream,
+            String nodeId,
+            Supplier<Dispatcher> dispatchers,
+            Semaphore firstSets) {
         this.stream = stream;
         this.nodeId = nodeId;
         this.dispatchers = dispatchers;
+        this.firstSets = firstSets;
     }
 
-    /** To be called in the call's own thread, before the method that serves the call returns. */
+    /**
+     * To be called in the call's own thread, before the method that serves the call returns.
+     *
+     * @param firstSets limits the calls that compute their complete set at the same time
+     */
     static AssignmentsCall serve(
-            ServerCallStreamObserver<AssignmentsMessage> stream, String nodeId, Supplier<Dispatcher> dispatchers) {
-        var call = new AssignmentsCall(stream, nodeId, dispatchers);
+            ServerCallStreamObserver<AssignmentsMessage> stream,
+            String nodeId,
+            Supplier<Dispatcher> dispatchers,
+            Semaphore firstSets) {
+        var call = new AssignmentsCall(stream, nodeId, dispatchers, firstSets);
         stream.setOnReadyHandler(call::signal);
         stream.setOnCancelHandler(call::leave);
         return call;
@@ -98,12 +112,21 @@ final class AssignmentsCall implements StreamObserver<AssignmentsRequest> {
     }
 
     private void send(Dispatcher owner, AssignmentFeed opened) throws InterruptedException {
-        for (var next = opened.await(stream::isReady); next.isPresent(); next = opened.await(stream::isReady)) {
+        for (var next = Optional.of(firstSet(opened)); next.isPresent(); next = opened.await(stream::isReady)) {
             if (!send(next.get(), opened)) {
                 return;
             }
             // A change that makes no difference to this agent counts as confirmed.
             owner.releaseStops();
+        }
+    }
+
+    private List<AssignmentsMessage> firstSet(AssignmentFeed opened) throws InterruptedException {
+        firstSets.acquire();
+        try {
+            return opened.poll();
+        } finally {
+            firstSets.release();
         }
     }
 

@@ -179,17 +179,17 @@ final class Dispatcher implements AutoCloseable {
         require(nodeReports
                 .ready(nodeId, request.getDescription(), dataPathAddress)
                 .orElseThrow(() -> DispatcherStatus.unknownNode(nodeId)));
+        var session = new AgentSession(newSessionId(), nodeId, messageStream);
         synchronized (this) {
             if (isClosed()) {
                 throw DispatcherStatus.notLeader(leader.get());
             }
-            var session = new AgentSession(newSessionId(), nodeId, messageStream);
             var earlier = Optional.ofNullable(sessions.put(nodeId, session));
             earlier.ifPresent(old -> old.end(DispatcherStatus.over("node " + nodeId + " has registered again")));
             sessionUpdates.sendFirst(session, states.current());
-            LOG.log(INFO, "node {0} registered from {1}", nodeId, dataPathAddress);
-            return session;
         }
+        LOG.log(INFO, "node {0} registered from {1}", nodeId, dataPathAddress);
+        return session;
     }
 
     private String newSessionId() {

@@ -39,6 +39,7 @@ import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -60,6 +61,11 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
     private final Supplier<ClusterState> reads;
     private final HeartbeatListener listener;
     private final LeaderWait election;
+
+    /** After a failover, all nodes ask for their assignments at once. Registrations and users must not wait behind them. */
+    private final Semaphore firstSets =
+            new Semaphore(Math.max(2, Runtime.getRuntime().availableProcessors() / 2), true);
+
     private final AtomicReference<@Nullable Dispatcher> current = new AtomicReference<>();
 
     /**
@@ -232,7 +238,8 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
         return AssignmentsCall.serve(
                 (ServerCallStreamObserver<AssignmentsMessage>) observer,
                 Caller.current().node().nodeId(),
-                this::dispatcher);
+                this::dispatcher,
+                firstSets);
     }
 
     private Dispatcher dispatcher() {
