@@ -64,6 +64,11 @@ public final class Transactions {
         return checked(decision, each -> writer.write(origin, type, each));
     }
 
+    /** The same for a call that has {@linkplain #read read} already. It does not ask the other managers again. */
+    public <T extends Message> T writeAfterRead(String origin, Class<T> type, Writer.Decision<T> decision) {
+        return checked(decision, each -> writer.write(origin, writer.current(), type, each));
+    }
+
     /** Changes nothing, and refuses what a commit of the decision would refuse. */
     public <T> T dryRun(ClusterState state, Supplier<ChangeSetBuilder> scratch, Writer.Decision<T> decision) {
         return checked(decision, each -> each.decide(state, scratch.get()));

@@ -69,7 +69,7 @@ public final class PreparedChange {
     }
 
     Service write() {
-        return transactions.write(origin, Service.class, decision);
+        return transactions.writeAfterRead(origin, Service.class, decision);
     }
 
     /** Makes the change as an act of the managers themselves. */

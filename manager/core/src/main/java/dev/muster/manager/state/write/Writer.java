@@ -66,7 +66,7 @@ public final class Writer {
      * @throws WriteFailure if the change was not taken
      */
     public <T> T commit(String origin, Decision<T> decision) {
-        return committed(origin, decision).value();
+        return committed(origin, read(), decision).value();
     }
 
     /**
@@ -77,7 +77,12 @@ public final class Writer {
      * @throws WriteFailure if the change was not taken
      */
     public <T extends Message> T write(String origin, Class<T> type, Decision<T> decision) {
-        var committed = committed(origin, decision);
+        return write(origin, read(), type, decision);
+    }
+
+    /** The same for a call that has {@linkplain #read read} already, with a state at least as new as that one. */
+    public <T extends Message> T write(String origin, ClusterState first, Class<T> type, Decision<T> decision) {
+        var committed = committed(origin, first, decision);
         var object = committed.value();
         var key = StoredObjects.key(object);
         boolean written = committed.changes().getChangesList().stream()
@@ -96,10 +101,9 @@ public final class Writer {
         return type.cast(StoredObjects.withMeta(object, meta));
     }
 
-    private <T> Committed<T> committed(String origin, Decision<T> decision) {
-        // This manager's state may lag behind acknowledged changes, so the first read is linearizable. Later reads
-        // follow a rejection and only need to be newer than the rejected state.
-        var state = proposer.read();
+    private <T> Committed<T> committed(String origin, ClusterState first, Decision<T> decision) {
+        // The first state has every acknowledged change. Later ones follow a rejection, and only need to be newer.
+        var state = first;
         var refusals = 0;
         for (var attempt = 1; ; attempt++) {
             var actor = CurrentActor.current();
