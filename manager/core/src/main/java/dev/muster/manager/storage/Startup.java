@@ -16,11 +16,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** Whether the tasks run again after an operation has switched their volumes. Pure. */
-sealed interface Startup {
+public sealed interface Startup {
     /** As long as the command that creates a service watches its tasks: a database may end on data that it cannot open. */
     Duration STABLE_AFTER = Duration.ofSeconds(5);
 
@@ -51,6 +52,16 @@ sealed interface Startup {
             }
         }
         return all;
+    }
+
+    /** When the next of the awaited tasks that run will have stayed up for long enough. */
+    static Optional<Instant> nextStable(ClusterState state, StorageOperation operation, Instant now) {
+        return awaited(state, operation).stream()
+                .flatMap(use -> use.tasks().stream())
+                .filter(TaskStates::up)
+                .map(task -> reported(task).plus(STABLE_AFTER))
+                .filter(now::isBefore)
+                .min(Comparator.naturalOrder());
     }
 
     /** Jobs run when it is their turn. */

@@ -21,6 +21,7 @@ import dev.muster.api.StorageWork;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.simulation.Specs;
@@ -130,6 +131,19 @@ class MovesTest {
 
         assertThat(cluster.state().operations().get(id).getError()).isEqualTo(to + ": there is no device /dev/ttyUSB0");
         assertThat(cluster.task("db")).isEqualTo(task);
+    }
+
+    @Test
+    void aMoveEndsAsSoonAsItsTaskHasStayedUp() {
+        var id = cluster.move("data", cluster.other(database(Map.of())))
+                .getOperations(0)
+                .getId();
+
+        cluster.succeed();
+
+        var started = Timestamps.instant(cluster.task("db").getStatus().getAppliedAt());
+        assertThat(Timestamps.instant(cluster.state().operations().get(id).getStepAt()))
+                .isEqualTo(started.plus(Startup.STABLE_AFTER));
     }
 
     @ParameterizedTest

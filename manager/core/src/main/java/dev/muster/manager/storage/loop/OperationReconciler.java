@@ -12,6 +12,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
 import dev.muster.manager.storage.OperationStep;
 import dev.muster.manager.storage.Operations;
+import dev.muster.manager.storage.Startup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -65,9 +66,14 @@ final class OperationReconciler implements ControlLoop {
                 .forEach(old -> changeSets.add(
                         new ChangeSetBuilder(now, name()).delete(old).build()));
         var decision = Decision.propose(changeSets);
-        return active.stream().anyMatch(one -> one.getStep() == StorageOperation.Step.STARTING)
-                ? decision.orWakeAt(now.plus(STARTING_REVIEW))
-                : decision;
+        for (var operation : active) {
+            if (operation.getStep() == StorageOperation.Step.STARTING) {
+                var review = now.plus(STARTING_REVIEW);
+                decision = decision.orWakeAt(review)
+                        .orWakeAt(Startup.nextStable(state, operation, now).orElse(review));
+            }
+        }
+        return decision;
     }
 
     /** The operation for which a waiting one has to wait. */
