@@ -47,8 +47,8 @@
 #       nodes and with 100 additional simulated ones
 #   bench.sh bridge [--against SOCKET[=IMAGE]] [--rounds N] [--dir DIR]
 #       the start of a container in a bridge network and the throughput there, in turns with another engine
-#   bench.sh volumes [--rounds N]
-#       the pause of a move and of a backup, and their speed in turns with plain rsync and restic. Needs 12 GB in /tmp
+#   bench.sh volumes [--rounds N] [--size MB]
+#       the pause of a move and of a backup, and their speed in turns with rsync over ssh and with restic. 2,000 MB need 12 GB in /tmp
 #   bench.sh zero-loss [--dir DIR]
 #       100,000 requests to a service without a health check, while it is updated, scaled and drained and the leader dies; then new
 #       connections while a host loses its power
@@ -147,7 +147,7 @@ number() { case $2 in '' | *[!0-9]* | ????????*) die "$1 needs a number, not '$2
 name=$1
 shift
 against=() rounds=5 writes=2 kills=7 cuts=5 stops=3 load=20 state=200 nodes='' ingress='' tasks='' services=2000 dir='' build=yes
-warm=false release=''
+warm=false release='' size=2000
 while [ $# -gt 0 ]; do
     case $1 in
     --against) against+=("${2:?--against needs SOCKET[=IMAGE]}"); shift ;;
@@ -158,6 +158,7 @@ while [ $# -gt 0 ]; do
     --load) number --load "${2:-}"; load=$2; shift ;;
     --kills) kills=${2:?--kills needs a number}; shift ;;
     --state) state=${2:?--state needs a number of MiB}; shift ;;
+    --size) number --size "${2:-}"; size=$2; shift ;;
     --nodes) number --nodes "${2:-}"; nodes=$2; shift ;;
     --tasks) number --tasks "${2:-}"; tasks=$2; shift ;;
     --ingress) number --ingress "${2:-}"; ingress=$2; shift ;;

@@ -34,10 +34,24 @@ volumes_prepare() {
     on 1 muster service create -q --name data --user 0 --mount source=data,target=/data \
         --mount "type=bind,source=$dir/out,target=/out" busybox sh -c "$volumes_task" >&2
     on 1 muster node update --availability active node-2 >&2
-    step "a volume of 2 GB in 5,000 files"
-    on 1 sh -c "cd $dir/node-1/volumes/data/_data && head -c 2000000000 /dev/urandom | split -a 3 -b 400000"
-    printf '[data]\npath = %s\nuid = 0\ngid = 0\n' "$dir/node-1/volumes/data/_data" >"$dir/out/rsyncd.conf"
-    on 1 rsync --daemon --config "$dir/out/rsyncd.conf" </dev/null
+    step "a volume of $size MB in files of 400 kB"
+    on 1 sh -c "cd $dir/node-1/volumes/data/_data && head -c ${size}000000 /dev/urandom | split -a 4 -b 400000"
+    volumes_start_sshd
+}
+
+# Lets node 2 log in to node 1 as 'source', with keys that are made for this run. The ciphers are OpenSSH's default ones.
+volumes_start_sshd() {
+    local ssh=$dir/out/ssh address key
+    address=$("$deploy/cluster.sh" env --dir "$dir" | sed -n 's/^MUSTER_NODE_1_ADDRESS=//p')
+    mkdir -m 700 "$ssh"
+    for key in host user; do ssh-keygen -q -t ed25519 -N '' -f "$ssh/$key"; done
+    printf '%s %s\n' "$address" "$(cat "$ssh/host.pub")" >"$ssh/known_hosts"
+    printf '%s\n' "Host source" "HostName $address" "IdentityFile $ssh/user" "IdentitiesOnly yes" "BatchMode yes" \
+        "UserKnownHostsFile $ssh/known_hosts" >"$ssh/config"
+    printf '%s\n' "ListenAddress $address" "HostKey $ssh/host" "AuthorizedKeysFile $ssh/user.pub" "StrictModes no" \
+        "AuthenticationMethods publickey" "PidFile $ssh/pid" >"$ssh/sshd_config"
+    on 1 mkdir -p /run/sshd
+    on 1 /usr/sbin/sshd -f "$ssh/sshd_config" </dev/null
 }
 
 # volumes_move CASE: there and back. What is set aside is deleted at once, to spare the disks.
@@ -51,10 +65,9 @@ volumes_move() {
 }
 
 volumes_round() {
-    local data=$dir/node-1/volumes/data/_data copy=$dir/node-2/volumes/.plain address
+    local data=$dir/node-1/volumes/data/_data copy=$dir/node-2/volumes/.plain
     local restic=(env RESTIC_PASSWORD=bench restic -q --cache-dir "$dir/out/cache" -r "$dir/out/plain")
-    address=$("$deploy/cluster.sh" env --dir "$dir" | sed -n 's/^MUSTER_NODE_1_ADDRESS=//p')
-    volumes_timed rsync 2 sh -c "rsync -aHAXS --numeric-ids --inplace rsync://$address/data/ $copy && sync -f $copy"
+    volumes_timed rsync 2 sh -c "rsync -aHAXS --numeric-ids --inplace -e 'ssh -F $dir/out/ssh/config' source:$data/ $copy && sync -f $copy"
     on 2 rm -r "$copy"
     volumes_move move
     on 1 "${restic[@]}" init
@@ -74,18 +87,20 @@ volumes_round() {
 
 bench_volumes() {
     local round
+    [ -x /usr/sbin/sshd ] || die "sshd is not installed; on Debian: apt-get install openssh-server"
     volumes_prepare
     for round in $(seq "$rounds"); do
         step "round $round"
         volumes_round "$round"
     done
     figure volumes.restart.pause "$(volumes_median restart.pause)" ms "stop and start of the task on the same node"
-    figure volumes.move.pause "$(volumes_median busy.pause)" ms "2 GB, of which 50 MB are rewritten all the time"
-    figure volumes.backup.freeze "$(volumes_median backup.pause)" ms "5,000 files, with reflinks"
-    figure volumes.move "$(volumes_median move)" ms "the whole command; plain rsync and sync take $(volumes_median rsync) ms"
-    figure volumes.move.speed "$(quotient "$(volumes_median rsync)" "$(volumes_median move)")" times "of plain rsync, without TLS"
+    figure volumes.move.pause "$(volumes_median busy.pause)" ms "$size MB, of which 50 MB are rewritten all the time"
+    figure volumes.backup.freeze "$(volumes_median backup.pause)" ms "$((size * 5 / 2)) files, with reflinks"
+    figure volumes.move "$(volumes_median move)" ms "the whole command; rsync over ssh and sync take $(volumes_median rsync) ms"
+    figure volumes.move.speed "$(quotient "$(volumes_median rsync)" "$(volumes_median move)")" times "of rsync over ssh"
     figure volumes.backup "$(volumes_median backup)" ms "the whole command; plain restic takes $(volumes_median restic) ms"
     figure volumes.backup.speed "$(quotient "$(volumes_median restic)" "$(volumes_median backup)")" times "of plain restic"
     on 1 muster service stop data >&2
+    on 1 kill "$(cat "$dir/out/ssh/pid")"
     rm -rf "$dir/out"
 }
