@@ -37,7 +37,6 @@ record Copier(Disk disk, LongSupplier nanoClock) {
     /** After a pass this short, another one would not leave less for the last. */
     private static final Duration SHORT_PASS = Duration.ofSeconds(2);
 
-    private static final Duration SPACE_CHECK_PAUSE = Duration.ofMillis(200);
     private static final int VANISHED = 24;
 
     /** Runs rsync so that its "remote shell" is this process's input and output. */
@@ -167,7 +166,7 @@ record Copier(Disk disk, LongSupplier nanoClock) {
                         request.toBuilder().setKind(TransferRequest.Kind.RSYNC).build())) {
             Thread.ofPlatform().daemon().name("rsync-up").start(() -> forward(client, daemon, _ -> {}));
             Thread.ofPlatform().daemon().name("rsync-down").start(() -> forward(daemon, client, broken::set));
-            while (!running.waitFor(SPACE_CHECK_PAUSE)) {
+            while (!running.waitFor(Disk.SPACE_CHECK_PAUSE)) {
                 disk.requireSpace(request.getVolume(), 0);
             }
             var exit = running.await();

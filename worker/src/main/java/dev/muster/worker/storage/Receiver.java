@@ -44,15 +44,9 @@ record Receiver(
         switch (work.getReceive().getMode()) {
             case AHEAD -> {
                 installer.requireVacant(directories.keySet());
-                copier.ahead(() -> {
-                    pass(work, directories, false);
-                    disk.sync();
-                });
+                copier.ahead(() -> disk.syncAlong(() -> pass(work, directories, false)));
             }
-            case STANDBY -> {
-                pass(work, directories, false);
-                disk.sync();
-            }
+            case STANDBY -> disk.syncAlong(() -> pass(work, directories, false));
             case LAST -> {
                 // Once a volume is installed, all copies are complete and on the disk.
                 if (directories.keySet().stream()

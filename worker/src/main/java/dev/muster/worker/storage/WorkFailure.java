@@ -17,7 +17,7 @@ public final class WorkFailure extends RuntimeException {
     }
 
     /** The text for users. */
-    static String message(Exception failure) {
+    static String message(Throwable failure) {
         return failure instanceof WorkFailure
                         || failure instanceof ProgramFailure
                         || failure instanceof VolumeFailure
