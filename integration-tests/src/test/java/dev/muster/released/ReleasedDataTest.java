@@ -115,7 +115,8 @@ class ReleasedDataTest {
                 _ -> {},
                 sources,
                 new SimpleMeterRegistry(),
-                List.of());
+                List.of(),
+                _ -> false);
         var keys = ManagerKeys.open(config.directory(), Optional.empty(), sources.secureRandom());
         try (var manager =
                 new ManagerFactory(config, new TlsContexts(identity, sources.clock()), context).resume(keys)) {

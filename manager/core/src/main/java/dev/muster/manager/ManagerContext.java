@@ -6,10 +6,12 @@ import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
 import io.grpc.BindableService;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The resources that a manager shares with the rest of the daemon, and the callbacks by which it reports to the daemon.
@@ -23,6 +25,7 @@ import java.util.function.Consumer;
  *     often called with the same value, and called again if it throws
  * @param meters the registry for the manager's metrics; it outlives the manager
  * @param nodeServices the services of the rest of the daemon, which share the manager's port
+ * @param nodeConnections gets each connection to that port first, and returns true if the rest of the daemon takes it
  */
 public record ManagerContext(
         EventLoopGroup loops,
@@ -33,4 +36,5 @@ public record ManagerContext(
         Consumer<Optional<byte[]>> identitySeal,
         TimeAndRandomness sources,
         MeterRegistry meters,
-        List<BindableService> nodeServices) {}
+        List<BindableService> nodeServices,
+        Predicate<Channel> nodeConnections) {}

@@ -3,13 +3,11 @@ package dev.muster.worker.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.api.Timestamps;
-import dev.muster.api.TransferFrame;
 import dev.muster.api.TransferPass;
 import dev.muster.api.TransferRequest;
 import dev.muster.host.Program;
 import dev.muster.host.SearchPath;
 import dev.muster.host.Tool;
-import dev.muster.rpc.Conversation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -158,14 +154,10 @@ record Copier(Disk disk, LongSupplier nanoClock) {
             arguments.add("--inplace");
         }
         arguments.addAll(List.of("source::volume/", content + "/"));
-        var broken = new AtomicReference<Exception>();
         var running =
                 new Program("sh", arguments).background(!request.getLast()).start();
-        try (var client = new ProgramConversation(running, false);
-                var daemon = source.open(
-                        request.toBuilder().setKind(TransferRequest.Kind.RSYNC).build())) {
-            Thread.ofPlatform().daemon().name("rsync-up").start(() -> forward(client, daemon, _ -> {}));
-            Thread.ofPlatform().daemon().name("rsync-down").start(() -> forward(daemon, client, broken::set));
+        try (running;
+                var relay = RsyncRelay.start(running, source, request)) {
             while (!running.waitFor(Disk.SPACE_CHECK_PAUSE)) {
                 disk.requireSpace(request.getVolume(), 0);
             }
@@ -173,27 +165,12 @@ record Copier(Disk disk, LongSupplier nanoClock) {
             if (exit.code() == 0 || (exit.code() == VANISHED && !request.getLast())) {
                 return;
             }
-            switch (broken.get()) {
+            switch (relay.failure().orElse(null)) {
                 case CopySource.Unavailable away -> throw away;
                 case WorkFailure refusal -> throw refusal;
                 case null, default ->
                     throw new WorkFailure("could not copy volume " + request.getVolume() + ": " + exit.errors());
             }
-        }
-    }
-
-    private static void forward(
-            Conversation<TransferFrame, TransferFrame> from,
-            Conversation<TransferFrame, TransferFrame> to,
-            Consumer<Exception> failed) {
-        try {
-            for (var frame = CopySource.next(from); frame.isPresent(); frame = CopySource.next(from)) {
-                to.send(frame.get());
-            }
-        } catch (IOException | WorkFailure e) {
-            failed.accept(e);
-        } finally {
-            to.end();
         }
     }
 

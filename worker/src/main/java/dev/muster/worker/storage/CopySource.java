@@ -3,7 +3,9 @@ package dev.muster.worker.storage;
 import dev.muster.api.TransferFrame;
 import dev.muster.api.TransferRequest;
 import dev.muster.rpc.Conversation;
+import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.Optional;
 
 /** What a copy reads: the volumes of this node or of another. */
@@ -19,6 +21,14 @@ interface CopySource {
 
     /** Answers a request as the service Transfer does. */
     Conversation<TransferFrame, TransferFrame> open(TransferRequest request) throws IOException;
+
+    /** Where another node takes connections, and the TLS for it. */
+    record Peer(String nodeId, InetSocketAddress address, SslContext tls) {}
+
+    /** Empty if the source is this node. */
+    default Optional<Peer> peer() {
+        return Optional.empty();
+    }
 
     /** The next frame of an answer. Throws the error that it carries. */
     static Optional<TransferFrame> next(Conversation<TransferFrame, TransferFrame> answer) throws Unavailable {

@@ -1,21 +1,26 @@
 package dev.muster.worker.storage;
 
+import dev.muster.api.Peer;
 import dev.muster.api.ReceiveWork;
 import dev.muster.api.StorageWork;
 import dev.muster.api.TransferFrame;
 import dev.muster.api.TransferGrpc;
 import dev.muster.api.TransferPass;
 import dev.muster.api.TransferRequest;
+import dev.muster.pki.ManagerAddress;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.rpc.Conversation;
 import dev.muster.wire.GrpcConversation;
 import io.grpc.ManagedChannel;
+import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -88,10 +93,10 @@ record Receiver(
             throws IOException, InterruptedException {
         var settings = transfers.settings();
         var order = work.getReceive();
-        var channel =
-                ManagerChannel.open(order.getPeerAddress(), settings.tls().peer(order.getPeerId()), settings.loops());
+        var tls = settings.tls().peer(order.getPeerId());
+        var channel = ManagerChannel.open(order.getPeerAddress(), tls, settings.loops());
         try {
-            CopySource source = request -> open(channel, work, request);
+            var source = new Remote(channel, tls, work);
             TransferPass pass;
             try (var answer = source.open(TransferRequest.newBuilder()
                     .setKind(TransferRequest.Kind.BEGIN)
@@ -127,22 +132,32 @@ record Receiver(
         }
     }
 
-    private static Conversation<TransferFrame, TransferFrame> open(
-            ManagedChannel channel, StorageWork work, TransferRequest request) throws CopySource.Unavailable {
-        var stub = TransferGrpc.newStub(channel);
-        if (request.getKind() != TransferRequest.Kind.RSYNC) {
-            var limit = work.getReceive().getMode() == ReceiveWork.Mode.STANDBY ? CLONE_TIMEOUT : ANSWER_TIMEOUT;
-            stub = stub.withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS);
+    private record Remote(ManagedChannel channel, SslContext tls, StorageWork work) implements CopySource {
+        @Override
+        public Optional<Peer> peer() {
+            var named = ManagerAddress.parse(work.getReceive().getPeerAddress());
+            return Optional.of(new InetSocketAddress(named.host(), named.port()))
+                    .filter(address -> !address.isUnresolved())
+                    .map(address -> new Peer(work.getReceive().getPeerId(), address, tls));
         }
-        GrpcConversation<TransferFrame, TransferFrame> call = GrpcConversation.open(stub::read);
-        try {
-            call.send(TransferFrame.newBuilder()
-                    .setRequest(request.toBuilder().setOperationId(work.getOperationId()))
-                    .build());
-            return call;
-        } catch (IOException e) {
-            call.close();
-            throw new CopySource.Unavailable(String.valueOf(e.getMessage()));
+
+        @Override
+        public Conversation<TransferFrame, TransferFrame> open(TransferRequest request) throws CopySource.Unavailable {
+            var stub = TransferGrpc.newStub(channel);
+            if (request.getKind() != TransferRequest.Kind.RSYNC) {
+                var limit = work.getReceive().getMode() == ReceiveWork.Mode.STANDBY ? CLONE_TIMEOUT : ANSWER_TIMEOUT;
+                stub = stub.withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS);
+            }
+            GrpcConversation<TransferFrame, TransferFrame> call = GrpcConversation.open(stub::read);
+            try {
+                call.send(TransferFrame.newBuilder()
+                        .setRequest(request.toBuilder().setOperationId(work.getOperationId()))
+                        .build());
+                return call;
+            } catch (IOException e) {
+                call.close();
+                throw new CopySource.Unavailable(String.valueOf(e.getMessage()));
+            }
         }
     }
 }

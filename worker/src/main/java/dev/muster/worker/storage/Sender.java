@@ -6,6 +6,7 @@ import dev.muster.api.TransferGrpc;
 import dev.muster.api.TransferPass;
 import dev.muster.api.TransferRequest;
 import dev.muster.api.WorkVolume;
+import dev.muster.host.RunningProgram;
 import dev.muster.host.SearchPath;
 import dev.muster.host.Tool;
 import dev.muster.pki.Caller;
@@ -16,6 +17,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +49,7 @@ final class Sender extends TransferGrpc.TransferImplBase {
     /** Serves the work's peer until this thread is interrupted. */
     void serve(StorageWork work, TransferServer server) throws InterruptedException {
         Tool.RSYNC.require(SearchPath.ofProcess());
-        var offer = new Offer(work);
+        var offer = new Offer(work, server);
         offers.put(work.getOperationId(), offer);
         try (var _ = server.open()) {
             new CountDownLatch(1).await();
@@ -59,7 +61,8 @@ final class Sender extends TransferGrpc.TransferImplBase {
 
     @Override
     public StreamObserver<TransferFrame> read(StreamObserver<TransferFrame> responses) {
-        var peer = Caller.current().node().nodeId();
+        var caller = Caller.current();
+        var peer = caller.node().nodeId();
         GrpcConversation<TransferFrame, TransferFrame> call = GrpcConversation.serve(responses);
         Thread.ofVirtual().name("transfer").start(() -> {
             try {
@@ -67,7 +70,9 @@ final class Sender extends TransferGrpc.TransferImplBase {
                         .orElseThrow(() -> new IOException("no request"))
                         .getRequest();
                 var offer = offers.get(request.getOperationId());
-                if (offer == null || !offer.work.getSend().getPeerId().equals(peer) || !offer.accept(request, call)) {
+                if (offer == null
+                        || !offer.work.getSend().getPeerId().equals(peer)
+                        || !offer.accept(request, call, caller)) {
                     answer(
                             call,
                             TransferFrame.newBuilder()
@@ -90,9 +95,50 @@ final class Sender extends TransferGrpc.TransferImplBase {
         }
     }
 
+    private static TransferFrame news(TransferFrame.Socket socket) {
+        return TransferFrame.newBuilder().setSocket(socket).build();
+    }
+
+    /** Returns when the daemon's data have ended, or the call has. The call is closed then. */
+    private static void relay(
+            Conversation<TransferFrame, TransferFrame> call,
+            BlockingSocket socket,
+            TlsStream stream,
+            RunningProgram daemon,
+            String peerId)
+            throws InterruptedException {
+        try (call) {
+            Thread.ofVirtual().name("rsync-watch").start(() -> {
+                try {
+                    var _ = call.next();
+                } catch (IOException e) {
+                    LOG.log(Level.DEBUG, "the call has ended: {0}", e.getMessage());
+                } finally {
+                    socket.close();
+                    daemon.close();
+                }
+            });
+            call.send(news(TransferFrame.Socket.ARRIVED));
+            stream.handshake(peerId);
+            Thread.ofPlatform().daemon().name("rsync-up").start(() -> {
+                try (var input = daemon.input()) {
+                    stream.receive(input);
+                } catch (IOException e) {
+                    LOG.log(Level.DEBUG, "the peer sends no more: {0}", e.getMessage());
+                }
+            });
+            stream.send(daemon.output());
+            var _ = daemon.await();
+            call.end();
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "the peer has disconnected: {0}", e.getMessage());
+        }
+    }
+
     /** One work, with the threads that answer for it. */
     private final class Offer {
         final StorageWork work;
+        private final TransferServer server;
         private final List<String> names;
         private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
                 Thread.ofPlatform().daemon().name("transfer").factory());
@@ -103,23 +149,27 @@ final class Sender extends TransferGrpc.TransferImplBase {
         /** False after a restart of this daemon, which has lost the hold and the clone's state. */
         private volatile boolean begun;
 
-        Offer(StorageWork work) {
+        /** False once a socket has not arrived, so that only one request waits for that. */
+        private volatile boolean socketsArrive = true;
+
+        Offer(StorageWork work, TransferServer server) {
             this.work = work;
+            this.server = server;
             this.names = work.getVolumesList().stream().map(WorkVolume::getName).toList();
         }
 
         /** False if the work has ended. */
-        boolean accept(TransferRequest request, Conversation<TransferFrame, TransferFrame> call) {
+        boolean accept(TransferRequest request, Conversation<TransferFrame, TransferFrame> call, Caller caller) {
             calls.add(call);
             try {
-                threads.execute(() -> handle(request, call));
+                threads.execute(() -> handle(request, call, caller));
                 return true;
             } catch (RejectedExecutionException e) {
                 return false;
             }
         }
 
-        private void handle(TransferRequest request, Conversation<TransferFrame, TransferFrame> call) {
+        private void handle(TransferRequest request, Conversation<TransferFrame, TransferFrame> call, Caller caller) {
             var frame = TransferFrame.newBuilder();
             try {
                 if (request.getKind() == TransferRequest.Kind.BEGIN) {
@@ -128,7 +178,7 @@ final class Sender extends TransferGrpc.TransferImplBase {
                     answer(call, frame.setError("volume " + request.getVolume() + " is not part of the operation"));
                 } else if (!begun) {
                     answer(call, frame.setRetry(true).setError("its daemon has restarted"));
-                } else {
+                } else if (!sendOverSocket(request, call, caller)) {
                     Conversation.join(call, reader.open(request, work.getSend().getClone()));
                 }
             } catch (IOException | InterruptedException | RuntimeException e) {
@@ -136,6 +186,28 @@ final class Sender extends TransferGrpc.TransferImplBase {
             } finally {
                 calls.remove(call);
             }
+        }
+
+        /** False if the data have to go in frames. */
+        private boolean sendOverSocket(
+                TransferRequest request, Conversation<TransferFrame, TransferFrame> call, Caller caller)
+                throws IOException, InterruptedException {
+            if (request.getKind() != TransferRequest.Kind.RSYNC || request.getSocketPort() == 0 || !socketsArrive) {
+                return false;
+            }
+            var from = new InetSocketAddress(caller.address(), request.getSocketPort());
+            var arrived = server.sockets().await(from, () -> call.send(news(TransferFrame.Socket.EXPECTED)));
+            if (arrived.isEmpty()) {
+                socketsArrive = false;
+                LOG.log(Level.INFO, "no connection has come from {0}: the copy takes a slower way", from);
+                return false;
+            }
+            try (var socket = arrived.get();
+                    var stream = new TlsStream(socket, server.settings().tls().server());
+                    var daemon = reader.daemon(request, work.getSend().getClone())) {
+                relay(call, socket, stream, daemon, work.getSend().getPeerId());
+            }
+            return true;
         }
 
         private TransferPass begin(boolean last) throws IOException, InterruptedException {

@@ -16,7 +16,11 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -50,6 +54,7 @@ public final class TransferServer implements LayerCache.Port {
     public record Settings(TlsContexts tls, EventLoopGroup loops, InetSocketAddress listen, int advertisedPort) {}
 
     private final BindableService service;
+    private final ExpectedSockets sockets = new ExpectedSockets();
     private volatile @Nullable Settings settings;
 
     // Guarded by this.
@@ -65,6 +70,15 @@ public final class TransferServer implements LayerCache.Port {
     /** Needs {@link Caller#current}. */
     public BindableService service() {
         return service;
+    }
+
+    /** Whoever has the port offers each connection that it accepts, and leaves it alone if it is taken. Does not block. */
+    public boolean take(Channel accepted) {
+        return sockets.take(accepted);
+    }
+
+    ExpectedSockets sockets() {
+        return sockets;
     }
 
     /** Call before the agent connects. */
@@ -144,7 +158,7 @@ public final class TransferServer implements LayerCache.Port {
             return NettyServerBuilder.forAddress(on.listen())
                     .bossEventLoopGroup(on.loops())
                     .workerEventLoopGroup(on.loops())
-                    .channelType(EpollServerSocketChannel.class)
+                    .channelFactory(this::listeningChannel)
                     .sslContext(on.tls().server())
                     .intercept(new NodesOnly())
                     .addService(service)
@@ -162,6 +176,19 @@ public final class TransferServer implements LayerCache.Port {
                     + Objects.requireNonNullElse(e.getCause(), e).getMessage()
                     + ". Stop what uses the port, or join with another --listen-addr");
         }
+    }
+
+    private ServerChannel listeningChannel() {
+        var listening = new EpollServerSocketChannel();
+        listening.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object accepted) {
+                if (!take((Channel) accepted)) {
+                    context.fireChannelRead(accepted);
+                }
+            }
+        });
+        return listening;
     }
 
     private static final class NodesOnly implements ServerInterceptor {

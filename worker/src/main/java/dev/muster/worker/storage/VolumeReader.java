@@ -6,6 +6,7 @@ import dev.muster.api.TransferFrame;
 import dev.muster.api.TransferPass;
 import dev.muster.api.TransferRequest;
 import dev.muster.host.Program;
+import dev.muster.host.RunningProgram;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.task.NodeServices;
 import java.io.IOException;
@@ -106,23 +107,16 @@ final class VolumeReader {
      * @param cloned whether to read the volume's clone
      */
     Conversation<TransferFrame, TransferFrame> open(TransferRequest request, boolean cloned) {
-        var live = layout.volume(request.getVolume())
-                .resolve(StorageLayout.CONTENT)
-                .toString();
-        var content = cloned
-                ? layout.clone(request.getVolume())
-                        .resolve(StorageLayout.CONTENT)
-                        .toString()
-                : live;
         if (request.getKind() == TransferRequest.Kind.RSYNC) {
-            var daemon = new Program("rsync", "--server", "--daemon", "--config=" + config, ".")
-                    .environment(Map.of("MUSTER_VOLUME", content));
             // The client gets the daemon's errors.
-            return new ProgramConversation(daemon.background(!request.getLast()).start(), false);
+            return new ProgramConversation(daemon(request, cloned), false);
         }
         try {
             return new ProgramConversation(
-                    changes(request, live, cloned ? Optional.of(content) : Optional.empty())
+                    changes(
+                                    request,
+                                    content(request, false),
+                                    cloned ? Optional.of(content(request, true)) : Optional.empty())
                             .background(!request.getLast())
                             .start(),
                     request.getLast());
@@ -130,6 +124,19 @@ final class VolumeReader {
             Thread.currentThread().interrupt();
             throw new WorkFailure("the operation was interrupted");
         }
+    }
+
+    /** Starts the rsync daemon that answers RSYNC. */
+    RunningProgram daemon(TransferRequest request, boolean cloned) {
+        return new Program("rsync", "--server", "--daemon", "--config=" + config, ".")
+                .environment(Map.of("MUSTER_VOLUME", content(request, cloned)))
+                .background(!request.getLast())
+                .start();
+    }
+
+    private String content(TransferRequest request, boolean cloned) {
+        var directory = cloned ? layout.clone(request.getVolume()) : layout.volume(request.getVolume());
+        return directory.resolve(StorageLayout.CONTENT).toString();
     }
 
     /** Prints the files that may differ from what an earlier pass has read, although size and time do not. */

@@ -304,7 +304,8 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
                                 new IdentitySeal(secret, host.sources().secureRandom()))),
                         host.sources(),
                         host.meters(),
-                        List.of(host.worker().transfers().service())));
+                        List.of(host.worker().transfers().service()),
+                        host.worker().transfers()::take));
     }
 
     private Outbound outbound() {

@@ -160,7 +160,7 @@ public final class ManagerNode implements AutoCloseable {
         this.server = new ManagerServer(
                 config.listen(),
                 tls,
-                context.loops(),
+                context,
                 states,
                 Stream.concat(
                                 context.nodeServices().stream(),

@@ -1,6 +1,7 @@
 package dev.muster.manager.assembly;
 
 import dev.muster.api.DispatcherGrpc;
+import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.security.access.AccessInterceptor;
 import dev.muster.manager.security.access.AccessWatch;
@@ -16,7 +17,6 @@ import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.netty.NettyServerBuilder;
-import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -59,11 +59,12 @@ final class ManagerServer implements AutoCloseable {
      * Does nothing before {@link #start}.
      *
      * @param states the state from which callers' permissions are read
+     *
      */
     ManagerServer(
             InetSocketAddress listen,
             TlsContexts tls,
-            EventLoopGroup loops,
+            ManagerContext context,
             ClusterStates states,
             List<? extends BindableService> services) {
         this.listen = listen;
@@ -73,8 +74,8 @@ final class ManagerServer implements AutoCloseable {
         this.watch = new AccessWatch(access, states);
         var handshakes = HandshakeQueue.exempting(peer -> isManager(states.current(), peer));
         var builder = NettyServerBuilder.forAddress(listen)
-                .bossEventLoopGroup(loops)
-                .workerEventLoopGroup(loops)
+                .bossEventLoopGroup(context.loops())
+                .workerEventLoopGroup(context.loops())
                 .executor(handshakes.beside(Runnable::run))
                 .callExecutor(this::executor)
                 .sslContext(tls.server())
@@ -90,7 +91,7 @@ final class ManagerServer implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        new AnonymousLimits().guard(builder, handshakes);
+        new AnonymousLimits().guard(builder, handshakes, context.nodeConnections());
         services.forEach(builder::addService);
         this.server = builder.build();
     }

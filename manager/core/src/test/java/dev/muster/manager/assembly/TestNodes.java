@@ -113,7 +113,8 @@ final class TestNodes implements AutoCloseable {
                 _ -> {},
                 SOURCES,
                 new SimpleMeterRegistry(),
-                List.of());
+                List.of(),
+                _ -> false);
     }
 
     static void fail(Throwable cause) {

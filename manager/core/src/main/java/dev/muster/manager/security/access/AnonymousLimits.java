@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * Limits callers that have shown no certificate. They must be let in, since a node has no certificate
@@ -54,12 +55,12 @@ public final class AnonymousLimits {
     /** The bytes and calls that one anonymous connection has used so far. */
     private record Usage(AtomicLong bytes, AtomicInteger calls) {}
 
-    /** Makes the server apply these limits to each connection, call and message. */
-    public void guard(NettyServerBuilder server, HandshakeQueue handshakes) {
+    /** Makes the server apply these limits to each connection that is not taken from it, and to its calls and messages. */
+    public void guard(NettyServerBuilder server, HandshakeQueue handshakes, Predicate<Channel> taken) {
         server.channelFactory(() -> {
                     // Netty's default socket would accept IPv6 on 0.0.0.0 too. Guards and firewall rules cover IPv4.
                     var listening = new EpollServerSocketChannel(SocketProtocolFamily.INET);
-                    listening.pipeline().addFirst(new AcceptHandler(handshakes));
+                    listening.pipeline().addFirst(new AcceptHandler(handshakes, taken));
                     return listening;
                 })
                 .addTransportFilter(new HandshakeFilter())
@@ -89,13 +90,18 @@ public final class AnonymousLimits {
     /** The handler of the listening socket: sees each connection first. */
     private final class AcceptHandler extends ChannelInboundHandlerAdapter {
         private final HandshakeQueue handshakes;
+        private final Predicate<Channel> taken;
 
-        AcceptHandler(HandshakeQueue handshakes) {
+        AcceptHandler(HandshakeQueue handshakes, Predicate<Channel> taken) {
             this.handshakes = handshakes;
+            this.taken = taken;
         }
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object connection) {
+            if (taken.test((Channel) connection)) {
+                return;
+            }
             ((Channel) connection).pipeline().addFirst(new ConnectionHandler(), handshakes.gate());
             context.fireChannelRead(connection);
         }
