@@ -8,6 +8,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,6 +94,40 @@ class CertificateRenewerTest {
         for (int i = 0; i < 100; i++) {
             assertThat(CertificateRenewer.renewalPoint(identity(NOW), NOW, RANDOM))
                     .isBetween(NOW.plus(Duration.ofDays(45)), NOW.plus(Duration.ofDays(72)));
+        }
+    }
+
+    @Test
+    void aSignerOrRootThatIsWantedComesAtOnce() throws InterruptedException {
+        var clock = InstantSource.fixed(NOW);
+        var root = CertificateAuthority.create(RANDOM, NOW);
+        var key = NodeKeys.text(root.certificate().getPublicKey());
+        var tls = new TlsContexts(identity(NOW), clock);
+        var stored = new IdentityDirectory(directory);
+        CertificateRenewer.Issuer issuer = current -> {
+            var own = root.selfIssue(current.identity().subject(), NOW, LIFETIME);
+            var chain = List.of(own.certificate(), authority.crossSign(root.certificate(), NOW));
+            return new NodeIdentity(own.key(), chain, authority.roots());
+        };
+
+        try (var renewer = new CertificateRenewer(tls, stored, issuer, clock, RANDOM)) {
+            renewer.start(renewed::add);
+            renewer.wantSigner(key);
+            var next = renewed.poll(10, TimeUnit.SECONDS);
+            assertThat(next).isNotNull();
+            assertThat(next.issuerKey()).contains(key);
+
+            renewer.wantSigner(key);
+            renewer.wantRoots(root.roots());
+            Awaitility.await()
+                    .dontCatchUncaughtExceptions()
+                    .atMost(Duration.ofSeconds(5))
+                    .until(() -> tls.identity().roots().equals(root.roots()));
+            assertThat(tls.identity().certificate())
+                    .as("it is valid under the new root too, so it stays")
+                    .isEqualTo(next.certificate());
+            assertThat(stored.load().orElseThrow().roots()).isEqualTo(root.roots());
+            assertThat(renewed).isEmpty();
         }
     }
 }

@@ -48,7 +48,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -350,37 +349,6 @@ class TlsTest {
         var chain = new ArrayList<>(root.issue(keys.getPublic(), identity.subject(), NOW, Duration.ofDays(90)));
         chain.add(authority.crossSign(root.certificate(), NOW));
         return new NodeIdentity(keys.getPrivate(), chain, root.roots());
-    }
-
-    @Test
-    void aSignerOrRootThatIsWantedComesAtOnce(@TempDir Path state) throws InterruptedException {
-        var root = CertificateAuthority.create(RANDOM, NOW);
-        var key = NodeKeys.text(root.certificate().getPublicKey());
-        var tls = new TlsContexts(identity("w1", NodeRole.ROLE_WORKER, authority), CLOCK);
-        var directory = new IdentityDirectory(state);
-        BlockingQueue<NodeIdentity> renewed = new LinkedBlockingQueue<>();
-        CertificateRenewer.Issuer issuer =
-                current -> moved(current.identity(), root).under(authority.roots());
-
-        try (var renewer = new CertificateRenewer(tls, directory, issuer, CLOCK, RANDOM)) {
-            renewer.start(renewed::add);
-            renewer.wantSigner(key);
-            var next = renewed.poll(10, TimeUnit.SECONDS);
-            assertThat(next).isNotNull();
-            assertThat(next.issuerKey()).contains(key);
-
-            renewer.wantSigner(key);
-            renewer.wantRoots(root.roots());
-            Awaitility.await()
-                    .dontCatchUncaughtExceptions()
-                    .atMost(TIMEOUT)
-                    .until(() -> tls.identity().roots().equals(root.roots()));
-            assertThat(tls.identity().certificate())
-                    .as("it is valid under the new root too, so it stays")
-                    .isEqualTo(next.certificate());
-            assertThat(directory.load().orElseThrow().roots()).isEqualTo(root.roots());
-            assertThat(renewed).isEmpty();
-        }
     }
 
     @Test
