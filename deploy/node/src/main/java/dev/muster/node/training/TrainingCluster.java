@@ -125,7 +125,8 @@ final class TrainingCluster {
                 _ -> {},
                 sources.split(),
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-                List.of());
+                List.of(),
+                _ -> false);
         return new ManagerFactory(config.withLongTimeouts(), new TlsContexts(identity, sources.clock()), context);
     }
 
