@@ -16,7 +16,8 @@ import java.util.function.BiPredicate;
 
 /** Sends the blobs of a store to other nodes, as fast as each reads. Needs {@link Caller#current}. */
 public final class BlobService extends BlobsGrpc.BlobsImplBase {
-    private static final int CHUNK_BYTES = 256 * 1024;
+    /** With its header, a message fits one of Netty's pooled buffers. */
+    public static final int CHUNK_BYTES = 250 << 10;
 
     private final BlobStore store;
     private final BiPredicate<Caller, ReadBlobRequest> mayRead;

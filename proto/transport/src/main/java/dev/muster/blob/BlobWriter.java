@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Writes one blob of a {@link BlobStore}. Closing it early keeps the part for the next writer. One thread at a time. */
+/** Writes one blob of a {@link BlobStore}. Closing it early keeps the part for the next writer. One thread at a time writes; any may wait. */
 public final class BlobWriter implements AutoCloseable {
     /** Others fill the disk too, so the free space is checked again after so many bytes. */
     private static final long SPACE_CHECK_BYTES = 4 << 20;
@@ -70,7 +70,18 @@ public final class BlobWriter implements AutoCloseable {
         while (bytes.hasRemaining()) {
             hashed += file.write(bytes, hashed);
         }
-        offset = hashed;
+        synchronized (this) {
+            offset = hashed;
+            notifyAll();
+        }
+    }
+
+    /** Waits until more than so many bytes are there, or the writer is closed. Returns how many are there. */
+    public synchronized long awaitMoreThan(long bytes) throws InterruptedException {
+        while (offset <= bytes && closed.getCount() > 0) {
+            wait();
+        }
+        return offset;
     }
 
     /** Checks the blob and gives it its name, which survives a power failure. */
@@ -120,7 +131,10 @@ public final class BlobWriter implements AutoCloseable {
             file.close();
         } finally {
             store.release(this);
-            closed.countDown();
+            synchronized (this) {
+                closed.countDown();
+                notifyAll();
+            }
         }
     }
 }

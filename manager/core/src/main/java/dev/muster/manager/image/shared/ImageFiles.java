@@ -32,8 +32,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Knows which files of a manager's store are intact, and which must stay: those that the state lists, and those that a
- * share in progress has claimed. Claim a blob before looking for it, so that it cannot be removed in between. Any thread.
+ * Knows which files of a manager's store are intact, and which must stay: those that the state lists, those that a
+ * share in progress has claimed, and copies of other managers' uploads. Claim a blob before looking for it, so that it
+ * cannot be removed in between. Any thread.
  */
 public final class ImageFiles {
     private static final System.Logger LOG = System.getLogger(ImageFiles.class.getName());
@@ -62,6 +63,9 @@ public final class ImageFiles {
 
     /** True for a layer whose diff id is verified. */
     private final Map<Blob, Boolean> claims = new LinkedHashMap<>();
+
+    /** The digests of {@link IncomingCopies}. */
+    private final Set<String> held = new HashSet<>();
 
     /** The digests that were needed. Unlike files of unknown origin, these go as soon as they are not. */
     private final Set<String> known = new HashSet<>();
@@ -142,6 +146,48 @@ public final class ImageFiles {
     public synchronized void release(List<Blob> blobs) {
         var keys = blobs.stream().map(ImageFiles::key).collect(Collectors.toSet());
         shares.keySet().removeIf(keys::containsAll);
+        notifyAll();
+    }
+
+    synchronized boolean isBeingShared(Blob layer) {
+        return claims.containsKey(layer) && !sharesWith(layer).isEmpty();
+    }
+
+    /** Returns at the latest when the share is {@link #ABANDONED}. */
+    synchronized void awaitEndOfShare(Blob layer) throws InterruptedException {
+        while (isBeingShared(layer)) {
+            wait();
+        }
+    }
+
+    /** Keeps a blob that another manager is about to send. False if it is here, or may get another writer. */
+    synchronized boolean hold(String digest) {
+        if (store.find(digest).isPresent() || needed().contains(digest)) {
+            return false;
+        }
+        known.add(digest);
+        return held.add(digest);
+    }
+
+    synchronized void unhold(String digest) {
+        held.remove(digest);
+    }
+
+    /** Waits until this manager knows all images that others have put into the state. */
+    void catchUp() {
+        var _ = writer.read();
+    }
+
+    synchronized void removeUnlessNeeded(String digest) throws IOException {
+        if (!needed().contains(digest)) {
+            store.remove(digest);
+        }
+    }
+
+    private synchronized Set<String> needed() {
+        var digests = new HashSet<>(held);
+        Stream.concat(verified().stream(), claims.keySet().stream()).forEach(blob -> digests.add(blob.getDigest()));
+        return digests;
     }
 
     /** Gives up a layer that cannot be stored and, if it is clear which one that is, its share. */
@@ -153,6 +199,7 @@ public final class ImageFiles {
         if (own.size() == 1) {
             shares.remove(own.getFirst());
         }
+        notifyAll();
     }
 
     private List<Set<String>> sharesWith(Blob blob) {
@@ -238,12 +285,11 @@ public final class ImageFiles {
             shares.values().removeIf(active -> active.isBefore(before));
             var keys = shares.keySet().stream().flatMap(Set::stream).collect(Collectors.toSet());
             claims.keySet().removeIf(blob -> !keys.contains(key(blob)));
+            notifyAll();
             if (!current) {
                 return;
             }
-            var needed = Stream.concat(verified().stream(), claims.keySet().stream())
-                    .map(Blob::getDigest)
-                    .collect(Collectors.toSet());
+            var needed = needed();
             for (var digest : known) {
                 if (!needed.contains(digest)) {
                     store.remove(digest);

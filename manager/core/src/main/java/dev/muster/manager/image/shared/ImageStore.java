@@ -1,7 +1,12 @@
 package dev.muster.manager.image.shared;
 
+import dev.muster.api.BlobChunk;
+import dev.muster.api.BlobsGrpc;
+import dev.muster.api.CopyBlobRequest;
+import dev.muster.api.CopyBlobResponse;
 import dev.muster.api.Kind;
 import dev.muster.api.NodeRole;
+import dev.muster.api.ReadBlobRequest;
 import dev.muster.blob.BlobService;
 import dev.muster.blob.BlobStore;
 import dev.muster.manager.state.ClusterState;
@@ -11,7 +16,9 @@ import dev.muster.manager.state.ReadFailedException;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.state.write.Writer;
 import dev.muster.pki.PeerIdentity;
+import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
@@ -37,6 +44,8 @@ public final class ImageStore implements AutoCloseable {
     private final ClusterStates states;
     private final Writer writer;
     private final ImageFiles files;
+    private final IncomingCopies incoming;
+    private final OutgoingCopies outgoing;
     private final Uploads uploads;
     private final ImageCopier copier;
 
@@ -59,7 +68,9 @@ public final class ImageStore implements AutoCloseable {
         this.states = states;
         this.writer = new Writer(proposer, states, clock);
         this.files = new ImageFiles(store, writer, clock);
-        this.uploads = new Uploads(store, files, clock);
+        this.incoming = new IncomingCopies(store, files);
+        this.outgoing = new OutgoingCopies(nodeId, files, states, connect);
+        this.uploads = new Uploads(store, files, incoming, outgoing, clock);
         this.copier = new ImageCopier(nodeId, store, files, uploads, writer, connect, clock);
     }
 
@@ -75,9 +86,9 @@ public final class ImageStore implements AutoCloseable {
         return uploads;
     }
 
-    /** Gives managers every blob, and a worker those of its own tasks. */
-    public BlobService service() {
-        return new BlobService(store, (caller, request) -> {
+    /** Gives managers every blob, and a worker those of its own tasks. Takes copies from managers. */
+    public BindableService service() {
+        var reads = new BlobService(store, (caller, request) -> {
             try {
                 // A follower may not know yet of a task that the leader has assigned.
                 return mayRead(writer.current(), caller.node(), request.getDigest())
@@ -86,6 +97,17 @@ public final class ImageStore implements AutoCloseable {
                 return false;
             }
         });
+        return new BlobsGrpc.BlobsImplBase() {
+            @Override
+            public void read(ReadBlobRequest request, StreamObserver<BlobChunk> responses) {
+                reads.read(request, responses);
+            }
+
+            @Override
+            public StreamObserver<CopyBlobRequest> copy(StreamObserver<CopyBlobResponse> responses) {
+                return incoming.receive(responses);
+            }
+        };
     }
 
     private static boolean mayRead(ClusterState state, PeerIdentity peer, String digest) {
@@ -155,8 +177,10 @@ public final class ImageStore implements AutoCloseable {
     public void close() {
         closed = true;
         thread.interrupt();
+        outgoing.close();
         try {
             uploads.closeAll();
+            incoming.closeAll();
             thread.join(CLOSE.toMillis());
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "cannot close an upload: {0}", reason(e));

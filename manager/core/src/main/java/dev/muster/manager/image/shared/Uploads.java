@@ -36,13 +36,17 @@ public final class Uploads {
 
     private final BlobStore store;
     private final ImageFiles files;
+    private final IncomingCopies incoming;
+    private final OutgoingCopies outgoing;
     private final InstantSource clock;
     private final Map<Blob, Upload> open = new ConcurrentHashMap<>();
     private final Object documents = new Object();
 
-    Uploads(BlobStore store, ImageFiles files, InstantSource clock) {
+    Uploads(BlobStore store, ImageFiles files, IncomingCopies incoming, OutgoingCopies outgoing, InstantSource clock) {
         this.store = store;
         this.files = files;
+        this.incoming = incoming;
+        this.outgoing = outgoing;
         this.clock = clock;
     }
 
@@ -160,6 +164,7 @@ public final class Uploads {
     /** Lets another writer go on with the blob. */
     void handOver(String digest) throws IOException {
         close(upload -> upload.layer.getDigest().equals(digest));
+        incoming.handOver(digest);
     }
 
     void closeAll() throws IOException {
@@ -187,12 +192,14 @@ public final class Uploads {
         synchronized long receive(UploadLayerRequest part) throws IOException, InterruptedException {
             active = Instant.MAX;
             if (writer == null || check == null) {
+                incoming.handOver(layer.getDigest());
                 store.awaitWriter(layer.getDigest(), WRITER_TIMEOUT);
                 if (has(layer)) {
                     return layer.getSize();
                 }
                 writer = store.write(layer);
                 check = new LayerCheck(layer, writer.part(), MAX_UNPACKED_BYTES);
+                outgoing.begin(writer);
             }
             if (part.getOffset() == writer.offset()) {
                 writer.append(part.getData().asReadOnlyByteBuffer());

@@ -68,7 +68,7 @@ public final class AccessRules {
         put(rules, Rule.MANAGERS, MembershipGrpc.getJoinRaftMethod());
         put(rules, Rule.MANAGERS_EARLY, MembershipGrpc.getKeepDataKeysMethod());
         put(rules, Rule.MANAGERS, ProposalsGrpc.getProposeMethod(), ProposalsGrpc.getWithdrawMethod());
-        put(rules, Rule.MANAGERS, ReadsGrpc.getReadIndexMethod());
+        put(rules, Rule.MANAGERS, ReadsGrpc.getReadIndexMethod(), BlobsGrpc.getCopyMethod());
         put(rules, Rule.MANAGERS_EARLY, ReadsGrpc.getTermMethod());
         put(rules, Rule.MANAGERS, ControlGrpc.getServiceLogsMethod());
         put(

@@ -3,6 +3,7 @@ package dev.muster.manager.image.shared;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.Reachability;
+import dev.muster.api.ReadBlobRequest;
 import dev.muster.api.ShareImageRequest;
 import dev.muster.api.ShareImageResponse;
 import dev.muster.api.SharedImage;
@@ -21,12 +22,15 @@ import dev.muster.pki.Caller;
 import dev.muster.pki.PeerIdentity;
 import io.grpc.Context;
 import io.grpc.Contexts;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
@@ -40,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /** Managers with real stores and gRPC on loopback, over one log in memory. Only the test makes their passes. */
@@ -60,13 +65,24 @@ final class ImageCluster implements AutoCloseable {
         first = start(ControlFixture.MANAGER);
     }
 
+    enum Copies {
+        TAKEN,
+        UNKNOWN,
+        NEVER_READ
+    }
+
     final class Manager {
         final String id;
         final Path directory;
         final ImageStore store;
         final ImageShares shares;
         final Server server;
-        long spareBytes = 1L << 40;
+        volatile long spareBytes = 1L << 40;
+
+        /** What becomes of a copy that another manager sends during an upload. */
+        volatile Copies copies = Copies.TAKEN;
+
+        final List<ReadBlobRequest> reads = new CopyOnWriteArrayList<>();
 
         Manager(String id) throws IOException {
             this.id = id;
@@ -87,6 +103,7 @@ final class ImageCluster implements AutoCloseable {
             server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .addService(store.service())
                     .intercept(new Identify())
+                    .intercept(new Faults(this))
                     .build()
                     .start();
         }
@@ -131,6 +148,29 @@ final class ImageCluster implements AutoCloseable {
         void fail() {
             stop();
             change(id, node -> node.getManagerStatusBuilder().setReachability(Reachability.REACHABILITY_UNREACHABLE));
+        }
+    }
+
+    private record Faults(Manager manager) implements ServerInterceptor {
+        @Override
+        public <Q, R> ServerCall.Listener<Q> interceptCall(
+                ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+            if (call.getMethodDescriptor().getType() == MethodDescriptor.MethodType.CLIENT_STREAMING
+                    && manager.copies != Copies.TAKEN) {
+                if (manager.copies == Copies.UNKNOWN) {
+                    call.close(Status.UNIMPLEMENTED, new Metadata());
+                }
+                return new ServerCall.Listener<>() {};
+            }
+            return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+                @Override
+                public void onMessage(Q message) {
+                    if (message instanceof ReadBlobRequest read) {
+                        manager.reads.add(read);
+                    }
+                    super.onMessage(message);
+                }
+            };
         }
     }
 
