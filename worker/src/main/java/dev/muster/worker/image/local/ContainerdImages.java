@@ -15,6 +15,7 @@ import dev.muster.worker.image.format.Document;
 import dev.muster.worker.image.format.ImageDocuments.Configuration;
 import dev.muster.worker.image.format.NodePlatform;
 import dev.muster.worker.image.format.StoredImage;
+import dev.muster.worker.image.pull.BlobLinks;
 import dev.muster.worker.image.pull.LayerCache;
 import dev.muster.worker.image.pull.PullWatch;
 import dev.muster.worker.image.pull.RegistrySource;
@@ -73,7 +74,7 @@ public final class ContainerdImages implements ImageService {
      * @param client closed with this object, like {@code registries}
      * @param workDir a directory in which mount points can be created
      * @param dataDir the daemon's, which has the manager's shared images and the cache of their layers
-     * @param containerdBlobs where containerd may have its blobs
+     * @param containerdBlobs where a private containerd has its blobs
      * @param architecture this node's architecture: amd64, arm64
      */
     public ContainerdImages(
@@ -81,7 +82,7 @@ public final class ContainerdImages implements ImageService {
             RegistryClient registries,
             Path workDir,
             Path dataDir,
-            Path containerdBlobs,
+            Optional<Path> containerdBlobs,
             String architecture,
             InstantSource clock,
             Random random) {
@@ -96,15 +97,16 @@ public final class ContainerdImages implements ImageService {
         this.architecture = architecture;
         this.watch = new PullWatch(registries.nanos(), Duration.ofSeconds(5));
         var cluster = new ClusterImages();
+        var links = new BlobLinks(containerdBlobs);
         var cache = new LayerCache(
                 dataDir.resolve("layer-cache"),
-                containerdBlobs,
+                links,
                 cluster,
                 dataDir.toFile()::getUsableSpace,
                 registries.nanos(),
                 random);
         this.shared = new SharedSource.Parts(
-                store, new BlobStore(dataDir.resolve("shared-images"), 0), cache, cluster, registries.nanos());
+                store, new BlobStore(dataDir.resolve("shared-images"), 0), links, cache, cluster, registries.nanos());
     }
 
     /** The collector that removes unused images. */

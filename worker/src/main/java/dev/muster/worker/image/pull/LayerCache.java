@@ -52,7 +52,7 @@ public final class LayerCache {
     private record Kept(LayerReport report, long size, long sinceNanos, StateLock.Held listening) {}
 
     private final Path files;
-    private final Path containerdBlobs;
+    private final BlobLinks links;
     private final BlobStore store;
     private final ClusterImages cluster;
     private final LongSupplier freeBytes;
@@ -66,13 +66,13 @@ public final class LayerCache {
 
     public LayerCache(
             Path directory,
-            Path containerdBlobs,
+            BlobLinks links,
             ClusterImages cluster,
             LongSupplier freeBytes,
             LongSupplier nanos,
             Random random) {
         this.files = directory.resolve("sha256");
-        this.containerdBlobs = containerdBlobs;
+        this.links = links;
         this.store = new BlobStore(directory, RESERVE_BYTES);
         this.cluster = cluster;
         this.freeBytes = freeBytes;
@@ -133,10 +133,7 @@ public final class LayerCache {
     private void write(Descriptor layer, Supplier<InputStream> content) throws IOException {
         var name = layer.digest().substring(layer.digest().indexOf(':') + 1);
         AtomicFiles.createDirectories(files);
-        try {
-            Files.createLink(files.resolve(name), containerdBlobs.resolve(name));
-        } catch (IOException e) {
-            // containerd is external, or has a file system of its own.
+        if (!links.linkFromContainerd(layer.digest(), files.resolve(name))) {
             try (var in = content.get()) {
                 Files.copy(in, files.resolve(name));
             }

@@ -14,6 +14,7 @@ import dev.muster.worker.image.store.ContentStore;
 import dev.muster.worker.image.store.ImageIntake;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -28,7 +29,12 @@ public final class SharedSource implements ImageIntake.Source, AutoCloseable {
 
     /** What the pulls of a node have in common. The manager's store is empty on a worker. */
     public record Parts(
-            ContentStore store, BlobStore managerStore, LayerCache cache, ClusterImages cluster, LongSupplier nanos) {}
+            ContentStore store,
+            BlobStore managerStore,
+            BlobLinks links,
+            LayerCache cache,
+            ClusterImages cluster,
+            LongSupplier nanos) {}
 
     private final Parts parts;
     private final String image;
@@ -72,6 +78,7 @@ public final class SharedSource implements ImageIntake.Source, AutoCloseable {
 
     @Override
     public void fetch(Descriptor layer, String lease, PullProgress progress) throws InterruptedException {
+        fileHere(layer).ifPresent(file -> parts.links().linkToContainerd(file, layer, progress));
         try (var target = new BlobTarget.InContainerd(parts.store(), layer, lease, progress)) {
             if (!target.complete() && !readHere(target)) {
                 download(target, progress);
@@ -96,10 +103,13 @@ public final class SharedSource implements ImageIntake.Source, AutoCloseable {
                 parts.cache().keep(image, layer, () -> parts.store().stream(layer.digest(), layer.size())));
     }
 
+    private Optional<Path> fileHere(Descriptor blob) {
+        return parts.managerStore().find(blob.digest()).or(() -> parts.cache().file(blob.digest()));
+    }
+
     private boolean readHere(BlobTarget target) throws InterruptedException {
         var blob = target.blob();
-        var file =
-                parts.managerStore().find(blob.digest()).or(() -> parts.cache().file(blob.digest()));
+        var file = fileHere(blob);
         if (file.isEmpty()) {
             return false;
         }

@@ -84,8 +84,10 @@ public record ContainerdConfig(
     }
 
     /** Where a private containerd has its blobs, each named by its SHA-256. */
-    public Path blobs() {
-        return root().resolve("io.containerd.content.v1.content/blobs/sha256");
+    public Optional<Path> blobs() {
+        return address.isPresent()
+                ? Optional.empty()
+                : Optional.of(root().resolve("io.containerd.content.v1.content/blobs/sha256"));
     }
 
     Path state() {

@@ -8,6 +8,7 @@ import dev.muster.worker.lock.StateLock;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,7 +32,7 @@ class LayerCacheTest {
     private LayerCache newCache() {
         return new LayerCache(
                 directory.resolve("cache"),
-                directory,
+                new BlobLinks(Optional.of(directory)),
                 new ClusterImages(),
                 () -> LayerCache.RESERVE_BYTES + spare.get(),
                 nanos::get,

@@ -353,6 +353,13 @@ class SharedPullRealTest {
                 .isEqualTo(new PulledImage(name.reference(), true));
 
         Files.delete(containerd.directory().resolve("shared-images"));
+        try (var files = Files.list(directory.resolve("layout/blobs/sha256"))) {
+            var layer = files.filter(file -> file.toFile().length() > PART)
+                    .findAny()
+                    .orElseThrow();
+            var inContainerd = containerd.config().blobs().orElseThrow().resolve(layer.getFileName());
+            assertThat(Files.isSameFile(layer, inContainerd)).as("a hard link").isTrue();
+        }
         try (var archive = users.save(List.of(tag.toString()))) {
             var out = new ByteArrayOutputStream();
             archive.writeTo(out);
@@ -366,8 +373,11 @@ class SharedPullRealTest {
         follow(leader);
         var handle = pull();
         var users = images.forUsers(directory.resolve("uploads"), Set::of);
-        var layer =
-                containerd.config().blobs().resolve(reads.getLast().getDigest().substring("sha256:".length()));
+        var layer = containerd
+                .config()
+                .blobs()
+                .orElseThrow()
+                .resolve(reads.getLast().getDigest().substring("sha256:".length()));
         try (var client = containerd.daemon().connect()) {
             var lease = new ImageRecords(client, InstantSource.system(), RealContainerd.RANDOM).openLease();
             // This waits for the garbage collector.
