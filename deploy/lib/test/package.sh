@@ -117,7 +117,7 @@ test_daemon_cache() {
         MUSTERD_JAVA_OPTS="-Xlog:class+load ${2:-}" "$root/usr/sbin/musterd" --version >"$root/classes" &&
             grep -q "MusterdMain source: $1" "$root/classes"
     }
-    if unshare --net sh -c 'ip link set lo up && exec setpriv --reuid nobody --regid nogroup --clear-groups "$@"' \
+    if unshare --net sh -c 'cd / && ip link set lo up && exec setpriv --reuid nobody --regid nogroup --clear-groups "$@"' \
         make "$root/usr/sbin/musterd" --make-cache; then
         cache=$(compgen -G "$CACHE_DIRECTORY/*.aot")
         if takes_classes_from shared; then pass; else fail "the daemon does not use its cache"; fi
