@@ -119,6 +119,8 @@ cluster_others() {
 # In each list the longest job comes first, so that the lanes end together.
 linters="test_scripts test_other_languages test_monitoring test_jdk test_unsteady"
 units="test_manager test_worker test_other_modules test_integration ${all:+test_sid test_trixie}"
+# In this group the quickstart builds again, so no test can run beside it.
+if in_group guide; then units+=" test_architecture"; fi
 beside_life="test_overlay test_simulation test_sim_script"
 on_clusters="cluster_dashboard cluster_console cluster_others cluster_managers ${all:+cluster_newest} cluster_guide cluster_clients cluster_tutorial"
 on_clusters+=" cluster_upgrade test_daemon_cache test_packages cluster_faults cluster_trust"
