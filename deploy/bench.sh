@@ -125,7 +125,7 @@ take_package() {
     MUSTER_PACKAGE=$(mktemp -d /tmp/muster-package.XXXX)
     export MUSTER_PACKAGE
     dpkg-deb -x "$packages"/muster_*_"$(dpkg --print-architecture)".deb "$MUSTER_PACKAGE"
-    "$MUSTER_PACKAGE/usr/sbin/musterd" --make-cache
+    if [ -e "$MUSTER_PACKAGE/usr/lib/muster/lib/daemon-cache.sh" ]; then "$MUSTER_PACKAGE/usr/sbin/musterd" --make-cache; fi
 }
 
 prepare() {
