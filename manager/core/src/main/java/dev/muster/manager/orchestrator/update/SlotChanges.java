@@ -186,6 +186,9 @@ final class SlotChanges {
     private Task.Builder newTask(SlotTasks slot, TaskUpdate.Builder mark) {
         var task =
                 NewTasks.of(service, random, now).setSlot(slot.slot().number()).setUpdate(mark);
+        if (NewTasks.needNoAllocation(state, service)) {
+            NewTasks.pending(task);
+        }
         return Mode.of(service).perNode() ? task.setNodeId(slot.slot().nodeId()) : task;
     }
 
