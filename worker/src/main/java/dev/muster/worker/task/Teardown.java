@@ -21,6 +21,9 @@ final class Teardown {
     /** A killed container ends immediately, unless its processes hang in the kernel. */
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
+    /** Most containers end this soon after the signal. Only the others may be paused, which takes two calls to learn. */
+    private static final Duration QUICK_EXIT = Duration.ofMillis(100);
+
     private final NodeServices node;
     private final String taskId;
     private final String containerId;
@@ -58,12 +61,17 @@ final class Teardown {
     private ContainerExit signalAndAwait(ContainerSpec spec, Duration grace) throws InterruptedException {
         var runtime = node.runtime();
         runtime.kill(containerId, Signals.number(spec.getStopSignal()), false);
+        var brief = Durations.min(grace, QUICK_EXIT);
+        var quick = runtime.await(containerId, brief);
+        if (quick.isPresent()) {
+            return quick.get();
+        }
         if (runtime.find(containerId)
                 .filter(found -> found.phase() == ContainerSummary.Phase.PAUSED)
                 .isPresent()) {
             runtime.resume(containerId);
         }
-        var exit = runtime.await(containerId, grace);
+        var exit = runtime.await(containerId, grace.minus(brief));
         return exit.isPresent() ? exit.get() : kill();
     }
 
