@@ -2,7 +2,6 @@ package dev.muster.worker.task;
 
 import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
-import dev.muster.api.Durations;
 import dev.muster.api.Explained;
 import dev.muster.api.Hooks;
 import dev.muster.api.NodeProblem;
@@ -34,9 +33,6 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class TaskController {
     private static final Logger LOG = System.getLogger(TaskController.class.getName());
-
-    /** Swarm's pause after a temporary failure. */
-    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
     /** After this time, a temporary failure counts as permanent, because another node may do better. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -169,7 +165,7 @@ final class TaskController {
                 return true;
             } catch (RuntimeException e) {
                 lastFailure.report("finding its container: " + e.getMessage());
-                progress.pause(RETRY_PAUSE);
+                progress.pause(TaskFailure.RETRY_PAUSE);
             }
         }
         return false;
@@ -177,8 +173,13 @@ final class TaskController {
 
     /** Finds the task's existing resources, whichever process created them. */
     private void observe() {
+        var kept = node.directories().spec(taskId);
+        // The spec is kept before a container is created, so a new task need not ask.
+        if (kept.isEmpty() && status().getState() == TaskState.TASK_ASSIGNED) {
+            return;
+        }
+        spec = kept.orElse(spec);
         var found = node.runtime().find(containerId);
-        spec = node.directories().spec(taskId).orElse(spec);
         if (found.isPresent()) {
             TaskMounts.volumeNames(taskId, spec).forEach(name -> node.volumes().adopt(taskId, name));
         }
@@ -358,7 +359,7 @@ final class TaskController {
         var reason = step.getClass().getSimpleName() + ": " + thrown.getMessage();
         if (!decisive) {
             lastFailure.report(reason);
-            progress.pause(RETRY_PAUSE);
+            progress.pause(TaskFailure.RETRY_PAUSE);
             return;
         }
         lastFailure.logStart(reason, progress.assigned().task().getRestarts());
@@ -378,16 +379,11 @@ final class TaskController {
             lastFailure.report(reason + "; " + e.getMessage());
             remaining = TIMEOUT;
         }
-        progress.pause(pause(failure.notBefore(), remaining));
+        progress.pause(TaskFailure.pause(failure.notBefore(), remaining));
         if (step instanceof TaskStep.Start) {
             // It is unknown whether the container started.
             observe();
         }
-    }
-
-    /** The requested pause, limited by the remaining retry time. After that, another node may do better. */
-    static Duration pause(Duration notBefore, Duration remaining) {
-        return Durations.min(notBefore.compareTo(RETRY_PAUSE) > 0 ? notBefore : RETRY_PAUSE, remaining);
     }
 
     /** A failure that the task's status does not show, and that is being retried. */

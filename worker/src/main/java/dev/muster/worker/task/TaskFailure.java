@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.Durations;
 import dev.muster.api.Explained;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Reason.Code;
@@ -18,6 +19,9 @@ import java.time.Duration;
 /** A step of a task failed. The message is what users read in the task's error. */
 public final class TaskFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
+
+    /** Swarm's pause after a temporary failure. */
+    static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
     private final boolean temporary;
     private final Duration notBefore;
@@ -84,6 +88,11 @@ public final class TaskFailure extends RuntimeException {
     /** The minimum wait before a retry, if a registry has asked for a pause; otherwise zero. */
     Duration notBefore() {
         return notBefore;
+    }
+
+    /** The requested pause, limited by the remaining retry time. After that, another node may do better. */
+    static Duration pause(Duration notBefore, Duration remaining) {
+        return Durations.min(notBefore.compareTo(RETRY_PAUSE) > 0 ? notBefore : RETRY_PAUSE, remaining);
     }
 
     /** The one place where failures of the boundaries become failures of tasks. */
