@@ -118,6 +118,11 @@ public final class Agent implements AutoCloseable {
         }
 
         @Override
+        public void stopping(String taskId) {
+            outbox.stopping(taskId);
+        }
+
+        @Override
         public void detached(AssignedTask task) {
             applier.detached(task);
         }

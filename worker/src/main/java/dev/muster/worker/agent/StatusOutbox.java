@@ -8,6 +8,7 @@ import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.worker.lock.StateLock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,48 +24,71 @@ final class StatusOutbox {
     static final int BATCH = 1000;
 
     /**
-     * The delay for intermediate states, which nothing waits for; users still see them, only later. It is longer than
-     * most starts take, so managers get one update per start.
+     * The delay for an intermediate state, which nothing waits for; users still see it, only later. It is longer than
+     * most steps take, also among dozens of starts, so managers get one update per start.
      */
-    static final Duration INTERMEDIATE_DELAY = Duration.ofMillis(500);
+    static final Duration INTERMEDIATE_DELAY = Duration.ofSeconds(1);
 
-    /** How long other states wait for the tasks that are still on their way, so that many starts share one commit. */
+    /** The same once the container exists: other containers resolve its hostname while it is not healthy yet. */
+    static final Duration HOSTNAME_DELAY = Duration.ofMillis(500);
+
+    /** How long other states wait for the tasks that are under way, so that many starts or stops share one commit. */
     static final Duration BATCH_DELAY = Duration.ofMillis(100);
+
+    /** A task that is silent for longer waits for a pull, a health check or its grace period, and delays no others. */
+    static final Duration UNDER_WAY_LIMIT = Duration.ofSeconds(2);
 
     private final StateLock lock = new StateLock();
     private final Map<String, Waiting> pending = new LinkedHashMap<>();
+
+    /** The tasks that are starting or stopping, and until when their next status is expected. */
+    private final Map<String, Long> underWay = new HashMap<>();
+
     private final LongSupplier nanoTime;
 
-    /** When the next batch is due, if there is one. The first status that is due takes all others along. */
-    private long due;
+    private record Waiting(TaskStatus status, long dueNanos) {}
 
-    private record Waiting(TaskStatus status, boolean intermediate, long dueNanos) {}
-
-    /** @param nanoTime the clock for the delay of intermediate states */
+    /** @param nanoTime the clock for the delays */
     StatusOutbox(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
     void offer(Task task, TaskStatus status) {
         try (var _ = lock.hold()) {
-            boolean intermediate = isIntermediate(task, status);
-            long deadline = nanoTime.getAsLong() + (intermediate ? INTERMEDIATE_DELAY : BATCH_DELAY).toNanos();
-            due = pending.isEmpty() ? deadline : earlier(due, deadline);
-            // A task that is already waiting keeps its place.
-            pending.put(task.getId(), new Waiting(status, intermediate, deadline));
+            long now = nanoTime.getAsLong();
+            var delay = BATCH_DELAY;
+            if (isIntermediate(task, status)) {
+                delay = status.getContainer().getHostname().isEmpty() ? INTERMEDIATE_DELAY : HOSTNAME_DELAY;
+                underWay.put(task.getId(), now + UNDER_WAY_LIMIT.toNanos());
+            } else {
+                underWay.remove(task.getId());
+            }
+            // A task that is already waiting keeps its place. Only a new state begins a new delay.
+            pending.merge(
+                    task.getId(),
+                    new Waiting(status, now + delay.toNanos()),
+                    (old, next) -> old.status().getState() == status.getState()
+                            ? new Waiting(status, earlier(old.dueNanos(), next.dueNanos()))
+                            : next);
             lock.signalAll();
         }
+    }
+
+    /** The task's container is being stopped, so its last status is expected soon. */
+    void stopping(String taskId) {
+        lock.update(() -> underWay.put(taskId, nanoTime.getAsLong() + UNDER_WAY_LIMIT.toNanos()));
     }
 
     /** Blocks until there are statuses to send. They stay in the outbox until {@link #sent}. */
     List<UpdateTaskStatusRequest.Update> next() throws InterruptedException {
         try (var _ = lock.holdInterruptibly()) {
-            while (pending.isEmpty() || !isDue()) {
-                if (pending.isEmpty()) {
-                    lock.await(() -> !pending.isEmpty());
-                } else {
-                    lock.awaitSignal(Duration.ofNanos(due - nanoTime.getAsLong()));
+            while (true) {
+                lock.await(() -> !pending.isEmpty());
+                long left = nanosUntilDue();
+                if (left <= 0) {
+                    break;
                 }
+                lock.awaitSignal(Duration.ofNanos(left));
             }
             var batch = new ArrayList<UpdateTaskStatusRequest.Update>();
             for (var entry : pending.entrySet()) {
@@ -80,8 +104,16 @@ final class StatusOutbox {
         }
     }
 
-    private boolean isDue() {
-        return due - nanoTime.getAsLong() <= 0 || pending.values().stream().noneMatch(Waiting::intermediate);
+    /** The first status that is due takes all others along. All are due when no task is under way. */
+    private long nanosUntilDue() {
+        long now = nanoTime.getAsLong();
+        underWay.values().removeIf(until -> until - now <= 0);
+        return underWay.isEmpty()
+                ? 0
+                : pending.values().stream()
+                        .mapToLong(waiting -> waiting.dueNanos() - now)
+                        .min()
+                        .orElseThrow();
     }
 
     private static long earlier(long left, long right) {
@@ -103,10 +135,6 @@ final class StatusOutbox {
                     pending.remove(update.getTaskId());
                 }
             }
-            pending.values().stream()
-                    .map(Waiting::dueNanos)
-                    .reduce(StatusOutbox::earlier)
-                    .ifPresent(earliest -> due = earliest);
         }
     }
 
@@ -114,6 +142,7 @@ final class StatusOutbox {
     void forget(String taskId) {
         try (var _ = lock.hold()) {
             pending.remove(taskId);
+            underWay.remove(taskId);
         }
     }
 

@@ -278,6 +278,7 @@ final class TaskController {
             progress.stopping();
         }
         healthWatch.end();
+        listener.stopping(taskId);
         var end = new AtomicReference<Optional<ContainerExit>>(Optional.empty());
         progress.untilClosed(() -> end.set(teardown.stop(progress.stop().applied(spec))));
         freeHostPorts();

@@ -8,6 +8,9 @@ public interface TaskListener {
     /** The task's status has changed. */
     void reported(AssignedTask task, TaskStatus status);
 
+    /** The task's container is being stopped. */
+    void stopping(String taskId);
+
     /** The task's container has left its networks. */
     void detached(AssignedTask task);
 

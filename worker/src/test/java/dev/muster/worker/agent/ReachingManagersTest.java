@@ -191,6 +191,38 @@ class ReachingManagersTest {
     }
 
     @Test
+    void aStoppedTaskWaitsForThoseThatAreStoppingOrStarting() throws Exception {
+        var now = new AtomicLong();
+        var outbox = new StatusOutbox(now::get);
+        outbox.offer(task("c", TaskState.TASK_RUNNING), status(TaskState.TASK_PREPARING));
+        now.addAndGet(StatusOutbox.INTERMEDIATE_DELAY.toNanos());
+        outbox.sent(outbox.next());
+        outbox.stopping("b");
+        outbox.offer(task("a", TaskState.TASK_SHUTDOWN), status(TaskState.TASK_SHUTDOWN));
+        var batch = new FutureTask<>(outbox::next);
+        var sender = Thread.ofPlatform().daemon().start(batch);
+        await().until(() -> batch.isDone() || sender.getState() == Thread.State.TIMED_WAITING);
+
+        outbox.offer(task("c", TaskState.TASK_RUNNING), status(TaskState.TASK_RUNNING));
+        outbox.offer(task("b", TaskState.TASK_SHUTDOWN), status(TaskState.TASK_SHUTDOWN));
+
+        assertThat(batch.get(30, TimeUnit.SECONDS)).hasSize(3);
+    }
+
+    @Test
+    @Timeout(30)
+    void aTaskThatIsSlowToStopDelaysNoOthers() throws Exception {
+        var now = new AtomicLong();
+        var outbox = new StatusOutbox(now::get);
+        outbox.stopping("b");
+        now.addAndGet(StatusOutbox.UNDER_WAY_LIMIT.toNanos());
+
+        outbox.offer(task("a", TaskState.TASK_RUNNING), status(TaskState.TASK_RUNNING));
+
+        assertThat(outbox.next()).containsExactly(update("a", TaskState.TASK_RUNNING));
+    }
+
+    @Test
     void batchesAreBoundedAndForgottenTasksGo() throws Exception {
         var outbox = new StatusOutbox(System::nanoTime);
         for (int i = 0; i < StatusOutbox.BATCH + 10; i++) {

@@ -131,6 +131,9 @@ public final class TaskLab implements AutoCloseable {
         }
 
         @Override
+        public void stopping(String taskId) {}
+
+        @Override
         public void detached(AssignedTask task) {}
 
         @Override
