@@ -13,6 +13,7 @@ import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ContainerIds;
+import dev.muster.worker.runtime.ContainerSummary.Phase;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -171,6 +172,21 @@ class TaskRestartTest {
         awaitState(1, TASK_RUNNING);
         assertThat(lab.runtime.calls()).containsExactly("start " + CONTAINER_1);
         assertThat(reports.last(id(1)).getContainer().getHostname()).isEqualTo("web-1");
+    }
+
+    @Test
+    void resumesAPausedContainerSoThatItCanActOnItsStopSignal() {
+        var task = task(1, TASK_RUNNING, container().addCommand("deaf").build());
+        controllers.assign(task);
+        awaitState(1, TASK_RUNNING);
+        lab.runtime.pause(CONTAINER_1);
+        restart();
+
+        controllers.assign(desired(task, TASK_SHUTDOWN));
+
+        await("resumed", () -> lab.runtime.find(CONTAINER_1).orElseThrow().phase() == Phase.RUNNING);
+        lab.runtime.end(CONTAINER_1, 0, false);
+        awaitState(1, TASK_SHUTDOWN);
     }
 
     @Test
