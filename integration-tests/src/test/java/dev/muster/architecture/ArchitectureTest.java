@@ -342,6 +342,8 @@ class ArchitectureTest {
                 .and()
                 .doNotHaveFullyQualifiedName("dev.muster.worker.runtime.containerd.NamedPipe")
                 .and()
+                .doNotHaveFullyQualifiedName("dev.muster.worker.storage.BlockingSocket")
+                .and()
                 .doNotHaveFullyQualifiedName("dev.muster.host.ThreadPriority")
                 .should()
                 .dependOnClassesThat()
