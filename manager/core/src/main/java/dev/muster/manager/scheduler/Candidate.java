@@ -14,6 +14,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeLoad;
 import dev.muster.manager.state.NodeRanking;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  * thread, one pass.
  */
 final class Candidate {
+    /** The order of a {@link NodeRanking}. */
+    static final Comparator<Candidate> EMPTIEST_FIRST =
+            Comparator.comparingInt(Candidate::activeTasks).thenComparing(one -> one.node.getId());
+
     private final ClusterState state;
     private final Node node;
     private final NodeLoad load;
@@ -47,12 +52,6 @@ final class Candidate {
         this.load = state.load(node.getId());
         this.free = FreeResources.of(node);
         free.take(load.nanoCpus(), load.memoryBytes());
-    }
-
-    /** The order of a {@link NodeRanking}. */
-    static int emptiestFirst(Candidate one, Candidate other) {
-        int byTasks = Integer.compare(one.activeTasks(), other.activeTasks());
-        return byTasks != 0 ? byTasks : one.node.getId().compareTo(other.node.getId());
     }
 
     Node node() {

@@ -105,11 +105,11 @@ final class Candidates {
                 continue;
             }
             var fullestFirst = best.computeIfAbsent(
-                    branch.apply(member),
-                    _ -> new PriorityQueue<>((one, other) -> Candidate.emptiestFirst(other, one)));
+                    branch.apply(member), _ -> new PriorityQueue<>(Candidate.EMPTIEST_FIRST.reversed()));
             for (var id : family) {
                 var candidate = of(id).orElseThrow();
-                if (fullestFirst.size() == tasks && Candidate.emptiestFirst(candidate, fullestFirst.element()) > 0) {
+                if (fullestFirst.size() == tasks
+                        && Candidate.EMPTIEST_FIRST.compare(candidate, fullestFirst.element()) > 0) {
                     break;
                 }
                 if (passes.test(candidate)) {

@@ -1,5 +1,6 @@
 package dev.muster.manager.state;
 
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Message;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.CertificateIssuer;
@@ -39,13 +40,18 @@ import org.jspecify.annotations.Nullable;
  * them cost as much as a lookup.
  */
 public final class ClusterState {
+    private static final int KINDS = 1
+            + Kind.getDescriptor().getValues().stream()
+                    .mapToInt(EnumValueDescriptor::getNumber)
+                    .max()
+                    .orElseThrow();
+
     /** The state before the first entry of the log. */
-    public static final ClusterState EMPTY =
-            new ClusterState(0, 0, new PersistentMap<?, ?>[Kind.values().length], StateIndexes.EMPTY);
+    public static final ClusterState EMPTY = new ClusterState(0, 0, new PersistentMap<?, ?>[KINDS], StateIndexes.EMPTY);
 
     private final long version;
     private final long heapBytes;
-    /** By the ordinal of their kind. */
+    /** By the number of their kind. */
     private final PersistentMap<?, ?>[] tables;
 
     final StateIndexes indexes;
@@ -368,7 +374,7 @@ public final class ClusterState {
     ClusterState with(ObjectKey key, @Nullable Message before, @Nullable Message after) {
         var table = this.<Message>table(key.kind());
         var newTables = tables.clone();
-        newTables[key.kind().ordinal()] = after == null ? table.minus(key.id()) : table.plus(key.id(), after);
+        newTables[key.kind().getNumber()] = after == null ? table.minus(key.id()) : table.plus(key.id(), after);
         return new ClusterState(
                 version,
                 heapBytes + StateBounds.heapBytes(after) - StateBounds.heapBytes(before),
@@ -387,7 +393,7 @@ public final class ClusterState {
 
     @SuppressWarnings("unchecked") // a table holds the messages of its kind: with() takes kind and message together
     private <T extends Message> PersistentMap<String, T> table(Kind kind) {
-        var table = tables[kind.ordinal()];
+        var table = kind == Kind.UNRECOGNIZED ? null : tables[kind.getNumber()];
         return table == null ? PersistentMap.ofTexts() : (PersistentMap<String, T>) table;
     }
 }

@@ -129,7 +129,7 @@ class CandidatesTest {
                 int tasks = random.nextInt(1, 6);
                 var branches = candidates.all().stream()
                         .filter(passes)
-                        .sorted(Candidate::emptiestFirst)
+                        .sorted(Candidate.EMPTIEST_FIRST)
                         .collect(Collectors.groupingBy(one -> zone.apply(one.node())));
                 var best = branches.values().stream()
                         .flatMap(branch -> branch.stream().limit(tasks))
