@@ -173,13 +173,8 @@ final class TaskController {
 
     /** Finds the task's existing resources, whichever process created them. */
     private void observe() {
-        var kept = node.directories().spec(taskId);
-        // The spec is kept before a container is created, so a new task need not ask.
-        if (kept.isEmpty() && status().getState() == TaskState.TASK_ASSIGNED) {
-            return;
-        }
-        spec = kept.orElse(spec);
         var found = node.runtime().find(containerId);
+        spec = node.directories().spec(taskId).orElse(spec);
         if (found.isPresent()) {
             TaskMounts.volumeNames(taskId, spec).forEach(name -> node.volumes().adopt(taskId, name));
         }
