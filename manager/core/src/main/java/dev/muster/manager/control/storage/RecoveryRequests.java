@@ -30,22 +30,27 @@ import java.util.stream.Stream;
  */
 record RecoveryRequests(NewOperations begun) {
 
-    /** The volumes whose home a new leader has not heard from yet. */
-    static Stream<Volume> undecided(ClusterState state) {
-        return state.volumes().values().stream()
-                .filter(volume -> state.node(volume.getHome())
-                        .filter(node -> node.getStatus().getState() == NodeState.NODE_UNKNOWN)
-                        .isPresent());
+    /** Says which volumes depend on a node that a new leader has not heard from yet: their home, or else that of a copy. */
+    static Stream<String> undecided(ClusterState state) {
+        return state.volumes().values().stream().flatMap(volume -> undecided(state, volume).stream());
+    }
+
+    private static Optional<String> undecided(ClusterState state, Volume volume) {
+        boolean lost = !volume.getHome().isEmpty() && NodeEligibility.unreachable(state.node(volume.getHome()));
+        var nodeId = lost ? NewestCopy.of(state, volume).standbyNode() : volume.getHome();
+        return state.node(nodeId)
+                .filter(node -> node.getStatus().getState() == NodeState.NODE_UNKNOWN)
+                .map(_ -> "volume " + volume.getId() + (lost ? " has a copy on " : " is on ")
+                        + NodeName.of(state, nodeId) + ", which is not marked as down yet: try again in a minute");
     }
 
     void restore(RestoreVolumeRequest request) {
         if (request.getMissing()) {
-            undecided(begun.state)
-                    .forEach(volume -> begun.response.addRefusals("volume " + volume.getId() + " is on "
-                            + volume.getHomeName() + ", which is not marked as down yet: try again in a minute"));
+            undecided(begun.state).forEach(begun.response::addRefusals);
             begun.each(
                     begun.state.volumes().values().stream()
-                            .filter(begun::isLost)
+                            .filter(volume -> begun.isLost(volume)
+                                    && undecided(begun.state, volume).isEmpty())
                             .toList(),
                     volume -> bringBack(request, volume));
             return;
