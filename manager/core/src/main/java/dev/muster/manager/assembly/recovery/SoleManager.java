@@ -55,8 +55,9 @@ public final class SoleManager {
         var next = cluster.toBuilder().setEpoch(nextEpoch(state.epoch(), now)).mergeSpec(settings);
         changes.update(next.setSpec(ClusterSettings.inForce(next.build())).build());
         for (var node : state.nodes().values()) {
-            if (!node.getId().equals(survivor.nodeId()) && isManager(node)) {
-                changes.update(asWorker(node, now));
+            var other = unheard(isManager(node) ? asWorker(node, now) : node, now);
+            if (!node.getId().equals(survivor.nodeId()) && !other.equals(node)) {
+                changes.update(other);
             }
         }
         var known = state.node(survivor.nodeId());
@@ -87,6 +88,15 @@ public final class SoleManager {
         return node.getRole() == NodeRole.ROLE_MANAGER
                 || node.getSpec().getRole() == NodeRole.ROLE_MANAGER
                 || node.hasManagerStatus();
+    }
+
+    /** The state may be days old, so no node counts as ready before it has registered. */
+    private static Node unheard(Node node, Instant now) {
+        var unheard = node.toBuilder();
+        if (node.getStatus().getState() == NodeState.NODE_READY) {
+            unheard.getStatusBuilder().setState(NodeState.NODE_UNKNOWN).setSince(Timestamps.of(now));
+        }
+        return unheard.build();
     }
 
     private static Node asWorker(Node node, Instant now) {
