@@ -4,6 +4,7 @@ import dev.muster.api.Availability;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.Resources;
 import dev.muster.api.label.IngressLabel;
+import dev.muster.host.ThreadPriority;
 import dev.muster.pki.Enrollment;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -53,10 +54,12 @@ final class Fleet implements AutoCloseable {
         this.managers = managers;
         this.clock = clock;
         this.nanoTime = nanoTime;
+        // It stands for thousands of hosts, which would not wait for each other's processor.
+        loop.execute(ThreadPriority::raise);
     }
 
     /**
-     * Returns when all nodes have their certificates. Each then looks for the leader.
+     * Like {@code swarm join}, each join lasts until its node has a session.
      *
      * @param ingress so many of them serve published ports
      * @param model the description of a real node
@@ -66,10 +69,12 @@ final class Fleet implements AutoCloseable {
         Parallel.forEach(count, JOINS_AT_ONCE, number -> {
             var identity = enrollment.enroll(managers, token, availability, TIMEOUT);
             var address = InetAddress.ofLiteral("198.18." + number / 250 + "." + (1 + number % 250));
-            after(Duration.ZERO, () -> {
-                nodes.add(new SimulatedNode(this, identity, address, describe(model, number, number < ingress)));
-                nodes.getLast().connect();
+            var node = ask(all -> {
+                all.add(new SimulatedNode(this, identity, address, describe(model, number, number < ingress)));
+                all.getLast().connect();
+                return all.getLast();
             });
+            node.joined.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
         });
     }
 

@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A worker without containers or kernel tables. It runs one session after another, and looks for the leader as a real
@@ -29,6 +30,10 @@ final class SimulatedNode {
     final ManagerSearch search;
     final SimulatedTasks tasks;
     final SimulatedTables tables;
+
+    /** Completed by the first session. Any thread may wait for it. */
+    final CompletableFuture<Boolean> joined = new CompletableFuture<>();
+
     private Optional<SimulatedSession> session = Optional.empty();
     private boolean killed;
 

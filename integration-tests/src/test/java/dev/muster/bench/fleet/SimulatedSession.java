@@ -81,6 +81,7 @@ final class SimulatedSession {
     private void begin(SessionMessage first) {
         id = first.getSessionId();
         node.search.registered();
+        node.joined.complete(true);
         acknowledgements = ClientCalls.asyncBidiStreamingCall(
                 channel.newCall(ASSIGNMENTS, CallOptions.DEFAULT), answers("assignments", this::assigned));
         acknowledgements.onNext(AssignmentsRequest.newBuilder()
