@@ -147,7 +147,7 @@ final class SimulatedSession {
                     }
                     heartbeats++;
                     dispatcher
-                            .withDeadlineAfter(period)
+                            .withDeadlineAfter(ManagerLink.heartbeatTimeout(period))
                             .heartbeat(
                                     heartbeat.build(),
                                     answers("heartbeat", answer -> heartbeatAfter(answer.getPeriod())));

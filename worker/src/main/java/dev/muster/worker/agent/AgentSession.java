@@ -19,7 +19,6 @@ import dev.muster.api.UpdateNodeDescriptionRequest;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.host.DurationText;
 import dev.muster.worker.usage.UsageReport;
-import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -118,10 +117,8 @@ final class AgentSession {
     private SessionMessage register(MessageStream<SessionRequest, SessionMessage> stream) throws InterruptedException {
         try {
             return stream.poll(link.registrationTimeout())
-                    .orElseThrow(() -> new LinkFailure(
-                            "manager " + link.address() + " does not respond within "
-                                    + DurationText.exact(link.registrationTimeout()),
-                            Status.Code.DEADLINE_EXCEEDED));
+                    .orElseThrow(() -> new LinkFailure("manager " + link.address() + " does not respond within "
+                            + DurationText.exact(link.registrationTimeout())));
         } catch (LinkFailure e) {
             throw e.whileRegistering();
         }
@@ -174,7 +171,8 @@ final class AgentSession {
             var heartbeat = HeartbeatRequest.newBuilder().setSessionId(sessionId);
             usage.addTo(heartbeat);
             heartbeat.addAllTraffic(parts.node().proxy().takeTraffic());
-            var answer = link.call(atLeastASecond(period()), manager -> manager.heartbeat(heartbeat.build()));
+            var answer =
+                    link.call(ManagerLink.heartbeatTimeout(period()), manager -> manager.heartbeat(heartbeat.build()));
             answeredPeriod = Durations.positive(answer.getPeriod(), DEFAULT_PERIOD);
         }
     }
@@ -229,10 +227,6 @@ final class AgentSession {
             LOG.log(Level.WARNING, "this node's resource usage cannot be measured, so managers do not get it", e);
             over.await();
         }
-    }
-
-    private static Duration atLeastASecond(Duration duration) {
-        return duration.toSeconds() < 1 ? Duration.ofSeconds(1) : duration;
     }
 
     private void followAssignments(String sessionId) throws InterruptedException {

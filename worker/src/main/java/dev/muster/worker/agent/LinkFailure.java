@@ -24,12 +24,8 @@ public final class LinkFailure extends RuntimeException {
     }
 
     LinkFailure(String message) {
-        this(message, Status.Code.UNAVAILABLE);
-    }
-
-    LinkFailure(String message, Status.Code code) {
         super(message);
-        this.code = code;
+        this.code = Status.Code.UNAVAILABLE;
         this.leader = Optional.empty();
         this.registering = false;
     }
@@ -70,11 +66,6 @@ public final class LinkFailure extends RuntimeException {
     /** The manager answers, but does not lead: another does, or will soon. */
     boolean electing() {
         return code == Status.Code.FAILED_PRECONDITION;
-    }
-
-    /** The manager has not answered in time, which may be the connection's fault. */
-    boolean timedOut() {
-        return code == Status.Code.DEADLINE_EXCEEDED;
     }
 
     /** The manager is of an earlier version that does not have the call. */

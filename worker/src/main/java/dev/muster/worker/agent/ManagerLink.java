@@ -70,6 +70,14 @@ public record ManagerLink(
         return new ManagerLink(address, channel, calls, connected ? OPEN_CONNECTION_TIMEOUT : NEW_CONNECTION_TIMEOUT);
     }
 
+    /**
+     * How long a manager may take to answer a heartbeat. An agent that gives up has to register again, which a busy
+     * manager needs least. If the host or the path is gone, the kernel ends the connection after five seconds.
+     */
+    public static Duration heartbeatTimeout(Duration period) {
+        return period.toSeconds() < 1 ? Duration.ofSeconds(1) : period.multipliedBy(2);
+    }
+
     MessageStream<SessionRequest, SessionMessage> session(SessionRequest request) {
         var stream = new MessageStream<SessionRequest, SessionMessage>(address);
         DispatcherGrpc.newStub(channel).session(request, stream);

@@ -80,7 +80,7 @@ public final class ManagerSearch {
     public Duration failed(LinkFailure failure) {
         boolean lost = registered;
         registered = false;
-        if (failure.timedOut() || failure.refused() || !channels.isConnected(address)) {
+        if (failure.refused() || !channels.isConnected(address)) {
             channels.close(address);
         }
         // When sessions keep failing quickly, the pause between them grows.

@@ -76,13 +76,13 @@ class StandbyConnectionsTest {
     }
 
     @Test
-    void aConnectionOnWhichACallTimedOutIsReplaced() throws Exception {
+    void aConnectionOnWhichACallTimedOutIsKept() throws Exception {
         register();
 
         search.failed(LinkFailure.of(first.address(), Status.DEADLINE_EXCEEDED.asRuntimeException()));
 
-        assertThat(register().registrationTimeout()).isEqualTo(Duration.ofSeconds(5));
-        assertThat(first.handshakes).hasValue(2);
+        assertThat(register().registrationTimeout()).isEqualTo(Duration.ofSeconds(20));
+        assertThat(first.handshakes).hasValue(1);
     }
 
     @Test

@@ -93,7 +93,7 @@ record LeaderWork(
         JobRunner.begin(term, jobs(term), context.sources(), context.meters());
         logs.begin(term);
         // After the logs, which agents ask for as soon as they are registered.
-        dispatcher.begin(term);
+        dispatcher.begin(term, loops);
         firstTerm.begun();
     }
 

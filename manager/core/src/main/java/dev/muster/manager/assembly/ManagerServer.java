@@ -59,7 +59,6 @@ final class ManagerServer implements AutoCloseable {
      * Does nothing before {@link #start}.
      *
      * @param states the state from which callers' permissions are read
-     *
      */
     ManagerServer(
             InetSocketAddress listen,

@@ -110,14 +110,18 @@ final class Dispatcher implements AutoCloseable {
         this.descriptions = new RegistrationLimit(nanoTime);
     }
 
-    /** Passes the state on to agents until this is closed. */
-    void runUpdates() {
+    /**
+     * Passes the state on to agents until this is closed.
+     *
+     * @param catchUp returns when the server has read what the nodes have sent so far
+     */
+    void runUpdates(Runnable catchUp) {
         try {
             while (!isClosed()) {
                 var pause = updates.await(stops.untilNextDeadline(nanoTime.getAsLong())
                                 .map(wait -> Durations.min(wait, MAX_WAIT))
                                 .orElse(MAX_WAIT))
-                        .map(update -> deliver(update.listed()))
+                        .map(update -> deliver(update.listed(), catchUp))
                         .orElse(Duration.ZERO);
                 moveFeedsOn();
                 releaseStops();
@@ -130,16 +134,17 @@ final class Dispatcher implements AutoCloseable {
 
     /** One pass of {@link #runUpdates}, without waiting. */
     void passUpdates() {
-        updates.poll().ifPresent(update -> deliver(update.listed()));
+        updates.poll().ifPresent(update -> deliver(update.listed(), () -> {}));
         moveFeedsOn();
         releaseStops();
     }
 
-    /** Marks silent nodes as down until this is closed. */
-    void runHeartbeats() {
+    /** Marks silent nodes as down until this is closed. A long wait for the server counts as a pause of the leader. */
+    void runHeartbeats(Runnable catchUp) {
         try {
             markUnknown();
             while (!isClosed()) {
+                catchUp.run();
                 passHeartbeats();
                 var _ = closed.await(presence.untilNextPass().toNanos(), TimeUnit.NANOSECONDS);
             }
@@ -302,7 +307,7 @@ final class Dispatcher implements AutoCloseable {
     }
 
     /** Returns the pause before the next round. */
-    private Duration deliver(ClusterStates.Update update) {
+    private Duration deliver(ClusterStates.Update update, Runnable catchUp) {
         var changes = TableChanges.of(update);
         var next = tables().after(update, changes);
         var concerned = new TreeSet<>(changes.concerned(update.after()));
@@ -324,6 +329,9 @@ final class Dispatcher implements AutoCloseable {
         for (var feed : feeds) {
             if (feed.mark(next, changes)) {
                 told++;
+                if (told % Pacing.NODES_AT_ONCE == 0) {
+                    catchUp.run();
+                }
             } else if (!changes.unhurried().isEmpty()) {
                 unhurried.add(feed);
             }

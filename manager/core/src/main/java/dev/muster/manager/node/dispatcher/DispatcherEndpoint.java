@@ -39,6 +39,8 @@ import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -90,8 +92,12 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
         this.election = new LeaderWait(() -> serves() || leader.get().isPresent(), nanoTime);
     }
 
-    /** Serves agents as long as this leadership lasts. Call it while the term's work is registered. */
-    public void begin(LeaderTerm term) {
+    /**
+     * Serves agents as long as this leadership lasts. Call it while the term's work is registered.
+     *
+     * @param eventLoop the thread that serves the nodes' connections. It reads them in turns with its tasks.
+     */
+    public void begin(LeaderTerm term, Executor eventLoop) {
         // The term's own reads may reuse an earlier confirmation.
         var proposer = new Proposer() {
             @Override
@@ -109,8 +115,9 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
             current.compareAndSet(dispatcher, null);
             dispatcher.close();
         });
-        term.fork("dispatcher-updates", dispatcher::runUpdates);
-        term.fork("dispatcher-heartbeats", dispatcher::runHeartbeats);
+        Runnable catchUp = () -> CompletableFuture.runAsync(() -> {}, eventLoop).join();
+        term.fork("dispatcher-updates", () -> dispatcher.runUpdates(catchUp));
+        term.fork("dispatcher-heartbeats", () -> dispatcher.runHeartbeats(catchUp));
         current.set(dispatcher);
     }
 

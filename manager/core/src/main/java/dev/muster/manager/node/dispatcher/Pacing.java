@@ -5,6 +5,9 @@ import java.util.Set;
 
 /** How fast the leader sends assignments. A busy cluster gets larger sets, not more of them. Pure. */
 final class Pacing {
+    /** After so many sets, a round waits for the server. Heartbeats would wait behind the answers of thousands. */
+    static final int NODES_AT_ONCE = 50;
+
     /** A set and its confirmation cost the leader a quarter of this, so it keeps time for its other work. */
     private static final Duration PER_NODE = Duration.ofMillis(1);
 

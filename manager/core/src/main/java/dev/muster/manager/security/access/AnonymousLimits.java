@@ -99,10 +99,16 @@ public final class AnonymousLimits {
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object connection) {
-            if (taken.test((Channel) connection)) {
+            var channel = (Channel) connection;
+            if (taken.test(channel)) {
                 return;
             }
-            ((Channel) connection).pipeline().addFirst(new ConnectionHandler(), handshakes.gate());
+            // Already here, because setting up a connection costs the event loop as much as ten heartbeats.
+            if (handshakes.turnsAway(channel.remoteAddress())) {
+                channel.unsafe().closeForcibly();
+                return;
+            }
+            channel.pipeline().addFirst(new ConnectionHandler(), handshakes.gate());
             context.fireChannelRead(connection);
         }
     }

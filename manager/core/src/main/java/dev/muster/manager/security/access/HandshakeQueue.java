@@ -68,12 +68,17 @@ public final class HandshakeQueue {
         };
     }
 
+    /** Whether a connection of this peer is to be closed before its handshake. */
+    boolean turnsAway(SocketAddress peer) {
+        return waiting.get() >= limit && !exempt.test(peer);
+    }
+
     /** The first handler of one connection. It decides when the first bytes arrive, so silent peers keep nobody out. */
     public ChannelHandler gate() {
         return new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object bytes) {
-                if (waiting.get() >= limit && !exempt.test(context.channel().remoteAddress())) {
+                if (turnsAway(context.channel().remoteAddress())) {
                     ReferenceCountUtil.release(bytes);
                     var _ = context.close();
                     return;
