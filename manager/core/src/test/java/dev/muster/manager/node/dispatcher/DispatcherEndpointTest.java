@@ -47,7 +47,6 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -74,7 +73,6 @@ class DispatcherEndpointTest {
             () -> Optional.of("10.9.9.9:2377"),
             cluster.log::read,
             (nodeId, heartbeat, _) -> heard.add(nodeId + " " + heartbeat.getSessionId()));
-    private volatile Executor eventLoop = Runnable::run;
     private Server server;
     private ManagedChannel channel;
     private @Nullable LeaderTerm term;
@@ -113,7 +111,7 @@ class DispatcherEndpointTest {
         var begun =
                 new LeaderTerm(cluster.log.elect(), cluster.log.states(), () -> Cluster3.NOW, new SplittableRandom(6));
         term = begun;
-        endpoint.begin(begun, task -> eventLoop.execute(task));
+        endpoint.begin(begun, Runnable::run);
         return begun;
     }
 

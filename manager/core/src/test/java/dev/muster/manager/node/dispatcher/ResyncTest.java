@@ -54,8 +54,8 @@ class ResyncTest {
                 Optional::empty);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
                 dispatcher) {
-            threads.execute(dispatcher::runUpdates);
-            threads.execute(dispatcher::runHeartbeats);
+            threads.execute(() -> dispatcher.runUpdates(() -> {}));
+            threads.execute(() -> dispatcher.runHeartbeats(() -> {}));
             var agents = new ArrayList<Future<Integer>>();
             for (var nodeId : cluster.state().nodes().keySet()) {
                 agents.add(threads.submit(agent(dispatcher, nodeId)));
