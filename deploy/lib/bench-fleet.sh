@@ -39,6 +39,16 @@ widen_ingress() {
         die "the ingress network cannot be replaced"
 }
 
+# share_processors: puts the managers and the calling shell into one group of the kernel's scheduler (cgroup v1 only).
+# With a share for each host, a thread's priority would count only within it, and a leader has no such limit in real life.
+share_processors() {
+    local i group
+    group=/sys/fs/cgroup/cpu/$(host_cgroup 1)/host
+    [ -d "$group" ] || return 0
+    for i in 2 3; do fleet_process "$i" MusterdMain >"$group/cgroup.procs"; done
+    printf '%s\n' "$BASHPID" >"$group/cgroup.procs"
+}
+
 bench_fleet() {
     local i managers=()
     if [ "$nodes" -lt 10 ] || [ "$nodes" -gt 15000 ]; then die "--nodes must be from 10 to 15000"; fi
@@ -48,5 +58,8 @@ bench_fleet() {
         managers+=("$(address "$i"),$dir/node-$i,$(fleet_process "$i" MusterdMain)")
     done
     step "$nodes simulated nodes, $tasks tasks"
-    LINK=$(on 1 muster dashboard 2>/dev/null) simulated_nodes FleetMain "$nodes" "${ingress:-$nodes}" "$tasks" "$warm" "${managers[@]}"
+    (
+        share_processors
+        LINK=$(on 1 muster dashboard 2>/dev/null) simulated_nodes FleetMain "$nodes" "${ingress:-$nodes}" "$tasks" "$warm" "${managers[@]}"
+    )
 }

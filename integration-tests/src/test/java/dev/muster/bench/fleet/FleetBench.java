@@ -3,6 +3,7 @@ package dev.muster.bench.fleet;
 import dev.muster.api.Availability;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.GetClusterRequest;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.Node;
@@ -11,6 +12,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.api.label.IngressLabel;
 import dev.muster.cluster.UnixHttp;
+import dev.muster.pki.TrustRoots;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -55,9 +57,15 @@ final class FleetBench {
      * @param warm whether the services are started a second time
      */
     void run(int ingress, boolean warm, String token, String dashboardLink) throws Exception {
+        // The link would end during the joins.
+        var cluster = leader.api()
+                .call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance())
+                .getCluster();
+        var users = new Users(
+                dashboardLink,
+                TrustRoots.read(cluster.getRootCa().getCertificatePem().toByteArray()),
+                fleet.nanoTime());
         join(ingress, token);
-        var roots = fleet.ask(all -> all.getFirst().identity().roots());
-        var users = new Users(dashboardLink, roots, fleet.nanoTime());
         start("", users);
         check();
         if (warm) {
