@@ -43,10 +43,10 @@ widen_ingress() {
 # With a share for each host, a thread's priority would count only within it, and a leader has no such limit in real life.
 share_processors() {
     local i group
-    group=/sys/fs/cgroup/cpu/$(host_cgroup 1)/host
-    [ -d "$group" ] || return 0
-    for i in 2 3; do fleet_process "$i" MusterdMain >"$group/cgroup.procs"; done
-    printf '%s\n' "$BASHPID" >"$group/cgroup.procs"
+    group=$(sed -nE 's/^[0-9]+:cpu(,cpuacct)?://p' "/proc/$(fleet_process 1 MusterdMain)/cgroup")
+    [ -n "$group" ] || return 0
+    for i in 2 3; do fleet_process "$i" MusterdMain >"/sys/fs/cgroup/cpu$group/cgroup.procs"; done
+    printf '%s\n' "$BASHPID" >"/sys/fs/cgroup/cpu$group/cgroup.procs"
 }
 
 bench_fleet() {
