@@ -218,7 +218,7 @@ final class Dispatcher implements AutoCloseable {
     Duration heartbeat(String nodeId, String sessionId) {
         var session = session(nodeId, sessionId);
         var state = states.current();
-        presence.lives(session.nodeId(), state);
+        presence.lives(session.nodeId(), NodePresence.Sign.HEARTBEAT, state);
         synchronized (random) {
             double factor = 1 + JITTER * (2 * random.nextDouble() - 1);
             return Duration.ofNanos((long) (SessionMessages.period(state).toNanos() * factor));
@@ -230,8 +230,10 @@ final class Dispatcher implements AutoCloseable {
      * has the known tables.
      */
     synchronized AssignmentFeed openFeed(AgentSession session, List<KnownTable> known) {
-        return session.openFeed(() -> new AssignmentFeed(session.nodeId(), known, tables, stops, generations))
+        var feed = session.openFeed(() -> new AssignmentFeed(session.nodeId(), known, tables, stops, generations))
                 .orElseThrow(session::endOfStream);
+        presence.lives(session.nodeId(), NodePresence.Sign.REQUEST_FOR_ASSIGNMENTS, tables.state());
+        return feed;
     }
 
     void acknowledge(AssignmentFeed feed, Generation applied) {

@@ -7,7 +7,9 @@ import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,6 +55,13 @@ final class NodePresence {
     /** How often a node that has announced a restart is checked: it may be drained meanwhile. */
     private static final Duration RESTART_CHECK = Duration.ofSeconds(5);
 
+    /** The signs of life of a node that comes back. Under load they may be far apart. */
+    enum Sign {
+        REGISTRATION,
+        REQUEST_FOR_ASSIGNMENTS,
+        HEARTBEAT
+    }
+
     private final NodeReports reports;
     private final Heartbeats heartbeats;
     private final AgentConnections connections;
@@ -63,8 +72,8 @@ final class NodePresence {
 
     private long presumedUntilNanos;
 
-    /** The awaited nodes: those of the last leadership or of a crowd, until they register or are called down. */
-    private final Set<String> returning = ConcurrentHashMap.newKeySet();
+    /** The awaited nodes, of the last leadership or of a crowd, with the signs that each has not given yet. */
+    private final Map<String, Set<Sign>> returning = new ConcurrentHashMap<>();
 
     /** All that have been in the present crowd. Each is awaited once, so an unsteady node hides no dead one for ever. */
     private final Set<String> crowd = ConcurrentHashMap.newKeySet();
@@ -78,7 +87,7 @@ final class NodePresence {
         for (var node : state.nodes().values()) {
             if (node.getStatus().getState() != NodeState.NODE_DOWN) {
                 heartbeats.expect(node.getId(), timeToLive(state).multipliedBy(GRACE_FACTOR));
-                returning.add(node.getId());
+                await(node.getId());
             }
         }
     }
@@ -91,15 +100,22 @@ final class NodePresence {
      */
     long connected(String nodeId, ClusterState state) {
         long connection = connections.begin(nodeId);
-        lives(nodeId, state);
-        if (returning.remove(nodeId)) {
-            heartbeats.postpone(SessionMessages.period(state).multipliedBy(PERIODS_AFTER_RETURN));
-        }
+        lives(nodeId, Sign.REGISTRATION, state);
         return connection;
     }
 
-    void lives(String nodeId, ClusterState state) {
+    void lives(String nodeId, Sign sign, ClusterState state) {
         heartbeats.beat(nodeId, timeToLive(state));
+        returning.computeIfPresent(nodeId, (_, signs) -> {
+            if (signs.remove(sign)) {
+                heartbeats.postpone(SessionMessages.period(state).multipliedBy(PERIODS_AFTER_RETURN));
+            }
+            return signs.isEmpty() ? null : signs;
+        });
+    }
+
+    private void await(String nodeId) {
+        returning.put(nodeId, EnumSet.allOf(Sign.class));
     }
 
     /** Notes that the agent has ended this connection; it may come back immediately. */
@@ -170,7 +186,7 @@ final class NodePresence {
         }
         for (var nodeId : missed) {
             if (crowd.add(nodeId)) {
-                returning.add(nodeId);
+                await(nodeId);
             }
         }
     }

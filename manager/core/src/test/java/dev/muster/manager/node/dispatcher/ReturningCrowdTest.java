@@ -48,6 +48,19 @@ class ReturningCrowdTest {
     }
 
     @Test
+    void noneIsDownWhileThoseThatHaveRegisteredStillSendTheirFirstHeartbeats() {
+        var nodes = disconnect(NodePresence.CROWD);
+        fixture.pass(Duration.ofSeconds(3));
+        var back = nodes.stream().map(fixture::agent).toList();
+        for (var agent : back.subList(0, 5)) {
+            assertThat(after(8, nodes.getLast())).isEqualTo(NodeState.NODE_READY);
+            fixture.dispatcher.heartbeat(agent.nodeId, agent.session.id());
+        }
+
+        assertThat(after(10, nodes.getLast())).isEqualTo(NodeState.NODE_DOWN);
+    }
+
+    @Test
     void allAreDownAfterTheUsualTimeIfNoneComesBack() {
         var nodes = disconnect(NodePresence.CROWD);
 
