@@ -15,7 +15,7 @@ simulated_nodes() {
     on outside ip route replace local "$simulated_addresses" dev lo
     TOKEN=$(on 1 muster swarm join-token -q worker) nsenter --target "$outside" --net \
         "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-        -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xmn256m -Xms4g -Xmx4g -Dio.netty.leakDetection.level=disabled \
+        -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xmn1g -Xms4g -Xmx4g -Dio.netty.leakDetection.level=disabled \
         -cp "$tree/integration-tests/target/test-classes:$(cat "$classpath")" "dev.muster.bench.fleet.$1" "${@:2}"
 }
 

@@ -151,6 +151,15 @@ final class Fleet implements AutoCloseable {
         failures.merge(call, 1, Integer::sum);
     }
 
+    /** At once on the fleet's thread: in its queue, the work of one node would wait for that of thousands. */
+    void execute(Runnable work) {
+        if (loop.inEventLoop()) {
+            work.run();
+        } else {
+            loop.execute(work);
+        }
+    }
+
     void after(Duration delay, Runnable work) {
         var _ = loop.schedule(() -> guarded(work), delay.toNanos(), TimeUnit.NANOSECONDS);
     }

@@ -74,7 +74,7 @@ final class SimulatedNode {
                         return new InetSocketAddress(address, 0);
                     }
                 })
-                .executor(fleet.loop())
+                .executor(fleet::execute)
                 .disableRetry()
                 .build();
     }
