@@ -8,8 +8,8 @@ cache_directory=${CACHE_DIRECTORY:-$jars/cache}
 # The name changes with the jars, the Java runtime and the launcher: the JVM would run old classes from an old cache.
 cache_file() {
     local sum
-    # shellcheck disable=SC2086 # the patterns of the class path
-    sum=$(IFS=: && stat -L -c '%s %y %z' $classpath "${java%/bin/java}/lib/modules" "$0" | sha256sum)
+    # shellcheck disable=SC2086 # the patterns of the class path, without the caches that lie beside the jars
+    sum=$(IFS=: && stat -L -c '%s %y %z' ${classpath//\*/*.jar} "${java%/bin/java}/lib/modules" "$0" | sha256sum)
     printf '%s/musterd-%s.aot\n' "$cache_directory" "${sum:0:16}"
 }
 

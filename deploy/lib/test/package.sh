@@ -106,12 +106,12 @@ test_packages() {
 # The package's daemon makes its start-up cache without root and without a network, and never depends on it.
 test_daemon_cache() {
     in_group upgrade || return 0
-    local root cache options
+    local root directory cache options
     step "musterd --make-cache"
     root=$(mktemp -d /tmp/muster-package.XXXX)
     dpkg-deb -x "$dist"/muster_*_"$own".deb "$root"
-    local -x CACHE_DIRECTORY=$root/cache
-    install -d -o nobody "$CACHE_DIRECTORY"
+    directory=$root/usr/lib/muster/lib/node/cache
+    install -d -o nobody "$directory"
     # takes_classes_from SOURCE [JAVA OPTIONS]
     takes_classes_from() {
         MUSTERD_JAVA_OPTS="-Xlog:class+load ${2:-}" "$root/usr/sbin/musterd" --version >"$root/classes" &&
@@ -119,7 +119,7 @@ test_daemon_cache() {
     }
     if unshare --net sh -c 'cd / && ip link set lo up && exec setpriv --reuid nobody --regid nogroup --clear-groups "$@"' \
         make "$root/usr/sbin/musterd" --make-cache; then
-        cache=$(compgen -G "$CACHE_DIRECTORY/*.aot")
+        cache=$(compgen -G "$directory/*.aot")
         if takes_classes_from shared; then pass; else fail "the daemon does not use its cache"; fi
         if grep -qaE 'SWMTKN-1-[0-9a-z]{50}|PRIVATE KEY-----.?M' "$cache"; then fail "a token or a key in the daemon's cache"; else pass; fi
         for options in -XX:+Use{Serial,Shenandoah,Z}GC -Xmx40g -Xshare:off; do
