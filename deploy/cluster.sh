@@ -5,7 +5,8 @@
 #                              start it (default: 1 manager, 2 workers); returns when every node is ready
 #                              --bare: hosts and outside only   --no-swarm: musterd on each host, no swarm
 #                              --empty: hosts like new servers, each with its own files, systemd and sshd, and without
-#                              Muster or a JDK. root and the user 'deploy' (with sudo) can log in from host to host
+#                              Muster or a JDK. root and the user 'deploy' (with sudo) can log in from host to host.
+#                              musterd-cache.service is masked
 #                              --no-images: leave the registry empty
 #   cluster.sh down --dir DIR  stop it and remove everything that it created; DIR too, unless it has other files
 #   cluster.sh start I         start host I if it is off, and musterd on it if that is not running
