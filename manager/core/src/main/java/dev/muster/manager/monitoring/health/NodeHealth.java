@@ -89,7 +89,7 @@ public final class NodeHealth {
                 "No heartbeat since " + new Age(Timestamps.instant(status.getSince()), now).minute() + " UTC.";
             case NODE_DISCONNECTED ->
                 status.hasAwaitedUntil() ? "Its daemon was stopped." : "It has lost the connection to its manager.";
-            default -> "The leader has changed, and nodes can take ten seconds to find the new one.";
+            default -> "The leader has not heard from it yet. With a new leader, this can take ten seconds.";
         };
     }
 
