@@ -151,7 +151,7 @@ final class Fleet implements AutoCloseable {
         failures.merge(call, 1, Integer::sum);
     }
 
-    /** At once on the fleet's thread: in its queue, the work of one node would wait for that of thousands. */
+    /** Runs work on the fleet's thread, directly if possible. In the queue it would wait for thousands of nodes. */
     void execute(Runnable work) {
         if (loop.inEventLoop()) {
             work.run();

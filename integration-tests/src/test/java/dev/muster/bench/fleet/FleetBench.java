@@ -57,7 +57,7 @@ final class FleetBench {
      * @param warm whether the services are started a second time
      */
     void run(int ingress, boolean warm, String token, String dashboardLink) throws Exception {
-        // The link would end during the joins.
+        // Sign in first: the link expires before thousands of nodes have joined.
         var cluster = leader.api()
                 .call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance())
                 .getCluster();

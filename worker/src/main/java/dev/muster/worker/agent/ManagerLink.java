@@ -71,8 +71,8 @@ public record ManagerLink(
     }
 
     /**
-     * How long a manager may take to answer a heartbeat. An agent that gives up has to register again, which a busy
-     * manager needs least. If the host or the path is gone, the kernel ends the connection after five seconds.
+     * How long a manager may take to answer a heartbeat. An agent that gives up has to register again, which adds
+     * to the load. If the host or the path is gone, the kernel ends the connection after five seconds.
      */
     public static Duration heartbeatTimeout(Duration period) {
         return period.toSeconds() < 1 ? Duration.ofSeconds(1) : period.multipliedBy(2);

@@ -103,7 +103,7 @@ public final class AnonymousLimits {
             if (taken.test(channel)) {
                 return;
             }
-            // Already here, because setting up a connection costs the event loop as much as ten heartbeats.
+            // Before TLS and HTTP/2 are set up for it, which would delay the heartbeats on this thread.
             if (handshakes.turnsAway(channel.remoteAddress())) {
                 channel.unsafe().closeForcibly();
                 return;
