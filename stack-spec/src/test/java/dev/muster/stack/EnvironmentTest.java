@@ -99,8 +99,8 @@ class EnvironmentTest {
     void namesTheLineOfABrokenEnvFile() {
         var stack = Stacks.service("env_file: a.env").file("/stack/a.env", "A=1\nB C=2\n=x\n");
         assertThat(stack.problems()).isEqualTo("""
-            /stack/a.env:2:1: variable 'B C' contains whitespaces
-            /stack/a.env:3:1: no variable name on line '=x'\
+            /stack/a.env:2:1: the variable's name contains whitespaces (expected NAME=VALUE)
+            /stack/a.env:3:1: no variable name on this line\
             """);
     }
 
@@ -164,7 +164,7 @@ class EnvironmentTest {
                 .singleElement()
                 .asString()
                 .startsWith("/stack/a.env:2:1: only Compose accepts");
-        assertThat(stack.strict().problems()).contains("variable 'export B' contains whitespaces (write B=2)");
+        assertThat(stack.strict().problems()).contains("variable 'export B' contains whitespaces (write B=VALUE)");
     }
 
     @Test

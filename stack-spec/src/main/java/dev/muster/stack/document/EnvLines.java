@@ -3,15 +3,19 @@ package dev.muster.stack.document;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * The lines of an env file. Each has one variable: {@code NAME=VALUE}, or {@code NAME} alone for the value in the environment of the
- * caller. A value is taken unchanged, with its quotes and blanks.
+ * caller. A value is taken unchanged, with its quotes and blanks. Values may be passwords, so no message has them.
  */
 public final class EnvLines {
 
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_.-]*");
+
+    /** The start of a line that is written as in a shell script or in YAML. */
+    private static final Pattern MEANT = Pattern.compile("((?:export\\s++)?(" + NAME + ")(?:\\s*+(?==)|: ))");
 
     private EnvLines() {}
 
@@ -55,37 +59,36 @@ public final class EnvLines {
         String name = equals < 0 ? line : line.substring(0, equals);
         String value = equals < 0 ? "" : line.substring(equals + 1);
         if (name.isEmpty()) {
-            problems.add(at, "no variable name on line '" + line + "'");
+            problems.add(at, "no variable name on this line");
             return Optional.empty();
         }
         if (name.chars().anyMatch(Character::isWhitespace)) {
-            problems.add(at, "variable '" + name + "' contains whitespaces", instead(name, value));
+            Matcher meant = MEANT.matcher(line);
+            if (meant.lookingAt()) {
+                problems.add(
+                        at,
+                        "variable '" + meant.group(1) + "' contains whitespaces",
+                        "write " + meant.group(2) + "=VALUE");
+            } else {
+                problems.add(at, "the variable's name contains whitespaces", "expected NAME=VALUE");
+            }
             return Optional.empty();
         }
         if (line.indexOf('\0') >= 0) {
-            problems.add(at, "variable '" + name + "' contains a zero byte", "delete it");
+            problems.add(at, "this line contains a zero byte", "delete it");
             return Optional.empty();
         }
         warn(at, name, equals >= 0, value, warnings);
         return Optional.of(new Variable(at, name, equals < 0 ? Optional.empty() : Optional.of(value)));
     }
 
-    /** Suggests a correction for lines that are written as in a shell script or in YAML. */
-    private static String instead(String name, String value) {
-        String bare = name.strip().replaceFirst("^export\\s+", "");
-        int colon = bare.indexOf(": ");
-        if (colon > 0 && value.isEmpty()) {
-            return "write " + bare.substring(0, colon) + "="
-                    + bare.substring(colon + 2).strip();
-        }
-        return NAME.matcher(bare).matches() ? "write " + bare + "=" + value.strip() : "";
-    }
-
     private static void warn(Position at, String name, boolean valued, String value, Problems warnings) {
         if (!valued && !NAME.matcher(name).matches()) {
-            warnings.add(at, "'" + name + "' is not a variable", "expected NAME=VALUE");
+            warnings.add(at, "this line sets no variable", "expected NAME=VALUE");
         }
-        Lookalikes.atTheEnds(name).ifPresent(what -> warnings.add(at, "the name '" + name + "' has " + what));
+        Lookalikes.atTheEnds(name)
+                .filter(_ -> valued)
+                .ifPresent(what -> warnings.add(at, "the name '" + name + "' has " + what));
         boolean quoted = value.length() > 1
                 && "\"'".indexOf(value.charAt(0)) >= 0
                 && value.charAt(0) == value.charAt(value.length() - 1);

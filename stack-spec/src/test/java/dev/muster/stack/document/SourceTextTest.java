@@ -71,15 +71,15 @@ class SourceTextTest {
         EnvLines.read("f", text.getBytes(Charset.forName("UTF-8")), problems, warnings);
         assertThat(problems.all().stream().map(Problem::toString).collect(Collectors.joining("\n")))
                 .isEqualTo("""
-                    f:1:1: variable 'export A' contains whitespaces (write A=1)
-                    f:2:1: variable 'B: 2' contains whitespaces (write B=2)
-                    f:3:1: variable 'C ' contains whitespaces (write C=3)
-                    f:7:1: no variable name on line '=6'\
+                    f:1:1: variable 'export A' contains whitespaces (write A=VALUE)
+                    f:2:1: variable 'B: ' contains whitespaces (write B=VALUE)
+                    f:3:1: variable 'C ' contains whitespaces (write C=VALUE)
+                    f:7:1: no variable name on this line\
                     """);
         assertThat(warnings.all().stream().map(Problem::toString).collect(Collectors.joining("\n")))
                 .isEqualTo("""
                     f:4:1: the quotes are part of D's value (remove them if they should not be)
-                    f:5:1: '```' is not a variable (expected NAME=VALUE)
+                    f:5:1: this line sets no variable (expected NAME=VALUE)
                     f:6:1: E's value has the typographic quote \u201C: write " or '\
                     """);
     }
