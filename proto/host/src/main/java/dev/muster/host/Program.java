@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -30,6 +31,11 @@ public final class Program {
     private static final Duration WATCH_PAUSE = Duration.ofSeconds(1);
     private static final int MAX_ANSWER_BYTES = 64 << 10;
 
+    /** Debian reserves this id and systemd does not give it out. git has the next one. */
+    private static final int ISOLATED_USER = 65_529;
+
+    private static final long ISOLATED_MEMORY_BYTES = 512 << 20;
+
     /** Where the kernel shares the processors between sessions, nice(1) alone has no effect outside its session. */
     private static final String IN_BACKGROUND =
             "{ echo 10 >/proc/self/autogroup; } 2>&-; exec nice -n 10 ionice -t -c 2 -n 7 \"$@\"";
@@ -44,6 +50,7 @@ public final class Program {
     private String hostname = "";
     private final List<String> replacements = new ArrayList<>();
     private boolean confined;
+    private boolean offline;
     private boolean background;
     private boolean outlives;
 
@@ -146,6 +153,22 @@ public final class Program {
         confined = true;
         user = asUser;
         return this;
+    }
+
+    /** For a program that only turns its input into its output: it has no privileges and no network, and writes no file. */
+    public Program isolate() {
+        offline = true;
+        return confine(isRoot() ? OptionalInt.of(ISOLATED_USER) : OptionalInt.empty())
+                .limit(ISOLATED_MEMORY_BYTES, 0)
+                .directory(Path.of("/"));
+    }
+
+    private static boolean isRoot() {
+        try {
+            return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
+        } catch (IOException e) {
+            throw new ProgramFailure(Kind.UNAVAILABLE, "could not read /proc/self: " + e.getMessage());
+        }
     }
 
     /** Limits its memory, and the size of each file that it writes. */
@@ -302,6 +325,9 @@ public final class Program {
         }
         command.addAll(replacements);
         command.addAll(limits);
+        if (offline) {
+            command.addAll(user.isPresent() ? List.of("unshare", "--net") : List.of("unshare", "--user", "--net"));
+        }
         user.ifPresent(_ -> command.addAll(List.of("unshare", "--pid", "--kill-child")));
         if (confined) {
             command.addAll(List.of("setpriv", "--no-new-privs", "--pdeathsig=KILL"));

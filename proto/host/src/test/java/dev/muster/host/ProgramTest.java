@@ -107,6 +107,15 @@ class ProgramTest {
         awaitNoProcessWith("7003");
     }
 
+    @Test
+    @Tag("kernel")
+    void anIsolatedProgramHasNoPrivilegesNoNetworkAndNoFiles() throws IOException {
+        var program = sh("id -u; ip -o link show up; grep NoNewPrivs /proc/self/status; ulimit -f")
+                .isolate();
+
+        assertThat(program.answer(LONG).lines()).containsExactly("65529", "NoNewPrivs:\t1", "0");
+    }
+
     /** Stands for a daemon. */
     public static final class Parent {
         private Parent() {}
