@@ -37,7 +37,7 @@ wanted_by_vm=(binutils:strip qemu-system-x86:qemu-system-x86_64 mmdebstrap:mmdeb
     binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip qemu-system-arm:qemu-system-aarch64 qemu-user-static:qemu-aarch64-static arch-test:arch-test)
 # Programs that Debian lacks, or has in an old version only. CondaPackage in the tests knows their folder too.
 conda_folder=/opt/muster-tests
-conda_for_tests=(docker-compose=5.5.1 cosign=3.0.4 rclone=1.73.3)
+conda_for_tests=(docker-compose=5.5.1 cosign=3.0.4 rclone=1.73.3 go-sops=3.13.1)
 conda_for_long_tests=(traefik=3.7.1 opentofu=1.11.5 terraform-provider-docker=4.2.0)
 micromamba=${MAMBA_EXE:-micromamba}
 

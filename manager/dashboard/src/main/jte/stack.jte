@@ -53,6 +53,10 @@
     @else
       @template.action(frame = frame, role = operator, text = "Follow a repository…", dialog = "follow")
     @endif
+    <form data-path="/do/show-stack-key">
+      <input type="hidden" name="stack" value="${view.name()}">
+      @template.action(frame = frame, role = operator, text = "Show the key for encrypted files")
+    </form>
     <hr>
     @template.action(frame = frame, role = operator, text = "Remove…", dialog = "remove", css = "danger")
   `,

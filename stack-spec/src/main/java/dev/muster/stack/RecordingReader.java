@@ -19,7 +19,15 @@ final class RecordingReader implements FileReader {
 
     @Override
     public byte[] read(String path, int max) throws IOException {
-        byte[] bytes = files.read(path, max);
+        return recorded(path, files.read(path, max));
+    }
+
+    @Override
+    public byte[] envFile(String path, int max) throws IOException {
+        return recorded(path, files.envFile(path, max));
+    }
+
+    private byte[] recorded(String path, byte[] bytes) {
         read.add(NamedFile.newBuilder()
                 .setPath(path)
                 .setContent(ByteString.copyFrom(bytes))

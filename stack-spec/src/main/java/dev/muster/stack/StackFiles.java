@@ -1,5 +1,6 @@
 package dev.muster.stack;
 
+import dev.muster.api.NamedFile;
 import dev.muster.api.StackInputs;
 import dev.muster.api.StackSpec;
 import dev.muster.stack.convert.Builds;
@@ -19,6 +20,7 @@ import dev.muster.stack.load.StackLoader;
 import dev.muster.stack.load.StackOptions;
 import dev.muster.stack.load.Variables;
 import dev.muster.stack.schema.KeyOrder;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Stack files, with the context in which they are read.
@@ -63,14 +66,15 @@ public record StackFiles(
      *
      * @param variables those that the files use, set or not, as far as the files could be read
      * @param inputs with these, the same files give the same result on another host
+     * @param hidden removes decrypted values from a message. The result's own messages have none
      */
-    public record Reading(StackResult result, Set<String> variables, StackInputs inputs) {}
+    public record Reading(StackResult result, Set<String> variables, StackInputs inputs, HiddenValues hidden) {}
 
     /** Reads the specs of the stack with this name, and notes what that takes. */
-    public Reading read(String stack) {
-        LoadContext plain = context();
+    public Reading read(String stack, Decryption decryption) {
+        LoadContext plain = context(decrypted(decryption));
         Variables variables = plain.variables();
-        var reader = new RecordingReader(files);
+        var reader = new RecordingReader(plain.files());
         StackResult result = specs(
                 stack,
                 new LoadContext(directory, variables, plain.dialect(), reader, plain.problems(), plain.warnings()));
@@ -84,16 +88,35 @@ public record StackFiles(
                 .setDirectory(directory)
                 .setStrictSwarm(options.dialect() == Dialect.SWARM)
                 .putAllVariables(variables.values(used))
-                .addAllFiles(reader.files());
+                .addAllFiles(reader.files())
+                .addAllPublicKeys(decryption.publicKeys());
         if (!options.profiles().isEmpty()) {
             inputs.putVariables(StackLoader.PROFILES, String.join(",", new TreeSet<>(options.profiles())));
         }
-        return new Reading(result, used, inputs.build());
+        // A value such as the stack's name is no secret, and messages must be able to say it.
+        var visible = Stream.concat(sources.stream(), Stream.of(new StackLoader.Source("", stack + " " + directory)));
+        var hidden = new HiddenValues(decryption.values(used), visible.toList());
+        return new Reading(without(hidden, result), used, inputs.build(), hidden);
+    }
+
+    /** Docker decrypts nothing. */
+    private FileReader decrypted(Decryption decryption) {
+        return options.dialect() == Dialect.SWARM ? files : decryption.of(files);
+    }
+
+    private static StackResult without(HiddenValues hidden, StackResult result) {
+        return switch (result) {
+            case StackResult.Parsed(var specs, var warnings, var places, var builds, var set, var unset) ->
+                new StackResult.Parsed(specs, warnings.stream().map(hidden).toList(), places, builds, set, unset);
+            case StackResult.Invalid(var problems) ->
+                new StackResult.Invalid(problems.stream().map(hidden::apply).toList());
+            case StackResult.Rendered _ -> result;
+        };
     }
 
     /** The specs of the stack with this name. */
     public StackResult specs(String stack) {
-        return specs(stack, context());
+        return specs(stack, context(files));
     }
 
     private StackResult specs(String stack, LoadContext context) {
@@ -121,8 +144,15 @@ public record StackFiles(
      * refuse.
      */
     public StackResult config(boolean interpolate) {
-        LoadContext context = context();
+        var encrypted = new UnopenedFiles();
+        LoadContext context = context(decrypted(new Decryption(encrypted)));
         Optional<Value.Mapping> merged = load(context, interpolate);
+        for (String path : encrypted.envFiles()) {
+            context.warnings().add(path + ": " + UnopenedFiles.NOTE);
+            if (merged.isEmpty()) {
+                context.problems().add(Position.start(path), UnopenedFiles.NOTE);
+            }
+        }
         if (merged.isEmpty()) {
             return new StackResult.Invalid(context.problems().all());
         }
@@ -139,7 +169,7 @@ public record StackFiles(
             // Drop the conversion's warnings: keys that a deployment ignores are still in the printed text.
             var deployment = new LoadContext(
                     directory,
-                    context.variables(),
+                    encrypted.withPlaceholders(context.variables()),
                     options.dialect(),
                     contents(context),
                     context.problems(),
@@ -167,9 +197,9 @@ public record StackFiles(
         }
     }
 
-    private LoadContext context() {
+    private LoadContext context(FileReader reader) {
         var context = new LoadContext(
-                directory, Variables.of(environment), options.dialect(), files, new Problems(), new ArrayList<>());
+                directory, Variables.of(environment), options.dialect(), reader, new Problems(), new ArrayList<>());
         Variables own = context.variables();
         if (!options.envFiles().isEmpty()) {
             return context.in(directory, own.with(options.envFiles(), context));
@@ -209,12 +239,20 @@ public record StackFiles(
 
     /** The files of secrets are often only on the host that deploys the stack: a missing file gets a warning here. */
     private FileReader contents(LoadContext context) {
-        return (path, max) -> {
-            try {
-                return files.read(path, max);
-            } catch (NoSuchFileException _) {
-                context.warnings().add("open " + path + ": no such file or directory: a deployment needs it");
-                return new byte[1];
+        return new FileReader() {
+            @Override
+            public byte[] read(String path, int max) throws IOException {
+                return content(NamedFile.Use.OTHER, "", path, max);
+            }
+
+            @Override
+            public byte[] content(NamedFile.Use use, String object, String path, int max) throws IOException {
+                try {
+                    return context.files().content(use, object, path, max);
+                } catch (NoSuchFileException _) {
+                    context.warnings().add("open " + path + ": no such file or directory: a deployment needs it");
+                    return new byte[1];
+                }
             }
         };
     }

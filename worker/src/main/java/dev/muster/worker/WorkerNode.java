@@ -8,10 +8,13 @@ import dev.muster.api.NodeContents;
 import dev.muster.api.NodeContentsRequest;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.Peer;
+import dev.muster.api.ProgramVersion;
 import dev.muster.api.PruneNodeRequest;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.channel.NodeCall;
+import dev.muster.host.SearchPath;
+import dev.muster.host.Tool;
 import dev.muster.http.Handler;
 import dev.muster.net.sandbox.SandboxResolver;
 import dev.muster.pki.TlsContexts;
@@ -174,6 +177,11 @@ public final class WorkerNode implements AutoCloseable {
                 sources.random().split());
         made.answer(NodeCall.CONTENTS, this::contents);
         made.answer(NodeCall.PRUNE, this::prune);
+        made.answer(
+                NodeCall.CHECK_SOPS,
+                _ -> ProgramVersion.newBuilder()
+                        .setProblem(Tool.SOPS.obstacle(SearchPath.ofProcess()).orElse(""))
+                        .build());
         return made;
     }
 

@@ -60,7 +60,9 @@ import dev.muster.api.RemoveBackupTargetResponse;
 import dev.muster.api.RemoveNodeResponse;
 import dev.muster.api.RemoveStackResponse;
 import dev.muster.api.RestoreResponse;
+import dev.muster.api.RetireStackKeysResponse;
 import dev.muster.api.RollBackStackResponse;
+import dev.muster.api.RotateStackKeysResponse;
 import dev.muster.api.RouteCalls;
 import dev.muster.api.SendStateResponse;
 import dev.muster.api.Service;
@@ -70,6 +72,7 @@ import dev.muster.api.SetAddressResponse;
 import dev.muster.api.SetBackupTargetResponse;
 import dev.muster.api.SetRegistryLoginResponse;
 import dev.muster.api.StackHistoryResponse;
+import dev.muster.api.StackKeyCalls;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.StorageCalls;
 import dev.muster.api.StorageResponse;
@@ -318,6 +321,8 @@ final class SampleCluster {
                 message("addresses { spec { name: 'web' } works: true }", ListAddressesResponse.class));
         daemon.on(AddressCalls.create(), message("spec { name: 'web' }", CreateAddressResponse.class));
         daemon.on(FollowCalls.follow(), FollowStackResponse.getDefaultInstance());
+        daemon.on(StackKeyCalls.rotate(), RotateStackKeysResponse.getDefaultInstance());
+        daemon.on(StackKeyCalls.retire(), RetireStackKeysResponse.getDefaultInstance());
         daemon.on(RouteCalls.listRoutes(), message("routes { route { host: 'a.test' } }", ListRoutesResponse.class));
         daemon.on(ControlCalls.listClients(), message("clients { name: \"ann\" }", ListClientsResponse.class));
         daemon.on(ControlCalls.createSecret(), CreateSecretResponse.getDefaultInstance())

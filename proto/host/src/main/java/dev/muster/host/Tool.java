@@ -25,6 +25,8 @@ public enum Tool {
     GIT("git", "2.31", "followed stacks", "--version"),
     /** 7.0 has the keys and options that git servers use today. */
     SSH("ssh", "7.0", "stacks that follow Git over SSH", "-V"),
+    /** 3.10 decrypts its standard input. */
+    SOPS("sops", "3.10", "encrypted files", "--version --disable-version-check"),
     /** Debian 12 has 4.9. Version 5 has other commands, options and files. */
     LEGO("lego", "4.9", "certificates with DNS challenges", "--version");
 
@@ -34,7 +36,7 @@ public enum Tool {
     private final String program;
     private final String least;
     private final String purpose;
-    private final String versionArgument;
+    private final String versionArguments;
 
     /**
      * A program that was found.
@@ -59,11 +61,11 @@ public enum Tool {
         }
     }
 
-    Tool(String program, String least, String purpose, String versionArgument) {
+    Tool(String program, String least, String purpose, String versionArguments) {
         this.program = program;
         this.least = least;
         this.purpose = purpose;
-        this.versionArgument = versionArgument;
+        this.versionArguments = versionArguments;
     }
 
     public String program() {
@@ -82,7 +84,8 @@ public enum Tool {
 
     private Installed ask(Path file) {
         try {
-            var answer = new Program(file.toString(), versionArgument).answer(TIMEOUT);
+            var command = new Program(file.toString(), versionArguments.split(" ", -1));
+            var answer = (this == SOPS ? command.isolate() : command).answer(TIMEOUT);
             var number = NUMBER.matcher(answer.lines().findFirst().orElse(""));
             return new Installed(file, number.find() ? number.group() : "", Optional.empty());
         } catch (IOException e) {
@@ -108,8 +111,21 @@ public enum Tool {
                 .map(fault -> found.map(installed -> program + " " + installed.version() + " is " + fault + ": "
                                 + purpose + " need " + least + (this == LEGO ? " or a later 4.x version" : " or later")
                                 + ". Install one from your system's backports, or into /usr/local/bin")
-                        .orElse(program + " is " + fault + ": apt install "
-                                + (this == SSH ? "openssh-client" : program)));
+                        .orElse(program + " is " + fault + ": " + installation()));
+    }
+
+    private String installation() {
+        return switch (this) {
+            case SOPS -> "copy it from https://github.com/getsops/sops/releases to /usr/local/bin/sops";
+            case SSH -> "apt install openssh-client";
+            default -> "apt install " + program;
+        };
+    }
+
+    /** Why the program cannot be used: its fault, or why it does not run. */
+    public Optional<String> obstacle(SearchPath path) {
+        var found = find(path);
+        return problem(found).or(() -> found.flatMap(Installed::failure));
     }
 
     /** Finds the program. Throws {@link ProgramFailure} if it has a fault. */

@@ -65,6 +65,14 @@ public final class DotEnv {
         return reading.variables;
     }
 
+    /** The variables that have a value, for a caller that does not report mistakes. */
+    public static Map<String, String> values(byte[] bytes, Map<String, String> environment) {
+        Map<String, String> values = new HashMap<>();
+        read("", bytes, environment, new Problems(), new Problems())
+                .forEach(variable -> variable.value().ifPresent(value -> values.put(variable.name(), value)));
+        return values;
+    }
+
     private void read() {
         Matcher name = NAME.matcher(text);
         while (mistakes < MAX_MISTAKES && skipBlanks()) {

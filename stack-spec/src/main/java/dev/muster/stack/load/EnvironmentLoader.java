@@ -88,7 +88,7 @@ record EnvironmentLoader(LoadContext context) {
     /** Empty if the file cannot be read, which is a problem unless it is optional and does not exist. */
     private Optional<byte[]> bytes(String path, Position at, boolean required) {
         try {
-            byte[] bytes = context.files().read(path, MAX_BYTES);
+            byte[] bytes = context.files().envFile(path, MAX_BYTES);
             if (bytes.length <= MAX_BYTES) {
                 return Optional.of(bytes);
             }

@@ -10,6 +10,11 @@ public interface FileReader {
     /** The bytes of the file at an absolute path; at most one more than {@code max}, however large the file. */
     byte[] read(String path, int max) throws IOException;
 
+    /** The same for a file of variables. */
+    default byte[] envFile(String path, int max) throws IOException {
+        return read(path, max);
+    }
+
     /** The same for a file that is the content of the secret or config with this name in the cluster. */
     default byte[] content(NamedFile.Use use, String object, String path, int max) throws IOException {
         return read(path, max);

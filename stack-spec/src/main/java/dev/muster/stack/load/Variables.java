@@ -57,7 +57,7 @@ public final class Variables {
         Map<String, String> others = new LinkedHashMap<>();
         for (String path : paths) {
             try {
-                byte[] bytes = files.read(path, MAX_BYTES);
+                byte[] bytes = files.envFile(path, MAX_BYTES);
                 if (bytes.length > MAX_BYTES) {
                     throw new IOException("larger than " + MAX_BYTES + " bytes");
                 }
@@ -74,15 +74,21 @@ public final class Variables {
     }
 
     /**
-     * Adds the variables of the file .env in a directory, if it exists. Mistakes in it are only warnings, unless the
-     * whole file is unreadable and a variable is missing.
+     * Adds the variables of the file .env in a directory, if it exists. Mistakes in it are only warnings, unless it
+     * cannot be decrypted, or the whole file is unreadable and a variable is missing.
      */
     public Variables beside(String directory, LoadContext context) {
         var mistakes = new Problems();
         var encoding = new Problems();
         String path = Path.of(directory, ".env").toString();
         try {
-            SourceText.decode(path, context.files().read(path, MAX_BYTES), encoding);
+            SourceText.decode(path, context.files().envFile(path, MAX_BYTES), encoding);
+        } catch (NotDecrypted failure) {
+            // After `sops exec-env`, the caller has all of them.
+            if (failure.variables().isEmpty() || !all.keySet().containsAll(failure.variables())) {
+                context.problems().add(Position.start(path), String.valueOf(failure.getMessage()));
+            }
+            return this;
         } catch (IOException _) {
             return this;
         }

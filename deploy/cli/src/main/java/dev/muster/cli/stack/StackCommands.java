@@ -70,6 +70,12 @@ public final class StackCommands {
                         "List a stack's deploys and their results",
                         () -> new Flags().format(),
                         StackHistory::list),
+                Command.of(
+                        "key",
+                        "[OPTIONS] [STACK]",
+                        "Print the public key for a stack's encrypted files, or rotate the keys",
+                        StackKey::flags,
+                        StackKey::run),
                 Command.of("ls", "[OPTIONS]", "List stacks", () -> new Flags().format(), StackList::run)
                         .alias("list"),
                 Command.of(

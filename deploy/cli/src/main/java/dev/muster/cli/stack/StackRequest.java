@@ -21,6 +21,7 @@ import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.host.SizeText;
+import dev.muster.stack.HiddenValues;
 import dev.muster.stack.StackFiles;
 import dev.muster.stack.StackResult;
 import dev.muster.stack.StackTexts;
@@ -38,8 +39,9 @@ import java.util.stream.Collectors;
  * all.
  *
  * @param places the positions of the objects in the files
+ * @param hidden removes decrypted values from the cluster's messages
  */
-record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
+record StackRequest(ApplyStackRequest request, Places places, Builds builds, HiddenValues hidden) {
 
     static Flags flags() {
         return StackSources.flags()
@@ -57,7 +59,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
         String stack = StackDeploy.checkedName(invocation.first());
         ResolveImage resolve = resolve(invocation.text("resolve-image"));
         StackFiles files = StackSources.read(invocation);
-        StackFiles.Reading reading = files.read(stack);
+        StackFiles.Reading reading = files.read(stack, StackKey.decryption(invocation, stack));
         StackResult.Parsed parsed = parsed(reading.result());
         parsed.warnings().forEach(invocation::warn);
         checkManager(invocation);
@@ -77,7 +79,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
         if (invocation.is("with-registry-auth")) {
             request.putAllRegistryAuths(auths(invocation, parsed.specs()));
         }
-        return new StackRequest(request.build(), parsed.places(), parsed.builds());
+        return new StackRequest(request.build(), parsed.places(), parsed.builds(), reading.hidden());
     }
 
     /** Builds the stack's images, and returns the request that deploys exactly those. */
@@ -92,7 +94,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
             return this;
         }
         StackSpec stack = StackBuild.run(invocation, request.getStack(), read.entries(), buildPlan(invocation));
-        return new StackRequest(request.toBuilder().setStack(stack).build(), places, builds);
+        return new StackRequest(request.toBuilder().setStack(stack).build(), places, builds, hidden);
     }
 
     /** The request for the images that exist already. */
@@ -126,7 +128,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
 
     StackRequest dryRun(boolean showValues) {
         return new StackRequest(
-                request.toBuilder().setDryRun(true).setShowValues(showValues).build(), places, builds);
+                request.toBuilder().setDryRun(true).setShowValues(showValues).build(), places, builds, hidden);
     }
 
     /** Fails if the cluster refuses the stack. The warnings name services that the files no longer have. */
@@ -136,7 +138,11 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
                 : StackCommands.servicesOf(invocation, request.getStack().getNamespace())
                         .getServicesList();
         ApplyStackResponse response = apply(invocation, request);
-        return response.toBuilder().addAllWarnings(leftovers(before, response)).build();
+        return response.toBuilder()
+                .clearWarnings()
+                .addAllWarnings(response.getWarningsList().stream().map(hidden).toList())
+                .addAllWarnings(leftovers(before, response))
+                .build();
     }
 
     private ApplyStackResponse apply(Invocation invocation, ApplyStackRequest sent) {
@@ -144,9 +150,9 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds) {
             return invocation.call(ControlCalls.applyStack(), sent);
         } catch (DaemonFailure refusal) {
             // The place in the files of the stack, if the refusal names one of its objects.
-            throw new CommandFailure(places.of(refusal.daemonMessage())
+            throw new CommandFailure(hidden.apply(places.of(refusal.daemonMessage())
                     .map(place -> place + ": " + refusal.daemonMessage())
-                    .orElse(String.valueOf(refusal.getMessage())));
+                    .orElse(String.valueOf(refusal.getMessage()))));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.muster.api.label.VolumeLabels;
 import dev.muster.host.SearchPath;
 import dev.muster.host.Tool;
 import dev.muster.manager.control.git.Remote;
+import dev.muster.manager.control.sops.StackKeys;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
@@ -69,6 +70,9 @@ final class LocalPrograms {
                     case RSYNC -> volumeLabels.contains(VolumeLabels.STANDBY.key());
                     case GIT -> !addresses.isEmpty();
                     case SSH -> addresses.stream().anyMatch(Remote::isSsh);
+                    case SOPS ->
+                        state.filter(cluster -> !StackKeys.used(cluster).isEmpty())
+                                .isPresent();
                     case LEGO ->
                         state.filter(cluster -> !RouteNodes.settings(cluster)
                                         .getAcme()

@@ -16,6 +16,7 @@ import dev.muster.manager.consensus.membership.ManagerProbe;
 import dev.muster.manager.consensus.membership.MembershipUpdater;
 import dev.muster.manager.control.git.Git;
 import dev.muster.manager.control.loop.Follower;
+import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.image.loop.ImageReconciler;
 import dev.muster.manager.image.loop.LoginRenewer;
 import dev.muster.manager.image.registry.LoginCheck;
@@ -114,6 +115,7 @@ record LeaderWork(
                         term.states(),
                         context.images(),
                         git,
+                        new Sops(context.outbound().environment()),
                         clock,
                         context.sources().secureRandom()),
                 new Notifier(term.states(), term.proposer(), health, webhook::post, clock));

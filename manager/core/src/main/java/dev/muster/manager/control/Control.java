@@ -10,6 +10,7 @@ import dev.muster.manager.control.container.ContainerCalls;
 import dev.muster.manager.control.container.Execs;
 import dev.muster.manager.control.container.NodeDisks;
 import dev.muster.manager.control.container.PortProbes;
+import dev.muster.manager.control.container.SopsChecks;
 import dev.muster.manager.control.container.TaskDetails;
 import dev.muster.manager.control.container.Volumes;
 import dev.muster.manager.control.follow.Following;
@@ -37,6 +38,8 @@ import dev.muster.manager.control.service.RecentLookups;
 import dev.muster.manager.control.service.Services;
 import dev.muster.manager.control.service.SharedResolver;
 import dev.muster.manager.control.service.Tasks;
+import dev.muster.manager.control.sops.Sops;
+import dev.muster.manager.control.sops.StackKeys;
 import dev.muster.manager.control.stack.Stacks;
 import dev.muster.manager.control.status.Status;
 import dev.muster.manager.control.storage.ClusterVolumeRequests;
@@ -94,6 +97,7 @@ public record Control(
         PortProbes ports,
         Stacks stacks,
         Following following,
+        StackKeys stackKeys,
         Logs logs,
         Execs execs,
         ContainerCalls containers,
@@ -109,7 +113,7 @@ public record Control(
      * Creates the API for the cluster that the proposer writes to.
      *
      * @param outside the external authorities that hold the key of a root
-     * @param environment the daemon's, for git
+     * @param environment the daemon's, for git and sops
      * @param traffic the requests on routes, by service
      * @param random for ids
      * @param secureRandom for join tokens, keys and roots
@@ -134,6 +138,7 @@ public record Control(
         var pins = new ImagePins(new SharedResolver(new LoginResolver(images, states, proposer, clock), states, clock));
         var users = new Users(transactions, new Passwords(secureRandom), clock, random, secureRandom);
         var recent = new RecentLookups(clock);
+        var sops = new Sops(environment);
         var stacks = new Stacks(transactions, pins, clock, random);
         return new Control(
                 new Clusters(transactions, new RootUpdate(outside, secureRandom, clock), clock, secureRandom),
@@ -159,7 +164,8 @@ public record Control(
                 new NodeDisks(transactions, nodes),
                 new PortProbes(transactions, nodes),
                 stacks,
-                new Following(transactions, stacks, new Git(environment, clock), secureRandom),
+                new Following(transactions, stacks, new Git(environment, clock), sops, secureRandom),
+                new StackKeys(transactions, sops, new SopsChecks(nodes), secureRandom),
                 new Logs(transactions, logs),
                 new Execs(transactions, nodes),
                 new ContainerCalls(transactions, nodes),

@@ -45,6 +45,7 @@ public final class FeatureLevels {
         var routes = object.getCluster().getSpec().getRoutes();
         return object.hasDeploy()
                 || object.getCluster().getFloatingAddressesCount() > 0
+                || object.getCluster().getStackKeySeedsCount() > 0
                 || object.getNetwork().getMtu() > 0
                 || !container.getImageId().isEmpty()
                 || routes.getProxyProtocolCount() > 0

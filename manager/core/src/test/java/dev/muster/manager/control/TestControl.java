@@ -5,6 +5,7 @@ import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.node.Deliveries;
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.control.sops.RealSops;
 import dev.muster.manager.monitoring.health.HealthCache;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.security.trust.ExternalAuthority;
@@ -67,7 +68,7 @@ public final class TestControl {
                 repositories,
                 senders,
                 Optional.empty(),
-                Map.of(),
+                RealSops.ENVIRONMENT,
                 Map::of,
                 new HealthCache(() -> UsageView.NOTHING, clock),
                 clock,

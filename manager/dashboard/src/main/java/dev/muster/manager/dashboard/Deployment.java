@@ -18,6 +18,7 @@ import dev.muster.manager.control.stack.KeptStack;
 import dev.muster.manager.dashboard.view.deploy.PlanView;
 import dev.muster.manager.dashboard.view.deploy.StackInputsView;
 import dev.muster.manager.text.Words;
+import dev.muster.stack.HiddenValues;
 import dev.muster.stack.StackResult;
 import dev.muster.stack.StackTexts;
 import dev.muster.stack.document.Problem;
@@ -39,13 +40,12 @@ record Deployment(Calls calls) {
     /** The changes that a deployment would make, or what prevents it; and the files and variables that it takes. */
     Preview preview(Form form) {
         KeptStack kept = kept(form);
-        var edited = new EditedStack(form, kept);
+        var edited = edited(form, kept);
         StackInputsView inputs = edited.inputs();
         HiddenValues hidden = edited.hiddenInMessages();
         if (!(edited.reading().result() instanceof StackResult.Parsed parsed)) {
-            List<Problem> mistakes = edited.mistakes().stream()
-                    .map(one -> new Problem(one.at(), hidden.apply(one.message()), hidden.apply(one.hint())))
-                    .toList();
+            List<Problem> mistakes =
+                    edited.mistakes().stream().map(hidden::apply).toList();
             return new Preview(mistakes.isEmpty() ? PlanView.needs(inputs) : PlanView.wrong(mistakes), inputs);
         }
         List<String> secrets = missingSecrets(parsed.specs());
@@ -139,7 +139,7 @@ record Deployment(Calls calls) {
         if (form.text("stack").isBlank()) {
             throw new HttpFailure(400, "The stack needs a name.");
         }
-        var edited = new EditedStack(form, kept(form));
+        var edited = edited(form, kept(form));
         if (!(edited.reading().result() instanceof StackResult.Parsed parsed)) {
             throw new HttpFailure(
                     409, "Nothing was deployed: a stored file or variable has changed since the" + " preview.");
@@ -150,6 +150,10 @@ record Deployment(Calls calls) {
             throw new ControlFailure(refusal.code(), edited.hiddenInMessages().apply(refusal.text()));
         }
         return form.text("stack") + " is being deployed.";
+    }
+
+    private EditedStack edited(Form form, KeptStack kept) {
+        return new EditedStack(form, kept, calls.decryption(form.text("stack").strip()));
     }
 
     private KeptStack kept(Form form) {
@@ -170,7 +174,7 @@ record Deployment(Calls calls) {
                 .setPrune(form.has("prune"))
                 .setResolveImage(ResolveImage.CHANGED)
                 .setVariables(StackVariables.newBuilder().addAllNames(parsed.set()))
-                .setInputs(edited.reading().inputs())
+                .setInputs(edited.toKeep())
                 .addAllFiles(StackTexts.kept(edited.sources()));
     }
 }

@@ -7,15 +7,18 @@ import dev.muster.manager.control.stack.KeptStack;
 import dev.muster.manager.dashboard.view.deploy.StackInputsView;
 import dev.muster.manager.dashboard.view.deploy.StackInputsView.Input;
 import dev.muster.manager.dashboard.view.deploy.StackInputsView.Source;
+import dev.muster.stack.Decryption;
+import dev.muster.stack.HiddenValues;
 import dev.muster.stack.StackFiles;
 import dev.muster.stack.StackResult;
 import dev.muster.stack.StackTexts;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Problem;
-import dev.muster.stack.document.Problems;
+import dev.muster.stack.document.SopsFile;
 import dev.muster.stack.interpolate.DotEnv;
 import dev.muster.stack.load.StackLoader;
 import dev.muster.stack.load.StackOptions;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -42,6 +45,7 @@ final class EditedStack {
 
     private final Form form;
     private final KeptStack kept;
+    private final Decryption decryption;
     private final StackInputs last;
 
     /** Ends with a slash. */
@@ -53,14 +57,15 @@ final class EditedStack {
     private final NamedFiles files;
     private final StackFiles.Reading reading;
 
-    EditedStack(Form form, KeptStack kept) {
+    EditedStack(Form form, KeptStack kept, Decryption decryption) {
         this.form = form;
         this.kept = kept;
+        this.decryption = decryption;
         last = kept.lastDeploy().getInputs();
         directory = last.getDirectory().endsWith("/") ? last.getDirectory() : last.getDirectory() + "/";
         sources = sources(form);
-        given = given(form, directory + ".env");
         values = new HashMap<>(last.getVariablesMap());
+        given = given(directory + ".env");
         values.keySet().removeIf(name -> form.has(UNSET + name));
         values.putAll(given);
         files = new NamedFiles(form, kept, false);
@@ -71,7 +76,8 @@ final class EditedStack {
         var options = new StackOptions(last.getStrictSwarm() ? Dialect.SWARM : Dialect.COMPOSE, List.of(), Set.of());
         String name = form.text("stack").strip();
         // Files and variables are found before the stack has a name.
-        return new StackFiles(sources, directory, values, from, options).read(name.isEmpty() ? "stack" : name);
+        return new StackFiles(sources, directory, values, from, options)
+                .read(name.isEmpty() ? "stack" : name, decryption);
     }
 
     /**
@@ -92,7 +98,7 @@ final class EditedStack {
     }
 
     /** The values in an uploaded .env, and over them those in the fields. An empty field sets nothing. */
-    private static Map<String, String> given(Form form, String dotEnv) {
+    private Map<String, String> given(String dotEnv) {
         Map<String, String> typed = Form.variables(form.has("variables") ? form.text("variables") : "", "Variables");
         form.fields().keySet().stream()
                 .filter(field -> field.startsWith(VARIABLE) && !form.text(field).isEmpty())
@@ -102,17 +108,21 @@ final class EditedStack {
             throw new HttpFailure(
                     400, ".env has more than " + SizeText.of(StackTexts.MAX_BYTES) + ". Choose a smaller one.");
         }
-        Map<String, String> given = file.map(bytes -> envFile(bytes, typed)).orElseGet(HashMap::new);
+        Map<String, String> given =
+                file.map(bytes -> dotEnv(dotEnv, bytes, typed)).orElseGet(HashMap::new);
         given.putAll(typed);
         return given;
     }
 
     /** Mistakes in the file are reported when the stack is read. */
-    private static Map<String, String> envFile(byte[] bytes, Map<String, String> known) {
-        Map<String, String> variables = new HashMap<>();
-        DotEnv.read("", bytes, known, new Problems(), new Problems())
-                .forEach(variable -> variable.value().ifPresent(value -> variables.put(variable.name(), value)));
-        return variables;
+    private Map<String, String> dotEnv(String path, byte[] bytes, Map<String, String> known) {
+        try {
+            return DotEnv.values(decryption.of((_, _) -> bytes).envFile(path, StackTexts.MAX_BYTES), known);
+        } catch (IOException _) {
+            // The kept values must not take the place of the file's.
+            SopsFile.of(bytes).ifPresent(file -> values.keySet().removeAll(file.variables()));
+            return new HashMap<>();
+        }
     }
 
     List<StackLoader.Source> sources() {
@@ -121,6 +131,15 @@ final class EditedStack {
 
     StackFiles.Reading reading() {
         return reading;
+    }
+
+    /** What the deploy keeps for the next one. Without a new encrypted file, the stack still depends on the keys that it had. */
+    StackInputs toKeep() {
+        return reading.inputs().getPublicKeysCount() > 0
+                ? reading.inputs()
+                : reading.inputs().toBuilder()
+                        .addAllPublicKeys(last.getPublicKeysList())
+                        .build();
     }
 
     /** Hides the old and new values of the stack's variables. */
@@ -133,7 +152,7 @@ final class EditedStack {
         var all = new ArrayList<>(List.of(values, last.getVariablesMap()));
         reading.inputs()
                 .getFilesList()
-                .forEach(file -> all.add(envFile(file.getContent().toByteArray(), values)));
+                .forEach(file -> all.add(DotEnv.values(file.getContent().toByteArray(), values)));
         return new HiddenValues(all, sources);
     }
 

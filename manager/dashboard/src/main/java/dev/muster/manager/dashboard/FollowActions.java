@@ -18,6 +18,7 @@ import dev.muster.manager.dashboard.page.JtewebhookGenerated;
 import dev.muster.manager.dashboard.view.deploy.PlanView;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;
+import dev.muster.stack.HiddenValues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +62,7 @@ record FollowActions(Calls calls) {
                 List.of(),
                 unchanged ? "" : fingerprint(form) + preview.plan().getPlanId(),
                 preview.specs(),
-                hidden);
+                text -> hidden.apply(preview.hidden().apply(text)));
         return new Html(Pages.write(
                 out -> JtefollowPlanGenerated.render(out, null, FollowCalls.shortCommit(preview.commit()), plan)));
     }

@@ -1,16 +1,19 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.ControlCalls;
+import dev.muster.api.GetStackKeyRequest;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.RollBackStackRequest;
 import dev.muster.api.StackHistoryRequest;
+import dev.muster.api.StackKeyCalls;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JteplanGenerated;
 import dev.muster.manager.dashboard.page.JtestackInputsGenerated;
+import dev.muster.manager.dashboard.page.JtestackKeyGenerated;
 import dev.muster.manager.dashboard.page.JtestackRollbackGenerated;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.deploy.PlanView;
@@ -24,6 +27,7 @@ record StackActions(Calls calls) {
         actions.of(StackActions::new, "stack")
                 .add("preview", ControlCalls.applyStack().rule().recording(Recorded.NOTHING), StackActions::preview)
                 .add("deploy", ControlCalls.applyStack().rule(), StackActions::deploy)
+                .add("show-stack-key", StackKeyCalls.get().rule(), StackActions::key)
                 .add(
                         "plan-stack-rollback",
                         ReleaseCalls.rollBackStack().rule().recording(Recorded.NOTHING),
@@ -42,6 +46,14 @@ record StackActions(Calls calls) {
 
     private Done deploy(Form form) {
         return new Done(new Deployment(calls).deploy(form));
+    }
+
+    private Html key(Form form) {
+        String stack = form.text("stack").strip();
+        var key = calls.call(
+                StackKeyCalls.get(),
+                GetStackKeyRequest.newBuilder().setName(stack).build());
+        return new Html(Pages.write(out -> JtestackKeyGenerated.render(out, null, stack, key)));
     }
 
     private static RollBackStackRequest.Builder rollback(Form form) {

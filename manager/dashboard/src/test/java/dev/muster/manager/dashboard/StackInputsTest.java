@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.GetStackKeyRequest;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.Stack;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.gate.Calls;
+import dev.muster.manager.control.sops.RealSops;
 import dev.muster.manager.dashboard.view.deploy.PlanView;
 import dev.muster.manager.dashboard.view.deploy.PlanView.Field;
 import dev.muster.stack.StackFiles;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The files and variables that a stack names are given once, are kept, and are not shown. */
@@ -114,12 +117,43 @@ class StackInputsTest {
                                 .orElseThrow(() -> new NoSuchFileException(path))
                                 .getBytes(UTF_8),
                         new StackOptions(Dialect.COMPOSE, List.of(), profiles))
-                .read("shop");
+                .read("shop", cluster.control.stackKeys().decryption("shop"));
         fields.put("file", text);
         return ApplyStackRequest.newBuilder()
                 .setStack(((StackResult.Parsed) reading.result()).specs())
                 .addAllFiles(StackTexts.kept(sources))
                 .setInputs(reading.inputs());
+    }
+
+    @Test
+    @Tag("kernel")
+    void uploadsAreDecryptedAndAWrongKeyDoesNotLeaveTheKeptValuesInForce() {
+        giveAll();
+        fields.keySet().removeIf(field -> field.startsWith("variable."));
+        var keys = Stream.of("shop", "other")
+                .map(stack -> cluster.control
+                        .stackKeys()
+                        .get(GetStackKeyRequest.newBuilder().setName(stack).build())
+                        .getPublicKey())
+                .toList();
+        Map.of("/.env", "PASSWORD=pa55\nTOKEN=t0ken\n", "/web.env", "LEVEL=high\n", "/key.bin", "k3y")
+                .forEach((path, text) -> upload(
+                        path, RealSops.encrypt(path, text, keys.getFirst()).getBytes(UTF_8)));
+        deploy(plan());
+
+        assertThat(web().getEnvList()).containsExactly("LEVEL=high", "PASSWORD=pa55");
+        assertThat(List.of(secret("shop_key"), secret("shop_token")))
+                .map(bytes -> new String(bytes, UTF_8))
+                .containsExactly("k3y", "t0ken");
+
+        fields.put("file", FILE.replace("nginx", "nginx:2"));
+        deploy(plan());
+        assertThat(lastDeploy().getInputs().getPublicKeysList()).containsExactly(keys.getFirst());
+
+        upload(
+                "/.env",
+                RealSops.encrypt(".env", "PASSWORD=next\n", keys.getLast()).getBytes(UTF_8));
+        assertThat(plan().toString()).contains("it is not encrypted for the stack shop: add " + keys.getFirst());
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.muster.api.NodeContents;
 import dev.muster.api.NodeContentsRequest;
 import dev.muster.api.PortProbeSpec;
 import dev.muster.api.PortReport;
+import dev.muster.api.ProgramVersion;
 import dev.muster.api.PruneNodeRequest;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.RelayInput;
@@ -68,4 +69,8 @@ public record NodeCall<Q extends MessageLite, I extends MessageLite, O extends M
     /** Tells whether the node could hold an address, whose only candidate is that node. */
     public static final NodeCall<FloatingAddress, Empty, AddressCheck> CHECK_ADDRESS =
             new NodeCall<>("CheckAddress", FloatingAddress.parser(), Empty.parser(), AddressCheck.parser());
+
+    /** Tells whether a manager can decrypt files. Its problem is a sentence with the remedy. */
+    public static final NodeCall<Empty, Empty, ProgramVersion> CHECK_SOPS =
+            new NodeCall<>("CheckSops", Empty.parser(), Empty.parser(), ProgramVersion.parser());
 }

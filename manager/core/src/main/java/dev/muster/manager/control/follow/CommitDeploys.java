@@ -2,6 +2,7 @@ package dev.muster.manager.control.follow;
 
 import dev.muster.api.Actor;
 import dev.muster.api.ApplyStackRequest;
+import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
 import dev.muster.api.AuditText;
@@ -19,23 +20,26 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.control.stack.Stacks;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.manager.state.write.Writer;
+import dev.muster.stack.Decryption;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
  * Deploys the commits of followed stacks. A commit is recorded in the change set of its deploy, so no leader repeats it.
  * Blocks; any thread.
  */
-public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers git, InstantSource clock) {
+public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers git, Sops sops, InstantSource clock) {
     private static final System.Logger LOG = System.getLogger(CommitDeploys.class.getName());
 
     /** A refused commit may lack only an image that is still being built. Each attempt asks the registries again. */
@@ -89,7 +93,7 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
             if (read.request()
                     .filter(request -> repeats(stack.getDeployed(), request))
                     .isPresent()) {
-                storeCommit(stack, read.commit());
+                storeCommit(stack, read.commit(), request(read));
             } else if (!read.commit().equals(stack.getDeployed().getCommit())) {
                 var owner = Actor.newBuilder().setName(stack.getOwner()).build();
                 var warnings = CurrentActor.as(
@@ -116,12 +120,16 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
                         .noneMatch(spec -> StackDrift.hasNewImage(state, deployed, spec));
     }
 
-    private void storeCommit(FollowedStack read, String commit) {
+    private void storeCommit(FollowedStack read, String commit, ApplyStackRequest request) {
         transactions.commit(
                 "CheckRepository",
                 (state, changes) -> unchanged(state, read).map(stack -> {
                     var next = stack.toBuilder().clearFailure();
-                    next.getDeployedBuilder().setCommit(commit).setAfterVersion(state.version());
+                    next.getDeployedBuilder()
+                            .setCommit(commit)
+                            .setAfterVersion(state.version())
+                            .clearPublicKeys()
+                            .addAllPublicKeys(request.getInputs().getPublicKeysList());
                     return changes.update(next.build());
                 }));
     }
@@ -155,7 +163,10 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
     }
 
     CommitFiles.Read fetch(FollowedStack stack) {
-        return git.read(remote(stack), checkout -> CommitFiles.read(stack.getId(), stack.getSource(), checkout));
+        var decryption = new Decryption(request ->
+                sops.decrypt(transactions.read(), request.setName(stack.getId()).build()));
+        return git.read(
+                remote(stack), checkout -> CommitFiles.read(stack.getId(), stack.getSource(), checkout, decryption));
     }
 
     Remote remote(FollowedStack stack) {
@@ -185,12 +196,13 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
      */
     List<String> deploy(CommitFiles.Read read, String planId, Writer.Decision<FollowedStack> followed) {
         var request = request(read).toBuilder().setPlanId(planId).build();
-        var response = stacks.apply(request, read.commit(), (state, changes) -> {
+        var response = apply(read, request, (state, changes) -> {
             var stack = followed.decide(state, changes).toBuilder()
                     .clearFailure()
                     .setDeployed(StackDrift.baseline(state, changes, request.getStack())
                             .setCommit(read.commit())
                             .setAt(Timestamps.of(changes.at()))
+                            .addAllPublicKeys(request.getInputs().getPublicKeysList())
                             .setAfterVersion(state.version()))
                     .build();
             Owners.require(state, stack, changes.at());
@@ -199,6 +211,22 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
         });
         return Stream.concat(response.getWarningsList().stream(), read.warnings().stream())
                 .toList();
+    }
+
+    /** Neither a refusal nor a warning has a decrypted value. */
+    ApplyStackResponse apply(
+            CommitFiles.Read read, ApplyStackRequest request, BiConsumer<ClusterState, ChangeSetBuilder> addition) {
+        try {
+            var response = stacks.apply(request, read.commit(), addition);
+            return response.toBuilder()
+                    .clearWarnings()
+                    .addAllWarnings(response.getWarningsList().stream()
+                            .map(read.hidden())
+                            .toList())
+                    .build();
+        } catch (ControlFailure refusal) {
+            throw new ControlFailure(refusal.code(), read.hidden().apply(refusal.text()));
+        }
     }
 
     /** Refuses files that have problems. */

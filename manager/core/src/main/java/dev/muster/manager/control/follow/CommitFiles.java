@@ -7,6 +7,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackVariables;
 import dev.muster.manager.control.git.Checkout;
 import dev.muster.manager.control.git.GitServers.Commit;
+import dev.muster.stack.Decryption;
 import dev.muster.stack.StackFiles;
 import dev.muster.stack.StackResult;
 import dev.muster.stack.StackTexts;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Makes a deploy of the stack files in a commit, as {@code stack deploy} does of those in a directory. */
@@ -26,10 +28,18 @@ final class CommitFiles {
 
     private CommitFiles() {}
 
-    /** @param request empty if the files have problems */
-    record Read(String commit, Optional<ApplyStackRequest> request, List<String> problems, List<String> warnings) {}
+    /**
+     * @param request empty if the files have problems
+     * @param hidden removes decrypted values from a message
+     */
+    record Read(
+            String commit,
+            Optional<ApplyStackRequest> request,
+            List<String> problems,
+            List<String> warnings,
+            UnaryOperator<String> hidden) {}
 
-    static Read read(String stack, GitSource source, Commit checkout) {
+    static Read read(String stack, GitSource source, Commit checkout, Decryption decryption) {
         var sources = new ArrayList<StackLoader.Source>();
         var problems = new Problems();
         for (var name : source.getFilesList()) {
@@ -48,13 +58,15 @@ final class CommitFiles {
             return invalid(checkout, problems.all());
         }
         var directory = Checkout.ROOT.resolve(source.getFiles(0), "..").normalize();
-        var reading = new StackFiles(sources, directory.toString(), source.getVariablesMap(), checkout).read(stack);
+        var reading = new StackFiles(sources, directory.toString(), source.getVariablesMap(), checkout)
+                .read(stack, decryption);
         if (reading.result() instanceof StackResult.Invalid invalid) {
             return invalid(checkout, invalid.problems());
         }
         var parsed = (StackResult.Parsed) reading.result();
         var mounts = parsed.specs().getServicesList().stream()
                 .flatMap(CommitFiles::relativeMounts)
+                .map(reading.hidden())
                 .toList();
         if (!mounts.isEmpty()) {
             return invalid(checkout, mounts);
@@ -66,7 +78,12 @@ final class CommitFiles {
                 .setVariables(StackVariables.newBuilder().addAllNames(parsed.set()))
                 .addAllFiles(StackTexts.kept(sources))
                 .setInputs(reading.inputs());
-        return new Read(checkout.commit(), Optional.of(request.build()), List.of(), relative(parsed.warnings()));
+        return new Read(
+                checkout.commit(),
+                Optional.of(request.build()),
+                List.of(),
+                relative(parsed.warnings()),
+                reading.hidden());
     }
 
     private static Stream<String> relativeMounts(ServiceSpec spec) {
@@ -77,7 +94,7 @@ final class CommitFiles {
     }
 
     private static Read invalid(Commit checkout, List<?> problems) {
-        return new Read(checkout.commit(), Optional.empty(), relative(problems), List.of());
+        return new Read(checkout.commit(), Optional.empty(), relative(problems), List.of(), UnaryOperator.identity());
     }
 
     private static List<String> relative(List<?> messages) {

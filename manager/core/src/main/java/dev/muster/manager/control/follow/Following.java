@@ -21,6 +21,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Redaction;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.control.stack.Stacks;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
@@ -32,6 +33,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The calls with which stacks follow repositories. Any thread. */
 public final class Following {
@@ -48,9 +50,9 @@ public final class Following {
     private final Git git;
     private final SecureRandom random;
 
-    public Following(Transactions transactions, Stacks stacks, Git git, SecureRandom random) {
+    public Following(Transactions transactions, Stacks stacks, Git git, Sops sops, SecureRandom random) {
         this.transactions = transactions;
-        this.deploys = new CommitDeploys(transactions, stacks, git, git.clock());
+        this.deploys = new CommitDeploys(transactions, stacks, git, sops, git.clock());
         this.git = git;
         this.random = random;
     }
@@ -65,10 +67,11 @@ public final class Following {
         var wanted = wanted(transactions.read(), request, caller);
         var read = withGit(() -> deploys.fetch(wanted));
         var deploy = CommitDeploys.request(read);
-        var plan = deploys.stacks().apply(deploy.toBuilder().setDryRun(true).build(), read.commit(), (_, _) -> {});
+        var plan = deploys.apply(read, deploy.toBuilder().setDryRun(true).build(), (_, _) -> {});
         return new Preview(
                 read.commit(),
                 deploy.getStack(),
+                read.hidden(),
                 plan.toBuilder()
                         .setPlanId(read.commit() + plan.getPlanId())
                         .addAllWarnings(read.warnings())
@@ -76,8 +79,8 @@ public final class Following {
                         .build());
     }
 
-    /** The newest commit, what its files describe, and what deploying it would change. */
-    public record Preview(String commit, StackSpec specs, ApplyStackResponse plan) {}
+    /** The newest commit, what its files describe, what hides its decrypted values, and what deploying it would change. */
+    public record Preview(String commit, StackSpec specs, UnaryOperator<String> hidden, ApplyStackResponse plan) {}
 
     /** The same, but only if it does what the {@link #preview} with this plan id has shown. An empty id allows anything. */
     public FollowStackResponse follow(FollowStackRequest request, HttpCaller caller, String planId) {

@@ -21,6 +21,7 @@ import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RouteCalls;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
+import dev.muster.api.StackKeyCalls;
 import dev.muster.api.StorageCalls;
 import dev.muster.api.TaskFile;
 import dev.muster.api.TaskFileRequest;
@@ -38,6 +39,7 @@ import dev.muster.manager.control.stack.KeptStack;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.Responses;
+import dev.muster.stack.Decryption;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -148,6 +150,10 @@ public record Calls(Control control, HttpCaller caller) {
         onBehalf(FollowCalls.follow(), (calls, q) -> calls.control.following().follow(q, calls.caller));
         on(FollowCalls.unfollow(), (control, q) -> control.following().unfollow(q));
         on(FollowCalls.list(), (control, _) -> control.following().list());
+        on(StackKeyCalls.get(), (control, q) -> control.stackKeys().get(q));
+        on(StackKeyCalls.rotate(), (control, _) -> control.stackKeys().rotate());
+        on(StackKeyCalls.retire(), (control, q) -> control.stackKeys().retire(q));
+        on(StackKeyCalls.decrypt(), (control, q) -> control.stackKeys().decrypt(q));
         on(ControlCalls.createClient(), (control, q) -> control.clients().create(q));
         on(ControlCalls.listClients(), (control, q) -> control.clients().list(q));
         on(ControlCalls.removeClient(), (control, q) -> control.clients().remove(q));
@@ -283,6 +289,12 @@ public record Calls(Control control, HttpCaller caller) {
     public KeptStack keptStack(String stack) {
         check(ControlCalls.applyStack());
         return control.stacks().kept(stack);
+    }
+
+    /** Decrypts files for the next deploy of a stack. Their contents may go into no answer. */
+    public Decryption decryption(String stack) {
+        check(StackKeyCalls.decrypt());
+        return control.stackKeys().decryption(stack);
     }
 
     /** The first step of {@code FollowStack}: what it would deploy. */

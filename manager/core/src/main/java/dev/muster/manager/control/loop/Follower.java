@@ -13,6 +13,7 @@ import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.control.service.LoginResolver;
 import dev.muster.manager.control.service.Services;
 import dev.muster.manager.control.service.SharedResolver;
+import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.control.stack.Stacks;
 import dev.muster.manager.loop.LeaderJob;
 import dev.muster.manager.state.ChangedServices;
@@ -64,13 +65,14 @@ public final class Follower implements LeaderJob {
             ClusterStates states,
             ImageResolver images,
             GitServers git,
+            Sops sops,
             InstantSource clock,
             RandomGenerator random) {
         var transactions = new Transactions(proposer, states, images.signatures(), clock);
         var registries = new SharedResolver(new LoginResolver(images, states, proposer, clock), states, clock);
         var pins = new ImagePins(registries);
         this.tags = new TagUpdates(transactions, new Services(transactions, pins, clock, random), registries);
-        this.commits = new CommitDeploys(transactions, new Stacks(transactions, pins, clock, random), git, clock);
+        this.commits = new CommitDeploys(transactions, new Stacks(transactions, pins, clock, random), git, sops, clock);
     }
 
     @Override

@@ -56,6 +56,7 @@ public final class Redaction {
                 .clearActiveDataKey()
                 .clearDataKeyRotation()
                 .clearUnlockKey()
+                .clearStackKeySeeds()
                 .clearDashboard();
         shown.getRootCaBuilder().clearKeyPem().clearWorkerTokenSecret().clearManagerTokenSecret();
         if (shown.getRootCa().hasRotation()) {

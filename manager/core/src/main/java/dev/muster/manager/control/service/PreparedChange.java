@@ -163,6 +163,7 @@ public final class PreparedChange {
         warnings.addAll(ConstraintCheck.unsupported(state, spec));
         warnings.addAll(VolumePolicies.warnings(state, spec));
         warnings.addAll(LabelPlace.warnings(spec));
+        warnings.addAll(EncryptedContents.warnings(state, spec));
         var given = read.service(after.getId())
                 .map(before -> ServiceAdvice.of(state, before.getSpec(), List.of()))
                 .orElse(List.of());

@@ -22,6 +22,7 @@ import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.UndoneChanges;
 import dev.muster.manager.control.service.ConstraintCheck;
+import dev.muster.manager.control.service.EncryptedContents;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.ServiceAdvice;
 import dev.muster.manager.control.service.StoppedServices;
@@ -112,6 +113,7 @@ public final class Stacks {
                 .forEach(spec ->
                         response.addAllWarnings(ConstraintCheck.unmetInStack(before, spec, request.getDryRun())));
         response.addAllWarnings(labelWarnings(labelled.getStack()));
+        response.addAllWarnings(EncryptedContents.warnings(labelled.getStack()));
         decided.services().forEach(spec -> response.addAllWarnings(ServiceAdvice.of(before, spec, decided.services())));
         decided.services().stream()
                 .flatMap(spec -> VolumePolicies.warnings(before, spec).stream())

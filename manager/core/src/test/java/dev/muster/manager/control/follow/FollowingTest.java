@@ -27,6 +27,7 @@ import dev.muster.manager.control.git.Git;
 import dev.muster.manager.control.git.GitServer;
 import dev.muster.manager.control.loop.Follower;
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.loop.SteppedJob;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
@@ -70,6 +71,7 @@ class FollowingTest {
                 cluster.log.states(),
                 (image, auth) -> registry.resolve(image, auth),
                 git,
+                new Sops(Map.of()),
                 git.clock(),
                 new SecureRandom());
         return new SteppedJob(follower, cluster.log.states(), () -> cluster.now);

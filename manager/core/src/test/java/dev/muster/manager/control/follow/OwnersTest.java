@@ -20,6 +20,7 @@ import dev.muster.manager.control.git.GitServer;
 import dev.muster.manager.control.loop.Follower;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.loop.SteppedJob;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.rpc.UserRole;
@@ -62,6 +63,7 @@ class OwnersTest {
                 cluster.log.states(),
                 (_, _) -> new ImageResolver.Unresolved(""),
                 git,
+                new Sops(Map.of()),
                 git.clock(),
                 new SecureRandom());
         return new SteppedJob(follower, cluster.log.states(), () -> cluster.now);

@@ -29,6 +29,7 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.git.Git;
 import dev.muster.manager.control.git.GitServer;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.loop.SteppedJob;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.state.TrustedImages;
@@ -129,6 +130,7 @@ class SignedImagesTest {
                 cluster.log.states(),
                 registry,
                 new Git(Map.of(), () -> cluster.now),
+                new Sops(Map.of()),
                 () -> cluster.now,
                 new Random(2));
         new SteppedJob(follower, cluster.log.states(), () -> cluster.now).runDue();

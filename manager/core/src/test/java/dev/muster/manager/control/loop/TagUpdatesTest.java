@@ -18,6 +18,7 @@ import dev.muster.manager.control.git.Git;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.control.service.ImageResolver.Resolution;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
+import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.loop.JobRunner;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.loop.SteppedJob;
@@ -76,6 +77,7 @@ class TagUpdatesTest {
                 cluster.log.states(),
                 registry,
                 new Git(Map.of(), () -> cluster.now),
+                new Sops(Map.of()),
                 () -> cluster.now,
                 new Random(1));
     }

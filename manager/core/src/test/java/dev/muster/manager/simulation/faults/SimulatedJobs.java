@@ -3,6 +3,7 @@ package dev.muster.manager.simulation.faults;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.manager.control.git.FakeRepositories;
 import dev.muster.manager.control.loop.Follower;
+import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.image.loop.LoginRenewer;
 import dev.muster.manager.image.registry.LoginCheck;
 import dev.muster.manager.loop.JobRunner;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The real jobs of one term in their real runners, with a fiber for each run. Stands in for {@code JobRunner.begin}. */
@@ -58,6 +60,7 @@ final class SimulatedJobs {
                         states,
                         servers,
                         new FakeRepositories(servers::answers, servers::commit),
+                        new Sops(Map.of()),
                         clock,
                         time.random()),
                 new Notifier(states, proposer, health, plant.webhook(servers), clock));

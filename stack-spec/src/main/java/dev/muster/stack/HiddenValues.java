@@ -1,5 +1,6 @@
-package dev.muster.manager.dashboard;
+package dev.muster.stack;
 
+import dev.muster.stack.document.Problem;
 import dev.muster.stack.load.StackLoader;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,15 +12,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Replaces the values of variables in a text by their names, as in {@code ${PASSWORD}}. */
-final class HiddenValues implements UnaryOperator<String> {
+public final class HiddenValues implements UnaryOperator<String> {
     /** Shorter values, such as a number of replicas, occur by chance in texts that have nothing to do with them. */
     private static final int MIN_LENGTH = 4;
 
     private final Map<String, String> names = new HashMap<>();
     private final Pattern values;
 
-    /** @param sources a value that these spell out is on the page anyway, and is left as it is */
-    HiddenValues(List<Map<String, String>> variables, List<StackLoader.Source> sources) {
+    /** @param sources a value that these spell out is visible anyway, and is left as it is */
+    public HiddenValues(List<Map<String, String>> variables, List<StackLoader.Source> sources) {
         variables.forEach(some -> some.forEach((name, value) -> {
             if (value.length() >= MIN_LENGTH
                     && sources.stream().noneMatch(source -> source.text().contains(value))) {
@@ -30,6 +31,10 @@ final class HiddenValues implements UnaryOperator<String> {
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|")));
+    }
+
+    public Problem apply(Problem problem) {
+        return new Problem(problem.at(), apply(problem.message()), apply(problem.hint()));
     }
 
     @Override

@@ -1,0 +1,127 @@
+package dev.muster.manager.control.sops;
+
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.muster.api.DecryptFileRequest;
+import dev.muster.api.GetStackKeyRequest;
+import dev.muster.manager.control.ControlFixture;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Files of the real sops, as people save them. */
+@Tag("kernel")
+class SopsTest {
+    private final ControlFixture cluster = new ControlFixture();
+    private final String key = key("shop");
+    private Sops sops = new Sops(RealSops.ENVIRONMENT);
+
+    private String key(String stack) {
+        return cluster.control
+                .stackKeys()
+                .get(GetStackKeyRequest.newBuilder().setName(stack).build())
+                .getPublicKey();
+    }
+
+    private ByteString decrypt(String path, byte[] content) throws IOException {
+        var request =
+                DecryptFileRequest.newBuilder().setName("shop").setPath(path).setContent(ByteString.copyFrom(content));
+        return sops.decrypt(cluster.state(), request.build()).getContent();
+    }
+
+    private String decrypt(String path, String content) throws IOException {
+        return decrypt(path, content.getBytes(UTF_8)).toStringUtf8();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            password.txt | pä55\\r\\n
+            .env         | A="pä55 w"\\n# note\\nB=\\n
+            app.yaml     | a:\\n    b: pä55\\n
+            app.json     | {\\n\\t"a": "pä55"\\n}\\n
+            data.json    | {\\n\\t"data": "pä55"\\n}\\n
+            app.ini      | [db]\\npassword = pä55\\n
+            """)
+    void eachFormatGivesItsContentAsLinuxAndWindowsSaveIt(String name, String escaped) throws IOException {
+        var plain = escaped.translateEscapes();
+        var linux = RealSops.encrypt(name, plain, key("other") + "," + key);
+        var windows = linux.replace("\n", "\r\n");
+
+        assertThat(decrypt(name, linux)).isEqualTo(plain);
+        assertThat(decrypt(name, windows)).as("checked out by git").isEqualTo(plain);
+        assertThat(decrypt(name, "\uFEFF" + windows)).as("saved by an editor").isEqualTo(plain);
+        assertThat(decrypt(name, ("\uFEFF" + windows).getBytes(UTF_16LE)).toStringUtf8())
+                .as("written by PowerShell")
+                .isEqualTo(plain);
+    }
+
+    @Test
+    void anEnvFileMayComeFromWindowsBeforeItIsEncrypted() throws IOException {
+        var plain = "\uFEFFA=pa55\r\nB_unencrypted=open\r\n";
+
+        assertThat(decrypt(".env.enc", RealSops.encrypt(".env", plain, key))).isEqualTo(plain);
+    }
+
+    @Test
+    void theLargestSecretArrivesByteForByteUnderAnyName() throws IOException {
+        var plain = new byte[500 * 1024 - 1];
+        new Random(1).nextBytes(plain);
+
+        assertThat(decrypt("key.json", RealSops.encrypt("key.bin", plain, "--age", key)))
+                .isEqualTo(ByteString.copyFrom(plain));
+    }
+
+    @Test
+    void anotherStacksFileIsRefusedWithTheRightKey() {
+        var foreign = RealSops.encrypt("a.txt", "pa55", key("other"));
+
+        assertThatThrownBy(() -> decrypt("a.txt", foreign))
+                .hasMessage("it is not encrypted for the stack shop: add " + key
+                        + " to .sops.yaml, and run `sops updatekeys` on the file");
+        assertThatThrownBy(() -> decrypt("a.txt", foreign.replace(key("other"), key)))
+                .hasMessageStartingWith("the stack's key does not open it");
+    }
+
+    /** With the wrong type, sops quotes the decrypted value. */
+    @Test
+    void aDamagedFileIsRefusedWithoutItsContent() {
+        var file = RealSops.encrypt(".env", "A=pa55\nB=other\n", key);
+
+        for (var damaged : List.of(
+                file.replaceFirst("type:str", "type:int"),
+                file.replaceFirst("B=.*\n", ""),
+                "C=added\n" + file,
+                "<<<<<<< HEAD\n" + file)) {
+            assertThatThrownBy(() -> decrypt(".env", damaged))
+                    .hasMessage("it is damaged, or was changed without sops: restore it, or encrypt it again");
+        }
+        assertThatThrownBy(() -> decrypt(".env", file.substring(0, 40)))
+                .hasMessageContaining("not the metadata of SOPS");
+    }
+
+    @Test
+    void aProgramThatIsTooOldOrOnlyForRootIsNamedAsTheCause(@TempDir Path directory) throws IOException {
+        var file = RealSops.encrypt("a.txt", "pa55", key);
+        Files.writeString(directory.resolve("sops"), "#!/bin/sh\necho sops 3.9.4; [ $1 = --version ]");
+        Files.setPosixFilePermissions(directory.resolve("sops"), PosixFilePermissions.fromString("rwxr-xr-x"));
+        sops = new Sops(Map.of("PATH", directory.toString()));
+
+        assertThatThrownBy(() -> decrypt("a.txt", file))
+                .hasMessageContainingAll("every manager needs sops", "Permission denied");
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        assertThatThrownBy(() -> decrypt("a.txt", file)).hasMessageContaining("sops 3.9.4 is too old");
+    }
+}
