@@ -36,7 +36,7 @@
 # shellcheck disable=SC2154 # the sourced files set some variables
 set -euo pipefail
 # MUSTER_PROGRAMS may name a folder with other versions of the programs that the daemons run, as runtimes.sh makes one.
-export PATH=${MUSTER_PROGRAMS:+$MUSTER_PROGRAMS:}/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
+export PATH=${MUSTER_PROGRAMS:+$MUSTER_PROGRAMS:}/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH:/opt/muster-tests/go-sops/bin
 deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 lib=$deploy/lib
 for part in say jdk cgroups hosts disks underlay vpn outside acme swarm empty; do

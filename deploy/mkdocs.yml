@@ -62,6 +62,7 @@ nav:
       - traefik.md
   - Data:
       - secrets.md
+      - encrypted-files.md
       - volumes.md
       - backups.md
       - moving-volumes.md

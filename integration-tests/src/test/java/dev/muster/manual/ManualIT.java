@@ -27,8 +27,15 @@ import org.junit.jupiter.api.TestFactory;
 class ManualIT {
 
     /** The pages that need a program from conda-forge. */
-    private static final Map<String, String> PROGRAMS =
-            Map.of("backups", "rclone", "host-networks", "docker-compose", "signatures", "cosign");
+    private static final Map<String, String> PROGRAMS = Map.of(
+            "backups",
+            "rclone",
+            "host-networks",
+            "docker-compose",
+            "signatures",
+            "cosign",
+            "encrypted-files",
+            "go-sops");
 
     private final TestCluster cluster;
     private final SshServer ssh;
