@@ -33,7 +33,7 @@ class DashboardRolesTest {
         operator GET:/task/{task}/file GET:/task/{task}/download
 
         viewer /stacks /deploy /stacks/{name...}/deploy
-        operator preview deploy remove-stack plan-stack-rollback roll-back-stack
+        operator preview deploy remove-stack plan-stack-rollback roll-back-stack show-stack-key
         operator plan-follow follow-stack check-repository show-webhook unfollow-stack
 
         viewer /registries /images

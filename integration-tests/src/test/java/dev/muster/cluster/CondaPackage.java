@@ -20,7 +20,7 @@ public final class CondaPackage {
     }
 
     /** The same; empty if the package is not installed. */
-    static Optional<Path> find(String name, String path) {
+    public static Optional<Path> find(String name, String path) {
         return Optional.of(Path.of("/opt/muster-tests", name))
                 .filter(Files::isDirectory)
                 .map(prefix -> prefix.resolve(path));

@@ -2,6 +2,7 @@ package dev.muster.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.cluster.CondaPackage;
 import dev.muster.releases.Outside;
 
 /** A commit of the shop arrives through its repository, and the whole deploy is then taken back. */
@@ -9,11 +10,22 @@ record FollowedStack(Life life, Outside outside) {
     /** Returns the number of the deploy that was in force before. */
     String follow(int version) {
         var before = history("Number");
-        var commit = outside.commit(Service.stackFile(version));
+        var commit = outside.commit(encrypt(version) ? Service.STACK : Service.stackFile(version));
         life.type("muster stack follow --git " + outside.repositoryUrl() + " -c stack.yml shop")
                 .ok();
         assertThat(history("Commit")).as("the commit of the newest deploy").startsWith(commit);
         return before;
+    }
+
+    /** Puts the version into an encrypted .env, if sops is installed. The leader opens it, whoever was asked for the key. */
+    private boolean encrypt(int version) {
+        if (CondaPackage.find("go-sops", "bin/sops").isEmpty()) {
+            return false;
+        }
+        var key =
+                life.cluster.type(life.model.manager(), "muster stack key shop").ok();
+        outside.addEncryptedDotEnv("VERSION=" + version, key);
+        return true;
     }
 
     void awaitSuccess() {

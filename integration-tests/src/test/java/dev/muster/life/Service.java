@@ -35,7 +35,7 @@ enum Service {
 
     private static final String PROBE = " --entrypoint python3 myapi:latest /probe.py /tmp/probe.sock";
 
-    private static final String STACK = """
+    static final String STACK = """
         x-probe: &probe
           image: myapi:latest
           entrypoint: [python3, /probe.py, /tmp/probe.sock]

@@ -3,6 +3,7 @@ package dev.muster.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.Background;
+import dev.muster.cluster.CondaPackage;
 import dev.muster.cluster.Eventually;
 import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.Run;
@@ -39,6 +40,7 @@ class RecoveryIT {
     private Background load;
     private Set<String> processes = Set.of();
     private Set<String> neighbour = Set.of();
+    private String publicKey = "";
 
     RecoveryIT(TestCluster cluster) {
         this.cluster = cluster;
@@ -88,6 +90,7 @@ class RecoveryIT {
                                 + " --constraint node.hostname==node-4 nginx:alpine")
                 .ok();
         type(2, "echo x | muster config create before -").ok();
+        publicKey = type(2, "muster stack key shop").ok();
         Eventually.within(SOON, () -> assertThat(webProcesses()).hasSize(2));
         Eventually.within(
                 SOON,
@@ -262,6 +265,35 @@ class RecoveryIT {
         type(SURVIVOR, "muster service scale -d web=4").ok();
         Eventually.within(SOON, () -> assertThat(webProcesses()).hasSize(4).containsAll(processes));
         processes = webProcesses();
+    }
+
+    @Test
+    @Order(7)
+    void theRestoredClusterOpensFilesForTheKeyOfTheFirstOne() {
+        CondaPackage.file("go-sops", "bin/sops");
+        var encrypt = " | sops encrypt --age " + publicKey + " --filename-override ";
+        type(
+                        SURVIVOR,
+                        "cd " + cluster.dir() + " && printf pa55-of-shop" + encrypt + "db.txt >db.txt"
+                                + " && echo TOKEN=t0ken-of-shop" + encrypt
+                                + ".env >shop.env && muster stack deploy --env-file shop.env --timeout 1m -c - shop <<'END'\n"
+                                + """
+                services: {db: {image: busybox, command: sleep 76543, secrets: [db, token]}}
+                secrets: {db: {file: db.txt}, token: {environment: TOKEN}}
+                END""")
+                .ok();
+
+        assertThat(type(SURVIVOR, "muster exec shop_db cat /run/secrets/db /run/secrets/token")
+                        .ok())
+                .isEqualTo("pa55-of-shopt0ken-of-shop");
+        assertThat(type(
+                                SURVIVOR,
+                                "grep -rlE -D skip --exclude-dir=containerd --exclude-dir=run '(pa55|t0ken)-of-shop' "
+                                        + cluster.dir() + "/node-* | xargs -r df --output=fstype,file | tail -n +2")
+                        .lines())
+                .as("files with a decrypted secret")
+                .isNotEmpty()
+                .allMatch(line -> line.startsWith("tmpfs"));
     }
 
     @Test

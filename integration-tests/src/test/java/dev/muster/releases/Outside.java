@@ -62,6 +62,12 @@ public final class Outside implements AutoCloseable {
                 .getFirst();
     }
 
+    /** Adds .env to the next commit. */
+    public void addEncryptedDotEnv(String line, String publicKey) {
+        type("cd wiki && echo " + line + " | sops encrypt --age " + publicKey
+                + " --filename-override .env >.env && git add .env");
+    }
+
     /** Gives an image of myregistry.com another name there. */
     void tag(String image, String name) {
         type("skopeo --insecure-policy copy -q --all --authfile $DOCKER_CONFIG/config.json --src-cert-dir ../tls/trust"
