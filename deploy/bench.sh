@@ -62,6 +62,8 @@
 #   bench.sh releases [--rounds N]
 #       100,000 requests during promotions and rollbacks; how long a canary that answers 500 stays; how soon an autoscaled
 #       service has the tasks for a fourfold load, and whether it then stays steady
+#   bench.sh encrypted [--rounds N]
+#       a deploy with 20 files that are encrypted with SOPS, in turns with one of plain files
 #   bench.sh soak [--services N] [--dir DIR]
 #       creates and removes services with their networks (2,000), and fails if anything of them is left on a host
 #   --no-build  use the last build
@@ -180,7 +182,7 @@ start)
     if [ ${#against[@]} -gt 0 ]; then shape=(--managers 3 --workers 0); fi
     ;;
 net | routes | releases | soak) shape=(--managers 1 --workers 2) ;;
-metrics | bridge) shape=(--managers 1 --workers 0) ;;
+metrics | bridge | encrypted) shape=(--managers 1 --workers 0) ;;
 zero-loss | addresses) shape=(--managers 3 --workers 1) ;;
 pull | raft) shape=(--managers 3 --workers 0 --no-images) ;;
 exec | logs | volumes) shape=(--managers 1 --workers 1) ;;
@@ -210,7 +212,7 @@ large-api)
     bench_large_api "${nodes:-5000}" "${tasks:-1000000}"
     exit
     ;;
-*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, volumes, zero-loss, routes, addresses, releases, soak" ;;
+*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, volumes, zero-loss, routes, addresses, releases, encrypted, soak" ;;
 esac
 need_root
 prepare
