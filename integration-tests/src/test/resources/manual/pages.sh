@@ -9,7 +9,7 @@ backups)
     export AWS_ACCESS_KEY_ID=musterkey AWS_SECRET_ACCESS_KEY=mustersecret RESTIC_CACHE_DIR=$PWD/.cache
     export RESTIC_PASSWORD_COMMAND="sed -n 's/^Volumes password: //p' output"
     ;;
-encrypted-files) export MY_PUBLIC_KEY=age1c53z5c9yhspy0530jv5vyy3urkpf64fg6cppjk0dn7jc8xelte2q4x2wj9 ;;
+encrypted-files) export PATH=/opt/muster-tests/go-sops/bin:$PATH MY_PUBLIC_KEY=age1c53z5c9yhspy0530jv5vyy3urkpf64fg6cppjk0dn7jc8xelte2q4x2wj9 ;;
 pipelines) export IMAGE=nginx:alpine DB_PASSWORD=secret ;;
 signatures) export PATH=/opt/muster-tests/cosign/bin:$PATH COSIGN_PASSWORD=secret SSL_CERT_FILE=$dir/registry-ca.crt ;;
 esac

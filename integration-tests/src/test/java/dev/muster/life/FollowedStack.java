@@ -19,12 +19,13 @@ record FollowedStack(Life life, Outside outside) {
 
     /** Puts the version into an encrypted .env, if sops is installed. The leader opens it, whoever was asked for the key. */
     private boolean encrypt(int version) {
-        if (CondaPackage.find("go-sops", "bin/sops").isEmpty()) {
+        var sops = CondaPackage.find("go-sops", "bin/sops");
+        if (sops.isEmpty()) {
             return false;
         }
         var key =
                 life.cluster.type(life.model.manager(), "muster stack key shop").ok();
-        outside.addEncryptedDotEnv("VERSION=" + version, key);
+        outside.addEncryptedDotEnv(sops.get(), "VERSION=" + version, key);
         return true;
     }
 

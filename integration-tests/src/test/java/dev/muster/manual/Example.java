@@ -34,6 +34,7 @@ sealed interface Example {
             "printf",
             "restic",
             "rm",
+            "sops",
             "ssh");
 
     /** Shell commands, one for each line. */

@@ -270,15 +270,20 @@ class RecoveryIT {
     @Test
     @Order(7)
     void theRestoredClusterOpensFilesForTheKeyOfTheFirstOne() {
-        CondaPackage.file("go-sops", "bin/sops");
-        var encrypt = " | sops encrypt --age " + publicKey + " --filename-override ";
+        var encrypt = " | " + CondaPackage.file("go-sops", "bin/sops") + " encrypt --age " + publicKey
+                + " --filename-override ";
         type(
                         SURVIVOR,
                         "cd " + cluster.dir() + " && printf pa55-of-shop" + encrypt + "db.txt >db.txt"
                                 + " && echo TOKEN=t0ken-of-shop" + encrypt
                                 + ".env >shop.env && muster stack deploy --env-file shop.env --timeout 1m -c - shop <<'END'\n"
                                 + """
-                services: {db: {image: busybox, command: sleep 76543, secrets: [db, token]}}
+                services:
+                  db:
+                    image: busybox
+                    command: sleep 76543
+                    secrets: [db, token]
+                    deploy: {placement: {constraints: [node.hostname==node-3]}}
                 secrets: {db: {file: db.txt}, token: {environment: TOKEN}}
                 END""")
                 .ok();
@@ -288,8 +293,8 @@ class RecoveryIT {
                 .isEqualTo("pa55-of-shopt0ken-of-shop");
         assertThat(type(
                                 SURVIVOR,
-                                "grep -rlE -D skip --exclude-dir=containerd --exclude-dir=run '(pa55|t0ken)-of-shop' "
-                                        + cluster.dir() + "/node-* | xargs -r df --output=fstype,file | tail -n +2")
+                                "grep -rlE -D skip '(pa55|t0ken)-of-shop' " + cluster.dir()
+                                        + "/node-* | xargs -r df --output=fstype,file | tail -n +2")
                         .lines())
                 .as("files with a decrypted secret")
                 .isNotEmpty()

@@ -2,6 +2,7 @@ package dev.muster.releases;
 
 import dev.muster.cluster.Background;
 import dev.muster.cluster.TestCluster;
+import java.nio.file.Path;
 import java.util.List;
 
 /** What surrounds the cluster: a git server, a receiver of notifications, the registry, and clients. */
@@ -63,8 +64,8 @@ public final class Outside implements AutoCloseable {
     }
 
     /** Adds .env to the next commit. */
-    public void addEncryptedDotEnv(String line, String publicKey) {
-        type("cd wiki && echo " + line + " | sops encrypt --age " + publicKey
+    public void addEncryptedDotEnv(Path sops, String line, String publicKey) {
+        type("cd wiki && echo " + line + " | " + sops + " encrypt --age " + publicKey
                 + " --filename-override .env >.env && git add .env");
     }
 
