@@ -11,6 +11,9 @@
     @template.action(frame = frame, role = operator, text = "Follow a repository…", dialog = "follow")
     @template.action(frame = frame, role = operator, text = "Deploy a stack file…", href = "/deploy", css = "primary")
   `,
+  menu = @`
+    @template.action(frame = frame, role = operator, text = "Show a key for encrypted files…", dialog = "stack-key")
+  `,
   content = @`
     @if(view.stacks().found() > 0 || !view.stacks().filter().isEmpty())
       <section class="section">
@@ -57,5 +60,14 @@
     @endif
     @if(frame.may(operator))
       @template.follow(view = view.following())
+      @template.dialog(
+        id = "stack-key",
+        path = "/do/show-stack-key",
+        title = "The key for a stack's encrypted files",
+        command = "muster stack key {stack}",
+        button = "Show the key",
+        content = @`
+          <label>The stack's name, which need not exist yet <input name="stack" autocomplete="off" required></label>
+        `)
     @endif
   `)

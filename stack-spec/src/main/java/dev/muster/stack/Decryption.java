@@ -62,7 +62,7 @@ public final class Decryption {
     }
 
     private byte[] plain(String secret, String path, byte[] stored, int max) throws NotDecrypted {
-        Optional<SopsFile> file = stored.length > SopsFile.MAX_BYTES ? Optional.empty() : SopsFile.of(stored);
+        Optional<SopsFile> file = SopsFile.of(stored);
         var request = DecryptFileRequest.newBuilder().setSecret(secret).setPath(path);
         byte[] plain = file.isEmpty()
                 ? stored

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.DecryptFileResponse;
 import dev.muster.api.StackSpec;
 import dev.muster.stack.document.Dialect;
+import dev.muster.stack.document.SopsFile;
 import dev.muster.stack.load.FileReader;
 import dev.muster.stack.load.StackLoader;
 import dev.muster.stack.load.StackOptions;
@@ -88,6 +89,19 @@ class DecryptionTest {
                         .getContainer()
                         .getImage())
                 .isEqualTo("a:2");
+    }
+
+    @Test
+    void anEncryptedDotEnvThatIsTooLargeIsNotSkipped() {
+        var large = (ENCRYPTED + "#".repeat(SopsFile.MAX_BYTES)).getBytes(UTF_8);
+        var files = new StackFiles(
+                List.of(new StackLoader.Source("f.yml", "services: {a: {image: a}}")), "/", Map.of(), (_, _) -> large);
+
+        assertThat(problems(files.read("s", new Decryption(_ -> {
+                            throw new IOException("too large");
+                        }))
+                        .result()))
+                .containsExactly("/.env: too large");
     }
 
     @Test
