@@ -18,6 +18,7 @@ import dev.muster.api.ResourceRequirements;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.container.DeviceNames;
 import dev.muster.api.container.NameRules;
 import dev.muster.api.gotemplate.TemplateFailure;
 import dev.muster.api.template.Expansion;
@@ -101,6 +102,7 @@ public final class ServiceSpecCheck {
             throw SpecFailure.invalid("TaskSpec: missing runtime");
         }
         resources(task.getResources());
+        devices(task.getContainer());
         notNegative(task.getRestart().getDelay(), "restart-delay");
         notNegative(task.getRestart().getWindow(), "restart-window");
         notEndless(task.getContainer().getStopGracePeriod(), "stop-grace-period");
@@ -127,6 +129,13 @@ public final class ServiceSpecCheck {
         switch (LogSettings.of(driver)) {
             case LogSettings.Invalid(var problem) -> throw SpecFailure.invalid(problem);
             case LogSettings.Kept _, LogSettings.Discarded _ -> {}
+        }
+    }
+
+    private static void devices(ContainerSpec container) {
+        if (container.getDeviceRequestsList().stream().anyMatch(request -> request.getCount() > 0)) {
+            throw SpecFailure.invalid("a service's DeviceRequests cannot have a count: reserve the generic resource "
+                    + DeviceNames.reservation(DeviceNames.GPU, 1).getKind() + " instead");
         }
     }
 

@@ -62,7 +62,10 @@ public final class DeviceRules {
     static Optional<String> problem(ContainerSpec spec) {
         return spec.getDevicesList().stream()
                 .flatMap(device -> problem(device).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> spec.getDeviceRequestsList().stream()
+                        .flatMap(request -> DeviceRequests.problem(request).stream())
+                        .findFirst());
     }
 
     private static Optional<String> problem(Device device) {
