@@ -6,8 +6,11 @@ import dev.muster.api.NodeDescription;
 import dev.muster.api.Platform;
 import dev.muster.api.Plugin;
 import dev.muster.api.Resources;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.pki.NodeIdentity;
+import dev.muster.worker.device.CdiDirectories;
+import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.volume.LocalVolumes;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -60,6 +63,14 @@ final class NodeDescriptions {
                 .setCertificateExpiresAt(
                         Timestamps.of(identity.certificate().getNotAfter().toInstant()))
                 .build();
+    }
+
+    /** The part about devices. A task that is to stop needs no replacement, so its devices may be gone. */
+    static NodeDescription devices(CdiDirectories directories, List<AssignedTask> tasks) {
+        return directories.describe(tasks.stream()
+                .filter(task -> TaskStates.holds(task.task()) && TaskStates.active(task.task()))
+                .flatMap(task -> task.deviceRequests().stream())
+                .toList());
     }
 
     static List<Plugin> plugins(LocalVolumes volumes) {

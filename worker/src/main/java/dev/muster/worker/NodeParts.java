@@ -12,6 +12,7 @@ import dev.muster.worker.agent.Agent;
 import dev.muster.worker.agent.NetworkFactory;
 import dev.muster.worker.container.StandaloneParts;
 import dev.muster.worker.csi.CsiNode;
+import dev.muster.worker.device.CdiDirectories;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.health.HealthMonitor;
 import dev.muster.worker.image.local.ContainerdImages;
@@ -48,7 +49,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Opens the services that tasks need on this node, with the state that an earlier process left. */
-record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
+record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs, CdiDirectories devices) {
     private static final Logger LOG = System.getLogger(WorkerNode.class.getName());
 
     /** Containers get their grace periods; what is left then is killed. */
@@ -65,10 +66,12 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
         var clock = sources.clock();
         var host = config.host();
         var events = new HostEvents();
+        var devices = new CdiDirectories(config.defaults().cdiDirs());
         var runtime = new ContainerdRuntime(
                 daemon.connect(),
                 daemon.config(),
                 ociRuntime,
+                devices,
                 clock,
                 sources.nanoTime(),
                 sources.secureRandom(),
@@ -109,7 +112,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
                 events);
         services.volumes().plugins().watch(services.volumes());
         services.csi().start();
-        return new NodeParts(services, runtime.kept(), logs);
+        return new NodeParts(services, runtime.kept(), logs, devices);
     }
 
     static ContainerdImages openImages(WorkerConfig config, TimeAndRandomness sources, ContainerdDaemon daemon) {

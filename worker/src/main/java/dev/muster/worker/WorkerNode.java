@@ -27,6 +27,7 @@ import dev.muster.worker.backup.BackupWorks;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.Standalones;
 import dev.muster.worker.container.UserNetworks;
+import dev.muster.worker.device.CdiDirectories;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.image.local.ContainerdImages;
 import dev.muster.worker.image.local.UserImages;
@@ -81,6 +82,7 @@ public final class WorkerNode implements AutoCloseable {
     private final UserImages userImages;
     private final ContentsReport contents;
     private final NodeDescription host;
+    private final CdiDirectories devices;
     private final HostPorts hostPorts = new HostPorts(Path.of("/proc/self/net"));
     private volatile Optional<TlsContexts> tls = Optional.empty();
     private volatile NodeDescription dashboard = NodeDescription.getDefaultInstance();
@@ -105,6 +107,7 @@ public final class WorkerNode implements AutoCloseable {
         this.images = NodeParts.openImages(config, sources, daemon);
         var parts = NodeParts.open(config, sources, daemon, ociRuntime, images, meters);
         this.services = parts.services();
+        this.devices = parts.devices();
 
         this.standalones = new Standalones(
                 parts.forStandalones(config, () -> agent), name -> userImages().handle(name), sources.secureRandom());
@@ -258,6 +261,8 @@ public final class WorkerNode implements AutoCloseable {
         return hostPorts.addTo(
                 described.toBuilder()
                         .mergeFrom(dashboard)
+                        .mergeFrom(NodeDescriptions.devices(
+                                devices, agent.controllers().tasks()))
                         .setListenPort(storage.transfers().advertisedPort())
                         .setNetwork(services.networks().describe())
                         .addAllVolumes(services.volumes().kept())

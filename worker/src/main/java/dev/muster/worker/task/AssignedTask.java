@@ -2,6 +2,7 @@ package dev.muster.worker.task;
 
 import dev.muster.api.Config;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.DeviceRequest;
 import dev.muster.api.Driver;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
@@ -10,10 +11,12 @@ import dev.muster.api.Secret;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.container.DeviceRequests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A task with everything that the managers sent for it.
@@ -40,6 +43,14 @@ public record AssignedTask(
 
     public String id() {
         return task.getId();
+    }
+
+    /** The devices that it shares, and those that were reserved for it. */
+    public List<DeviceRequest> deviceRequests() {
+        var shared = revision.map(known -> known.getTask().getContainer().getDeviceRequestsList())
+                .orElse(List.of());
+        return Stream.concat(shared.stream(), DeviceRequests.of(task.getAssignedResourcesList()).stream())
+                .toList();
     }
 
     /** One of the task's networks; empty if it has not arrived yet. */

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param ids those of the containers' users; empty: they are the host's users
  * @param addressPools the subnets for bridge networks; empty: private ones
  * @param pluginDirs where volume plugins are found
+ * @param cdiDirs where the files that describe devices are found
  */
 public record ContainerDefaults(
         Driver logDriver,
@@ -24,7 +25,8 @@ public record ContainerDefaults(
         DnsConfig dns,
         Optional<IdRange> ids,
         List<AddressPool> addressPools,
-        List<Path> pluginDirs) {
+        List<Path> pluginDirs,
+        List<Path> cdiDirs) {
 
     public ContainerDefaults {
         ulimits = List.copyOf(ulimits);

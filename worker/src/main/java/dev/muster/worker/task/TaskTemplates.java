@@ -10,6 +10,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.SecretReference;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
+import dev.muster.api.container.DeviceNames;
 import dev.muster.api.container.NameRules;
 import dev.muster.api.template.Expansion;
 import dev.muster.api.template.PayloadTemplates;
@@ -46,10 +47,11 @@ final class TaskTemplates {
                 new TaskFacts(task.getId(), TaskNames.containerName(task), TaskNames.slot(task)));
     }
 
-    /** The container's spec with its placeholders expanded and its generic resources in the environment. */
+    /** The container's spec with its placeholders expanded, its devices, and its generic resources in the environment. */
     ContainerSpec spec() {
         var expanded =
                 SpecTemplates.expand(assigned.container(), values).toBuilder().clearPull();
+        expanded.clearDeviceRequests().addAllDeviceRequests(assigned.deviceRequests());
         genericResources().forEach((kind, values) -> expanded.addEnv("DOCKER_RESOURCE_" + kind + "=" + values));
         return expanded.build();
     }
@@ -72,8 +74,10 @@ final class TaskTemplates {
     private Map<String, String> genericResources() {
         var kinds = new TreeMap<String, List<String>>();
         for (var resource : assigned.task().getAssignedResourcesList()) {
-            kinds.computeIfAbsent(LetterCase.upper(resource.getKind()), any -> new ArrayList<>())
-                    .add(value(resource));
+            if (!DeviceNames.isDevice(resource)) {
+                kinds.computeIfAbsent(LetterCase.upper(resource.getKind()), any -> new ArrayList<>())
+                        .add(value(resource));
+            }
         }
         var joined = new TreeMap<String, String>();
         kinds.forEach((kind, list) -> joined.put(kind, String.join(",", list)));

@@ -21,7 +21,13 @@ class NameSettingsTest {
                 .addSearch("corp")
                 .addOptions("rotate");
         var defaults = new ContainerDefaults(
-                Driver.getDefaultInstance(), List.of(), node.build(), Optional.empty(), List.of(), List.of());
+                Driver.getDefaultInstance(),
+                List.of(),
+                node.build(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                List.of());
         var own = container().setDns(DnsConfig.newBuilder().addSearch("own"));
 
         assertThat(defaults.withDns(own.build()).getDns())

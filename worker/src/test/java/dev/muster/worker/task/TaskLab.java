@@ -49,6 +49,7 @@ public final class TaskLab implements AutoCloseable {
             DnsConfig.getDefaultInstance(),
             Optional.empty(),
             List.of(),
+            List.of(),
             List.of());
 
     public static final String IMAGE = "busybox:1";

@@ -22,6 +22,7 @@ import dev.muster.node.member.Member;
 import dev.muster.node.member.Memberships;
 import dev.muster.worker.WorkerNode;
 import dev.muster.worker.runtime.RuntimeFailure;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** The answers for {@code info} and {@code version}. They use only what this host knows, so they come even if no other node answers. */
@@ -75,6 +76,9 @@ final class LocalStatus {
                 .setLogDriver(
                         LogSettings.name(host.options().containers.defaults().logDriver()))
                 .addAllRegistryMirrors(host.options().registries.settings().hubMirrors())
+                .addAllCdiDirs(host.options().containers.defaults().cdiDirs().stream()
+                        .map(Path::toString)
+                        .toList())
                 .setCgroupDriver("cgroupfs")
                 .setCgroupVersion(facts.cgroups())
                 .setServerVersion(host.build().version())

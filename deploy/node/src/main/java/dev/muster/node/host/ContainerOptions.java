@@ -9,6 +9,7 @@ import dev.muster.api.check.ContainerSpecCheck;
 import dev.muster.api.container.KernelRules;
 import dev.muster.api.container.NameRules;
 import dev.muster.net.plan.AddressPool;
+import dev.muster.worker.device.CdiDirectories;
 import dev.muster.worker.mount.IdRange;
 import dev.muster.worker.task.ContainerDefaults;
 import dev.muster.worker.volume.VolumePlugins;
@@ -85,6 +86,14 @@ public final class ContainerOptions {
                     + " /run/docker/plugins, /etc/docker/plugins and /usr/lib/docker/plugins).")
     List<Path> pluginDirs = List.of();
 
+    @Option(
+            names = "--cdi-spec-dir",
+            paramLabel = "DIR",
+            description =
+                    "A directory with CDI files, which describe GPUs and other devices; may be repeated, and a later one wins"
+                            + " (default: /etc/cdi and /var/run/cdi).")
+    List<Path> cdiDirs = List.of();
+
     /** Throws {@link IllegalArgumentException} for a value that cannot be used. */
     public ContainerDefaults defaults() {
         var driver =
@@ -102,7 +111,8 @@ public final class ContainerOptions {
                         .filter(user -> !user.isEmpty())
                         .map(user -> IdRange.named(user, lines("/etc/subuid"), lines("/etc/subgid"))),
                 addressPools.stream().map(ContainerOptions::pool).toList(),
-                pluginDirs.isEmpty() ? VolumePlugins.DIRECTORIES : pluginDirs);
+                pluginDirs.isEmpty() ? VolumePlugins.DIRECTORIES : pluginDirs,
+                cdiDirs.isEmpty() ? CdiDirectories.DEFAULT : cdiDirs);
     }
 
     /** A file that cannot be read has no ranges. */

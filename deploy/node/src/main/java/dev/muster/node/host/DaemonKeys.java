@@ -35,6 +35,7 @@ final class DaemonKeys {
             entry("node-generic-resources", "generic-resource"),
             entry("dns", "dns"),
             entry("dns-search", "dns-search"),
+            entry("cdi-spec-dirs", "cdi-spec-dir"),
             entry("dns-opts", "dns-opt"));
 
     /** Keys for which Muster supports only one value. */

@@ -7,6 +7,7 @@ import dev.muster.containerd.containers.Container;
 import dev.muster.containerd.tasks.Process;
 import dev.muster.containerd.tasks.Status;
 import dev.muster.containerd.types.Mount;
+import dev.muster.worker.device.CdiDirectories;
 import dev.muster.worker.runtime.ContainerDisk;
 import dev.muster.worker.runtime.ContainerExit;
 import dev.muster.worker.runtime.ContainerPlan;
@@ -26,7 +27,6 @@ import dev.muster.worker.runtime.oci.HostFeatures;
 import dev.muster.worker.runtime.oci.OciSpec;
 import dev.muster.worker.runtime.seccomp.SeccompFilters;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -44,7 +44,6 @@ import java.util.function.LongSupplier;
  */
 public final class ContainerdRuntime implements ContainerRuntime {
 
-    private static final Path DEVICES = Path.of("/dev");
     private static final String CHECK_ID = "start-check";
 
     private static final Duration KILL_LIMIT = Duration.ofSeconds(30);
@@ -56,6 +55,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
     private final ExitEvents exits;
     private final HostFeatures host;
     private final RuncOptions runcOptions;
+    private final CdiDirectories cdi;
     private final Optional<SeccompFilters> seccompFilters;
     private final MemoryProtection protection;
     private final ImageRoots roots;
@@ -75,11 +75,13 @@ public final class ContainerdRuntime implements ContainerRuntime {
             ContainerdClient client,
             ContainerdConfig config,
             OciRuntime ociRuntime,
+            CdiDirectories cdi,
             InstantSource clock,
             LongSupplier nanos,
             Random random,
             MeterRegistry meters) {
         this.client = client;
+        this.cdi = cdi;
         this.host = HostProbe.read(config.containersCgroup(), config.initBinary(), AppArmor.load());
         this.protection = new MemoryProtection(CgroupFiles.directory(config.containersCgroup()));
         this.runcOptions = RuncOptions.prepare(config, ociRuntime);
@@ -129,12 +131,13 @@ public final class ContainerdRuntime implements ContainerRuntime {
             ContainerDisks.mark(mounts);
             ContainerUser user = user(plan.image(), files, plan.spec());
             host.appArmorProfile().ifPresent(each -> AppArmor.keepLoaded());
-            var devices = new OciSpec.Devices(HostDevices.of(plan.spec(), DEVICES), HostDevices.limited(plan.kernel()));
+            var devices = HostDevices.of(plan, HostDevices.edits(plan.spec(), cdi), user);
+            boolean hooks = !devices.edits().hooks().isEmpty();
             ContainerPlan complete = plan.withMounts(mapped.binds(files.completed(plan.mounts())));
             List<Mount> root = mapped.root(mounts);
             cgroups.add(plan);
-            records.create(
-                    plan, runcOptions.of(plan.spec()), OciSpec.write(complete, user, devices, host, seccompFilters));
+            byte[] spec = OciSpec.write(complete, user, devices, host, seccompFilters.filter(_ -> !hooks));
+            records.create(plan, runcOptions.of(plan.spec(), hooks), spec);
             try {
                 tasks.create(plan, root, inputs.prepare(plan));
                 if (plan.resources().getReservations().getMemoryBytes() > 0) {
@@ -164,7 +167,8 @@ public final class ContainerdRuntime implements ContainerRuntime {
     /** One at a time, so that the next call removes what a crash has left. */
     @Override
     public synchronized void check(ImageHandle image, ContainerSpec spec) {
-        HostDevices.of(spec, DEVICES);
+        HostDevices.of(spec);
+        HostDevices.edits(spec, cdi);
         disks.remove(CHECK_ID);
         try (RootFiles files = RootFiles.ofImage(roots, disks.make(CHECK_ID, image))) {
             user(image, files, spec);

@@ -5,8 +5,14 @@ import dev.muster.api.Device;
 import dev.muster.api.DeviceLimit;
 import dev.muster.api.KernelSettings;
 import dev.muster.api.container.DeviceRules;
+import dev.muster.worker.device.CdiDirectories;
+import dev.muster.worker.device.DeviceEdits;
+import dev.muster.worker.device.DeviceFailure;
+import dev.muster.worker.runtime.ContainerPlan;
 import dev.muster.worker.runtime.RuntimeFailure;
+import dev.muster.worker.runtime.oci.ContainerUser;
 import dev.muster.worker.runtime.oci.HostDevice;
+import dev.muster.worker.runtime.oci.OciSpec;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -15,6 +21,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,11 +53,49 @@ final class HostDevices {
 
     private HostDevices() {}
 
-    /** @param all the host's /dev */
-    static List<HostDevice> of(ContainerSpec spec, Path all) {
+    /** What the CDI files say about the devices that the spec requests. */
+    static DeviceEdits edits(ContainerSpec spec, CdiDirectories directories) {
+        try {
+            return directories.edits(spec.getDeviceRequestsList());
+        } catch (DeviceFailure e) {
+            throw new RuntimeFailure(RuntimeFailure.Kind.INVALID, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** All devices of a container. */
+    static OciSpec.Devices of(ContainerPlan plan, DeviceEdits edits, ContainerUser user) {
+        Map<String, HostDevice> byPath = new LinkedHashMap<>();
+        of(plan.spec()).forEach(device -> byPath.put(device.path(), device));
+        edits.files().stream()
+                .flatMap(file -> find(file, user).stream())
+                .forEach(device -> byPath.put(device.path(), device));
+        return new OciSpec.Devices(List.copyOf(byPath.values()), limited(plan.kernel()), edits);
+    }
+
+    /** As in Docker and Podman, the container's user owns a device for which the CDI file names no owner. */
+    private static List<HostDevice> find(DeviceEdits.File file, ContainerUser user) {
+        var wanted = Device.newBuilder()
+                .setSource(file.hostPath())
+                .setTarget(file.path())
+                .setPermissions(file.access());
+        return find(wanted.build()).stream()
+                .map(found -> new HostDevice(
+                        found.path(),
+                        found.type(),
+                        found.major(),
+                        found.minor(),
+                        file.mode().map(Long::intValue).orElse(found.mode()),
+                        file.uid().orElse(user.uid() > 0 ? user.uid() : found.uid()),
+                        file.gid().orElse(user.gid() > 0 ? user.gid() : found.gid()),
+                        found.access()))
+                .toList();
+    }
+
+    /** Those that the spec names by their paths, or all if it is privileged. */
+    static List<HostDevice> of(ContainerSpec spec) {
         List<HostDevice> found = new ArrayList<>();
         if (spec.getPrivileged()) {
-            addBelow(all, Path.of("/dev"), DeviceRules.ALL_PERMISSIONS, 0, found);
+            addBelow(Path.of("/dev"), Path.of("/dev"), DeviceRules.ALL_PERMISSIONS, 0, found);
             found.removeIf(device -> OWN.contains(device.path()));
         }
         for (Device device : spec.getDevicesList()) {
@@ -63,7 +108,7 @@ final class HostDevices {
     }
 
     /** The block devices for which a container has limits, by their paths. */
-    static Map<String, HostDevice> limited(KernelSettings kernel) {
+    private static Map<String, HostDevice> limited(KernelSettings kernel) {
         var found = new HashMap<String, HostDevice>();
         DeviceRules.limits(kernel).values().stream()
                 .flatMap(List::stream)

@@ -53,6 +53,14 @@ public record OciRuntime(String program, String version) {
                 program, path.find(program).flatMap(OciRuntime::versionOf).orElse(""));
     }
 
+    /**
+     * The program for containers with hooks. crun 1.8 makes a root read-only before the hooks have run, which then cannot
+     * link a driver's libraries.
+     */
+    String programForHooks() {
+        return Path.of(program).endsWith(CRUN) ? RUNC : program;
+    }
+
     /** Whether this runtime gets {@link SeccompFilters}. */
     boolean takesFilters() {
         return Path.of(program).endsWith(CRUN) && SeccompFilters.available();

@@ -3,6 +3,7 @@ package dev.muster.worker.runtime.containerd;
 import com.google.protobuf.Any;
 import dev.muster.api.ContainerSpec;
 import dev.muster.containerd.runc.Options;
+import dev.muster.host.SearchPath;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.script.InstalledScript;
 import java.io.IOException;
@@ -13,19 +14,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The options that tell containers' shims about the {@link OciRuntime}. Immutable. */
-record RuncOptions(Any standard, Any openStdin, List<InstalledScript> scripts) {
+record RuncOptions(Choice usual, Choice withHooks, List<InstalledScript> scripts) {
     private static final String TYPE = "containerd.runc.v1.Options";
 
+    /** The options for one program. */
+    record Choice(String program, Any standard, Any openStdin) {}
+
     static RuncOptions prepare(ContainerdConfig config, OciRuntime runtime) {
-        String program = runtime.program();
+        List<InstalledScript> scripts = new ArrayList<>();
+        Choice usual = choice(config, runtime.program(), scripts);
+        String forHooks = runtime.programForHooks();
+        return new RuncOptions(
+                usual, forHooks.equals(usual.program()) ? usual : choice(config, forHooks, scripts), scripts);
+    }
+
+    private static Choice choice(ContainerdConfig config, String program, List<InstalledScript> scripts) {
         boolean runc = program.equals(OciRuntime.RUNC);
         // Keep the runtime's state beside containerd's, or two containerds on one machine would share it.
         Options.Builder own = Options.newBuilder().setRoot(config.runtimeState().toString());
-        List<InstalledScript> scripts = new ArrayList<>();
-        return new RuncOptions(
+        return new Choice(
+                program,
                 any(own.setBinaryName(runc ? program : script(config, program, "runtime.sh", scripts))),
-                any(own.setBinaryName(script(config, program, "open-stdin.sh", scripts))),
-                scripts);
+                any(own.setBinaryName(script(config, program, "open-stdin.sh", scripts))));
     }
 
     /**
@@ -61,7 +71,13 @@ record RuncOptions(Any standard, Any openStdin, List<InstalledScript> scripts) {
     }
 
     /** The options for a container. A terminal stays open by itself; any other open standard input needs a script. */
-    Any of(ContainerSpec spec) {
+    Any of(ContainerSpec spec, boolean hooks) {
+        Choice choice = hooks ? withHooks : usual;
+        if (!choice.equals(usual)
+                && SearchPath.ofProcess().find(choice.program()).isEmpty()) {
+            throw RuntimeFailure.invalid(
+                    "the container's devices have hooks, which need runc: install it on this node");
+        }
         try {
             for (InstalledScript script : scripts) {
                 var _ = script.require();
@@ -72,6 +88,6 @@ record RuncOptions(Any standard, Any openStdin, List<InstalledScript> scripts) {
                     "a script of the OCI runtime cannot be written: " + e.getMessage(),
                     e);
         }
-        return spec.getOpenStdin() && !spec.getTty() ? openStdin : standard;
+        return spec.getOpenStdin() && !spec.getTty() ? choice.openStdin() : choice.standard();
     }
 }

@@ -4,7 +4,7 @@
  * {@code ContainerRuntime} with it.
  *
  * <p>Facts about containerd 1.6 are documented where the code depends on them. May depend on {@code runtime},
- * {@code runtime.oci}, {@code runtime.seccomp}, {@code kernel}, {@code mount}, {@code script},
+ * {@code runtime.oci}, {@code runtime.seccomp}, {@code device}, {@code kernel}, {@code mount}, {@code script},
  * {@code dev.muster.api.container}, the host checks of {@code dev.muster.net}, gRPC, Netty, Micrometer, and the
  * generated messages of {@code dev.muster.containerd}. Start reading at {@code ContainerdRuntime}.
  */

@@ -1,11 +1,15 @@
 package dev.muster.worker.runtime.oci;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.container.DeviceRules;
+import dev.muster.worker.device.DeviceEdits;
 import java.util.List;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The devices part of a spec: the devices created in the container, and its access to each. */
@@ -13,7 +17,38 @@ final class OciDevices {
 
     private static final String ALL = "rwm";
 
+    /** Keeps the devices' groups for commands that run as another user. */
+    private static final String GROUPS = "dev.muster.device-groups";
+
     private OciDevices() {}
+
+    /** Adds the hooks of the devices to a spec, and notes their groups. */
+    static void addTo(ObjectNode spec, DeviceEdits edits) {
+        for (var hook : edits.hooks()) {
+            ObjectNode entry = spec.withObjectProperty("hooks")
+                    .withArrayProperty(hook.stage())
+                    .addObject()
+                    .put("path", hook.path());
+            if (!hook.args().isEmpty()) {
+                entry.set("args", OciProcess.strings(hook.args()));
+            }
+            if (!hook.env().isEmpty()) {
+                entry.set("env", OciProcess.strings(hook.env()));
+            }
+            hook.timeoutSeconds().ifPresent(seconds -> entry.put("timeout", seconds));
+        }
+        if (!edits.groups().isEmpty()) {
+            spec.withObjectProperty("annotations")
+                    .put(GROUPS, edits.groups().stream().map(String::valueOf).collect(Collectors.joining(",")));
+        }
+    }
+
+    static List<Long> groups(JsonNode spec) {
+        return Stream.of(spec.path("annotations").path(GROUPS).asText("").split(",", -1))
+                .filter(gid -> gid.matches("[0-9]{1,10}"))
+                .map(Long::valueOf)
+                .toList();
+    }
 
     static ArrayNode nodes(List<HostDevice> devices) {
         ArrayNode result = JsonNodeFactory.instance.arrayNode();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.container.SharedNamespaces;
+import dev.muster.worker.device.DeviceEdits;
 import dev.muster.worker.runtime.ContainerMount;
 import dev.muster.worker.runtime.ContainerMount.Propagation;
 import dev.muster.worker.runtime.ContainerPlan;
@@ -29,7 +30,8 @@ final class OciMounts {
 
     private record Entry(String target, String type, String source, List<String> options) {}
 
-    static ArrayNode of(ContainerPlan plan, HostFeatures host) {
+    /** @param ofDevices each is left out if the container has a mount of its own there */
+    static ArrayNode of(ContainerPlan plan, List<DeviceEdits.Mount> ofDevices, HostFeatures host) {
         Set<String> wanted = new HashSet<>();
         for (ContainerMount mount : plan.mounts()) {
             if (!wanted.add(normal(mount.target()))) {
@@ -46,6 +48,11 @@ final class OciMounts {
             }
         }
         List<Entry> own = new ArrayList<>();
+        for (var mount : ofDevices) {
+            if (wanted.add(normal(mount.target()))) {
+                own.add(new Entry(normal(mount.target()), mount.type(), mount.source(), mount.options()));
+            }
+        }
         plan.mounts().forEach(mount -> own.add(entry(mount)));
         if (plan.spec().getInit()) {
             own.add(init(host.initBinary()));

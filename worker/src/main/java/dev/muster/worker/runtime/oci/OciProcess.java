@@ -22,8 +22,13 @@ public final class OciProcess {
 
     private OciProcess() {}
 
-    static ObjectNode of(ContainerPlan plan, ContainerUser user, List<String> capabilities, HostFeatures host) {
-        ContainerSpec spec = plan.spec();
+    static ObjectNode of(
+            ContainerPlan plan,
+            ContainerUser user,
+            List<String> deviceEnv,
+            List<String> capabilities,
+            HostFeatures host) {
+        ContainerSpec spec = plan.spec().toBuilder().addAllEnv(deviceEnv).build();
         ObjectNode process = JsonNodeFactory.instance.objectNode();
         process.put("terminal", spec.getTty());
         process.set("user", user(user));

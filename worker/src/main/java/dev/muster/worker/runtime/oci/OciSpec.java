@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Privileges;
 import dev.muster.api.container.SharedNamespaces;
+import dev.muster.worker.device.DeviceEdits;
 import dev.muster.worker.runtime.ContainerPlan;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -52,8 +53,11 @@ public final class OciSpec {
      *
      * @param given those that the container gets
      * @param limited those whose use is limited, by their paths in the plan
+     * @param edits what else the devices from CDI files need
      */
-    public record Devices(List<HostDevice> given, Map<String, HostDevice> limited) {}
+    public record Devices(List<HostDevice> given, Map<String, HostDevice> limited, DeviceEdits edits) {
+        static final Devices NONE = new Devices(List.of(), Map.of(), DeviceEdits.NONE);
+    }
 
     /**
      * The whole spec as JSON.
@@ -67,11 +71,12 @@ public final class OciSpec {
             HostFeatures host,
             Optional<SeccompFilters> filters) {
         ContainerSpec spec = plan.spec();
+        DeviceEdits edits = devices.edits();
         refuseUnsupported(spec);
         List<String> capabilities = Capabilities.of(spec, host);
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("ociVersion", "1.0.2");
-        root.set("process", OciProcess.of(plan, user, capabilities, host));
+        root.set("process", OciProcess.of(plan, user.with(edits.groups()), edits.env(), capabilities, host));
         root.putObject("root").put("path", "rootfs").put("readonly", spec.getReadOnly());
         var kernel = plan.kernel();
         if (!kernel.getUtsMode().equals(SharedNamespaces.HOST)) {
@@ -82,7 +87,8 @@ public final class OciSpec {
         }
         kernel.getAnnotationsMap()
                 .forEach((key, value) -> root.withObjectProperty("annotations").put(key, value));
-        root.set("mounts", OciMounts.of(plan, host));
+        OciDevices.addTo(root, edits);
+        root.set("mounts", OciMounts.of(plan, edits.mounts(), host));
         ObjectNode linux = root.putObject("linux");
         linux.set("devices", OciDevices.nodes(devices.given()));
         var rules = OciDevices.rules(spec.getPrivileged(), devices.given(), kernel.getDeviceCgroupRulesList());
@@ -113,9 +119,11 @@ public final class OciSpec {
      */
     public static byte[] writeExec(byte[] containerSpec, ExecCommand command, Optional<ContainerUser> user) {
         ObjectNode process;
+        List<Long> deviceGroups;
         // Reads no further than the process: most of a spec is its seccomp profile.
         try {
             process = (ObjectNode) JSON.reader().at("/process").readTree(containerSpec);
+            deviceGroups = user.isEmpty() ? List.of() : OciDevices.groups(JSON.readTree(containerSpec));
         } catch (java.io.IOException | ClassCastException e) {
             throw new RuntimeFailure(RuntimeFailure.Kind.INTERNAL, "the container's stored spec cannot be read", e);
         }
@@ -128,7 +136,7 @@ public final class OciSpec {
                         .put("width", screen.columns()));
         process.set("args", OciProcess.strings(command.args()));
         command.directory().ifPresent(directory -> process.put("cwd", directory));
-        user.ifPresent(each -> process.set("user", OciProcess.user(each)));
+        user.ifPresent(each -> process.set("user", OciProcess.user(each.with(deviceGroups))));
         Map<String, String> environment = new LinkedHashMap<>();
         for (JsonNode each : process.path("env")) {
             String entry = each.asText();

@@ -3,8 +3,9 @@
  * the host to the JSON that runc reads, with the same result for the same input. Containers get the same defaults as in
  * Docker: capabilities, seccomp profile, masked paths, mounts, devices.
  *
- * <p>May depend on {@code runtime}'s records, {@code runtime.seccomp}, {@code dev.muster.api.container} and Jackson;
- * reads no file except its own seccomp profile. Start reading at {@code OciSpec}.
+ * <p>May depend on {@code runtime}'s records, {@code runtime.seccomp}, {@code device}'s edits,
+ * {@code dev.muster.api.container} and Jackson; reads no file except its own seccomp profile. Start reading at
+ * {@code OciSpec}.
  */
 @NullMarked
 package dev.muster.worker.runtime.oci;

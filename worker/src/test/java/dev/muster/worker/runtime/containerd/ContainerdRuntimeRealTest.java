@@ -55,7 +55,7 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
     @TempDir
     static Path temporary;
 
-    private RealContainerd containerd;
+    RealContainerd containerd;
     private ContainerdRuntime runtime;
     private ImageHandle image;
 

@@ -13,7 +13,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("kernel")
-class CrunRealTest extends ContainerdRuntimeRealTest {
+class CrunRealTest extends ContainerdRuntimeRealTest implements CdiContract {
+
+    @Override
+    public Path cdiDirectory() {
+        return containerd.directory().resolve("cdi");
+    }
+
     /** By a script that hides version 2 of cgroups, of which crun wants all controllers or none. */
     @Override
     String ociRuntime() throws IOException {

@@ -1,6 +1,7 @@
 package dev.muster.worker.runtime.containerd;
 
 import dev.muster.api.Architectures;
+import dev.muster.worker.device.CdiDirectories;
 import dev.muster.worker.image.TestImage;
 import dev.muster.worker.image.TestRegistry;
 import dev.muster.worker.image.local.ContainerdImages;
@@ -88,6 +89,7 @@ public final class RealContainerd implements AutoCloseable {
                 daemon.connect(),
                 daemon.config(),
                 OciRuntime.of(daemon.config()),
+                new CdiDirectories(List.of(directory.resolve("cdi"))),
                 InstantSource.system(),
                 System::nanoTime,
                 RANDOM,

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.ResourceRequirements;
+import dev.muster.worker.device.DeviceEdits;
 import dev.muster.worker.runtime.ContainerNetwork;
 import dev.muster.worker.runtime.ImageConfig;
 import dev.muster.worker.runtime.ImageHandle;
@@ -63,7 +64,7 @@ class HostAccessSpecTest {
                 .readTree(OciSpec.write(
                         plan,
                         ContainerUser.root(),
-                        new OciSpec.Devices(List.of(devices), Map.of()),
+                        new OciSpec.Devices(List.of(devices), Map.of(), DeviceEdits.NONE),
                         HOST,
                         Optional.empty()));
     }

@@ -104,8 +104,7 @@ class OciSpecTest {
                 Optional.empty());
         try {
             return new ObjectMapper()
-                    .readTree(OciSpec.write(
-                            plan, ContainerUser.root(), new OciSpec.Devices(List.of(), Map.of()), host, filters));
+                    .readTree(OciSpec.write(plan, ContainerUser.root(), OciSpec.Devices.NONE, host, filters));
         } catch (IOException e) {
             throw new AssertionError(e);
         }

@@ -1,0 +1,56 @@
+package dev.muster.worker.device;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a container needs to use some devices.
+ *
+ * @param env as KEY=VALUE; they replace the container's own
+ * @param groups more groups for the container's user
+ */
+public record DeviceEdits(List<String> env, List<File> files, List<Mount> mounts, List<Hook> hooks, List<Long> groups) {
+    public static final DeviceEdits NONE = new DeviceEdits(List.of(), List.of(), List.of(), List.of(), List.of());
+
+    /**
+     * A device file. Its type and numbers are always those on the host, where they can change with each boot.
+     *
+     * @param access any of r, w and m
+     */
+    public record File(
+            String hostPath, String path, String access, Optional<Long> mode, Optional<Long> uid, Optional<Long> gid) {}
+
+    /** As in an OCI spec. */
+    public record Mount(String source, String target, String type, List<String> options) {}
+
+    /** A program of the host that the OCI runtime runs at a stage of the container's life. */
+    public record Hook(String stage, String path, List<String> args, List<String> env, Optional<Long> timeoutSeconds) {}
+
+    /** These edits, followed by those of the others that are new. */
+    DeviceEdits and(DeviceEdits other) {
+        return new DeviceEdits(
+                both(env, other.env),
+                both(files, other.files),
+                both(mounts, other.mounts),
+                both(hooks, other.hooks),
+                both(groups, other.groups));
+    }
+
+    private static <T> List<T> both(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    }
+
+    /** The paths that must exist on the host. A hook of the stage startContainer is a program of the container. */
+    Stream<String> hostPaths() {
+        return Stream.of(
+                        files.stream().map(File::hostPath),
+                        mounts.stream()
+                                .filter(mount -> mount.type().equals("bind"))
+                                .map(Mount::source),
+                        hooks.stream()
+                                .filter(hook -> !hook.stage().equals("startContainer"))
+                                .map(Hook::path))
+                .flatMap(paths -> paths);
+    }
+}
