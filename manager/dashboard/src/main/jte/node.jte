@@ -77,6 +77,9 @@
         @endfor
       `)
     </section>
+    @if(!view.devices().isEmpty())
+      @template.nodeDevices(devices = view.devices())
+    @endif
     @if(charts.isPresent())
       @template.charts(title = "Usage", panel = charts.get(), note = @`in steps of 5 minutes`)
     @endif

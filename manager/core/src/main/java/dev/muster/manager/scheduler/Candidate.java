@@ -138,12 +138,7 @@ final class Candidate {
     }
 
     private FreeResources freeWithout(Task former) {
-        var there = node.getDescription().getResources().getGenericList();
-        // A device that the node has lost goes to nobody.
-        var held = former.getAssignedResourcesList().stream()
-                .filter(resource -> !resource.hasNamed() || there.contains(resource))
-                .toList();
-        return free.without(reservations(former), held);
+        return free.without(reservations(former), former.getAssignedResourcesList());
     }
 
     private Resources reservations(Task task) {

@@ -1,15 +1,20 @@
 package dev.muster.manager.scheduler;
 
+import dev.muster.api.GenericResource;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.Platform;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Resources;
+import dev.muster.api.TaskSpec;
+import dev.muster.api.container.DeviceNames;
+import dev.muster.api.container.DeviceRequests;
 import dev.muster.host.SizeText;
 import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.FreeResources;
+import dev.muster.manager.service.placement.HostAccess;
 import dev.muster.manager.service.placement.Platforms;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,6 +35,8 @@ final class FilterDetails {
 
     /** The maximum length of a name that users chose. */
     private static final int MAX_LENGTH = 64;
+
+    private static final String NO_DEVICE = " no CDI file there describes such a device that can be used";
 
     private FilterDetails() {}
 
@@ -96,11 +103,33 @@ final class FilterDetails {
             }
             maximum(leftOut, free -> free.generic(generic.getKind()), generic.getDiscrete())
                     .ifPresent(free -> parts.add("a task reserves " + generic.getDiscrete() + " "
-                            + cut(generic.getKind()) + ", and at most " + free + " is free there"));
+                            + cut(DeviceNames.kind(generic).orElse(generic.getKind()))
+                            + shortage(generic, free, leftOut)));
         }
         return parts.isEmpty() && leftOut.size() > 1
                 ? "the resources that a task reserves are free there, but not all on one node"
                 : list(parts, "; ");
+    }
+
+    private static String shortage(GenericResource reserved, long free, Collection<Candidate> leftOut) {
+        var text = ", and at most " + free + " is free there";
+        if (!DeviceNames.isDevice(reserved)) {
+            return text;
+        }
+        return leftOut.stream()
+                        .anyMatch(
+                                candidate -> FreeResources.of(candidate.node()).generic(reserved.getKind()) > 0)
+                ? text + " (to share devices, ask for \"all\" instead of a count)"
+                : ", and" + NO_DEVICE;
+    }
+
+    static String sharedDevices(TaskSpec task, Collection<Candidate> leftOut) {
+        var missing = leftOut.stream()
+                .flatMap(candidate -> HostAccess.missingDevices(task, candidate.node()).stream())
+                .distinct()
+                .map(request -> cut(DeviceRequests.text(request)))
+                .toList();
+        return "a task needs " + list(missing, ", ") + ", and" + NO_DEVICE;
     }
 
     /** The most that a node has free; empty if that is enough. */

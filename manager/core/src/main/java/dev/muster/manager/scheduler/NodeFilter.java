@@ -9,6 +9,7 @@ import dev.muster.api.PortAddresses;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Resources;
 import dev.muster.api.Task;
+import dev.muster.api.TaskSpec;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.HomeVolumes;
 import dev.muster.manager.service.placement.HostAccess;
@@ -86,6 +87,9 @@ record NodeFilter(
         filters.add(platforms(group));
         if (HostAccess.isWanted(group.revision().getTask())) {
             filters.add(hostAccess(group));
+        }
+        if (group.revision().getTask().getContainer().getDeviceRequestsCount() > 0) {
+            filters.add(sharedDevices(group.revision().getTask()));
         }
         if (group.runsHooks()) {
             filters.add(version(FeatureLevel.V0_1_0, "a hook"));
@@ -209,7 +213,7 @@ record NodeFilter(
     private static NodeFilter hostAccess(TaskGroup group) {
         return new NodeFilter(
                 Code.NODES_UNSUITABLE,
-                (candidate, _) -> HostAccess.fits(group.revision().getTask(), candidate.node()),
+                (candidate, _) -> HostAccess.isAllowed(group.revision().getTask(), candidate.node()),
                 true,
                 "privileged containers not allowed on 1 node",
                 "privileged containers not allowed on %d nodes",
@@ -217,6 +221,18 @@ record NodeFilter(
                                 ? "no node allows privileged containers and devices"
                                 : "privileged containers and devices need a node that allows them")
                         + ": start musterd with --allow-privileged");
+    }
+
+    /** A node of an older release describes no devices. */
+    private static NodeFilter sharedDevices(TaskSpec task) {
+        return new NodeFilter(
+                Code.NODES_UNSUITABLE,
+                (candidate, _) ->
+                        HostAccess.missingDevices(task, candidate.node()).isEmpty(),
+                true,
+                "missing device on 1 node",
+                "missing device on %d nodes",
+                (leftOut, _) -> FilterDetails.sharedDevices(task, leftOut));
     }
 
     private static NodeFilter version(int featureLevel, String feature) {

@@ -48,6 +48,7 @@ public final class FeatureLevels {
                 || object.getCluster().getStackKeySeedsCount() > 0
                 || object.getNetwork().getMtu() > 0
                 || !container.getImageId().isEmpty()
+                || container.getDeviceRequestsCount() > 0
                 || routes.getProxyProtocolCount() > 0
                 || routes.getMaxHeaderBytes() > 0
                 || !routes.getAcme().getEabSecret().isEmpty();

@@ -150,7 +150,10 @@ public final class Destinations {
         if (!Platforms.fits(task.getPlacement().getPlatformsList(), node)) {
             return Optional.of(" cannot run the image of service " + name);
         }
-        if (!HostAccess.fits(task, node)) {
+        if (!HostAccess.missingDevices(task, node).isEmpty()) {
+            return Optional.of(" does not have the devices of service " + name);
+        }
+        if (!HostAccess.isAllowed(task, node)) {
             return Optional.of(" does not allow the privileges of service " + name);
         }
         return Constraints.of(task.getPlacement().getConstraintsList()).all().stream()

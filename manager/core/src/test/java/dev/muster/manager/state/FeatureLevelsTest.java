@@ -31,6 +31,7 @@ class FeatureLevelsTest {
             11 | certificate { }
             11 | cluster { dashboard { } backup_target { } }
             12 | deploy { }
+            12 | service { spec { task { container { device_requests { count: -1 } } } } }
             12 | cluster { spec { routes { max_header_bytes: 1 } } }
             12 | cluster { trust_rules { } spec { routes { acme { eab_secret: 's' } } } }
             """)

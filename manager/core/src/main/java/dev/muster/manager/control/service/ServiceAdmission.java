@@ -5,6 +5,7 @@ import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.check.ServiceSpecCheck;
+import dev.muster.api.container.DeviceRequests;
 import dev.muster.api.label.Labels;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.api.label.ScheduleOptions;
@@ -76,6 +77,9 @@ public record ServiceAdmission(
                     throw ControlFailure.precondition("label " + label.key() + " requires feature level "
                             + label.level() + ": upgrade all managers first");
                 });
+        if (DeviceRequests.anyIn(spec.getTask()) && !DeviceRequests.anyIn(before.getTask())) {
+            ControlFailure.requireLevel(state, FeatureLevel.V0_2_0, DeviceRequests.FEATURE);
+        }
         if (state.featureLevel() < FeatureLevel.V0_2_0 && hasNewSchedule(spec) && !hasNewSchedule(before)) {
             throw ControlFailure.precondition("this schedule syntax requires feature level " + FeatureLevel.V0_2_0
                     + ": upgrade all managers first, or write it with plain numbers and spaces");

@@ -2,12 +2,12 @@ package dev.muster.manager.orchestrator.enforcer;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Explained;
-import dev.muster.api.GenericResource;
 import dev.muster.api.Hooks;
 import dev.muster.api.Node;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
+import dev.muster.api.container.DeviceNames;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.slot.StopFirst;
@@ -136,10 +136,17 @@ final class MisplacedTasks {
                 .matches(node);
     }
 
+    /** Devices do not count: a container keeps them, whatever happens to the CDI file. */
     private boolean fits(Node node, FreeResources free, Task task) {
-        var reserved = state.revision(task).getTask().getResources().getReservations();
+        var all = state.revision(task).getTask().getResources().getReservations();
+        var reserved = all.toBuilder()
+                .clearGeneric()
+                .addAllGeneric(all.getGenericList().stream()
+                        .filter(resource -> !DeviceNames.isDevice(resource))
+                        .toList())
+                .build();
         boolean namedAreThere = task.getAssignedResourcesList().stream()
-                .filter(GenericResource::hasNamed)
+                .filter(resource -> resource.hasNamed() && !DeviceNames.isDevice(resource))
                 .allMatch(node.getDescription().getResources().getGenericList()::contains);
         if (!namedAreThere || !free.covers(reserved)) {
             return false;

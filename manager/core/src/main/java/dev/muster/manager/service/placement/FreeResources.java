@@ -2,17 +2,21 @@ package dev.muster.manager.service.placement;
 
 import dev.muster.api.GenericResource;
 import dev.muster.api.Node;
+import dev.muster.api.NodeDescription;
 import dev.muster.api.Resources;
+import dev.muster.api.container.DeviceNames;
 import java.util.List;
 import java.util.Optional;
 
 /** A node's resources minus its tasks' reservations. Mutable, one thread. */
 public final class FreeResources {
+    private final NodeDescription node;
     private long nanoCpus;
     private long memoryBytes;
     private final GenericPool generic;
 
-    private FreeResources(long nanoCpus, long memoryBytes, GenericPool generic) {
+    private FreeResources(NodeDescription node, long nanoCpus, long memoryBytes, GenericPool generic) {
+        this.node = node;
         this.nanoCpus = nanoCpus;
         this.memoryBytes = memoryBytes;
         this.generic = generic;
@@ -21,7 +25,11 @@ public final class FreeResources {
     /** All that the node has. */
     public static FreeResources of(Node node) {
         var total = node.getDescription().getResources();
-        return new FreeResources(total.getNanoCpus(), total.getMemoryBytes(), new GenericPool(total.getGenericList()));
+        return new FreeResources(
+                node.getDescription(),
+                total.getNanoCpus(),
+                total.getMemoryBytes(),
+                new GenericPool(total.getGenericList()));
     }
 
     /** Takes out cpus and memory that are reserved already. May go below zero: a node can shrink. */
@@ -32,7 +40,17 @@ public final class FreeResources {
 
     /** Takes out generic resources that a task holds. */
     public void takeGeneric(List<GenericResource> held) {
-        generic.take(held);
+        generic.take(held.stream().map(this::current).toList());
+    }
+
+    /** A new CDI file may give a device that is in use another first name. */
+    private GenericResource current(GenericResource held) {
+        return DeviceNames.name(held)
+                .flatMap(name -> node.getDevicesList().stream()
+                        .filter(device -> device.getNamesList().contains(name))
+                        .findFirst())
+                .map(device -> DeviceNames.resource(device.getNames(0)))
+                .orElse(held);
     }
 
     /** Whether the reservation fits. A resource that it does not reserve is ignored, however little is left of it. */
@@ -57,8 +75,13 @@ public final class FreeResources {
      */
     public FreeResources without(Resources reserved, List<GenericResource> held) {
         var all = new FreeResources(
-                nanoCpus + reserved.getNanoCpus(), memoryBytes + reserved.getMemoryBytes(), generic.copy());
-        all.generic.add(held);
+                node, nanoCpus + reserved.getNanoCpus(), memoryBytes + reserved.getMemoryBytes(), generic.copy());
+        var there = node.getResources().getGenericList();
+        // A device that the node has lost goes to nobody.
+        all.generic.add(held.stream()
+                .map(this::current)
+                .filter(resource -> !resource.hasNamed() || there.contains(resource))
+                .toList());
         return all;
     }
 

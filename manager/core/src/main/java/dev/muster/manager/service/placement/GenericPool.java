@@ -1,6 +1,7 @@
 package dev.muster.manager.service.placement;
 
 import dev.muster.api.GenericResource;
+import dev.muster.api.container.DeviceNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Generic resources of one node that nobody holds: a number of each discrete kind, the names of each named kind.
@@ -73,7 +75,13 @@ public final class GenericPool {
             }
             totals.merge(resource.getKind(), resource.hasNamed() ? 1 : resource.getDiscrete(), Long::sum);
         }
-        return totals.entrySet().stream().allMatch(entry -> available(entry.getKey()) >= entry.getValue());
+        // Any vendor's devices must also suffice for the parts that name a vendor.
+        return totals.keySet().stream()
+                .allMatch(kind -> available(kind)
+                        >= totals.entrySet().stream()
+                                .filter(part -> DeviceNames.meets(part.getKey(), kind))
+                                .mapToLong(Map.Entry::getValue)
+                                .sum());
     }
 
     /** Meets the reservation and returns what the task holds from now on; empty, and nothing taken, if it cannot. */
@@ -82,9 +90,12 @@ public final class GenericPool {
             return Optional.empty();
         }
         var claimed = new ArrayList<GenericResource>();
-        // Names first, or a number could take them.
+        // Names first, then vendors, or a less exact part could take what they need.
         for (var resource : wanted.stream()
-                .sorted(Comparator.comparing(GenericResource::hasDiscrete))
+                .sorted(Comparator.comparing(GenericResource::hasDiscrete)
+                        .thenComparing(part -> DeviceNames.kind(part)
+                                .filter(kind -> !DeviceNames.isKind(kind))
+                                .isPresent()))
                 .toList()) {
             var part = pick(resource);
             take(part);
@@ -94,21 +105,28 @@ public final class GenericPool {
     }
 
     private List<GenericResource> pick(GenericResource wanted) {
-        var names = named.get(wanted.getKind());
-        if (wanted.hasNamed() || names == null || names.isEmpty()) {
-            return List.of(wanted);
-        }
-        return names.stream()
-                .limit(wanted.getDiscrete())
-                .map(name -> GenericResource.newBuilder()
-                        .setKind(wanted.getKind())
-                        .setNamed(name)
-                        .build())
-                .toList();
+        var names = wanted.hasNamed()
+                ? List.<GenericResource>of()
+                : free(wanted.getKind()).limit(wanted.getDiscrete()).toList();
+        return names.isEmpty() ? List.of(wanted) : names;
+    }
+
+    /** The named resources that can meet a reservation of this kind. */
+    private Stream<GenericResource> free(String kind) {
+        return named.entrySet().stream()
+                .filter(entry -> DeviceNames.meets(entry.getKey(), kind))
+                .flatMap(entry -> entry.getValue().stream()
+                        .map(name -> GenericResource.newBuilder()
+                                .setKind(entry.getKey())
+                                .setNamed(name)
+                                .build()));
     }
 
     long available(String kind) {
-        var names = named.get(kind);
-        return names == null || names.isEmpty() ? discrete.getOrDefault(kind, 0L) : names.size();
+        long names = named.entrySet().stream()
+                .filter(entry -> DeviceNames.meets(entry.getKey(), kind))
+                .mapToLong(entry -> entry.getValue().size())
+                .sum();
+        return names == 0 ? discrete.getOrDefault(kind, 0L) : names;
     }
 }

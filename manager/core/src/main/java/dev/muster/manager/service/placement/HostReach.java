@@ -43,14 +43,24 @@ public final class HostReach {
 
     /** The fields that are known to reach the host, with the words for users. */
     static final Map<String, String> REACHING = Map.of(
-            "capability_add", "has added capabilities",
-            "privileged", "is privileged",
-            "devices", "uses devices of its host",
-            "credential_spec", "has a credential spec",
-            "seccomp", "does not have the default seccomp profile",
-            "seccomp_profile", "does not have the default seccomp profile",
-            "apparmor_disabled", "runs without AppArmor",
-            "selinux", "has its own SELinux settings");
+            "capability_add",
+            "has added capabilities",
+            "privileged",
+            "is privileged",
+            "devices",
+            "uses devices of its host",
+            "device_requests",
+            "uses devices of its host",
+            "credential_spec",
+            "has a credential spec",
+            "seccomp",
+            "does not have the default seccomp profile",
+            "seccomp_profile",
+            "does not have the default seccomp profile",
+            "apparmor_disabled",
+            "runs without AppArmor",
+            "selinux",
+            "has its own SELinux settings");
 
     /** These belong to the container's own network and IPC namespaces. */
     private static final String OWN_SYSCTLS = "(net|fs[.]mqueue)[.].*|kernel[.](msg|shm|sem).*";

@@ -57,6 +57,7 @@ final class FieldNames {
             Map.entry("ContainerSpec.capability_drop", "cap_drop"),
             Map.entry("ContainerSpec.pull", "registry credentials"),
             Map.entry("ContainerSpec.hooks", NOTHING),
+            Map.entry("ContainerSpec.device_requests", "devices"),
             Map.entry("Hook.env", "environment"),
             Map.entry("Hook.dir", "working_dir"),
             Map.entry("Hook.timeout", "x-timeout"),

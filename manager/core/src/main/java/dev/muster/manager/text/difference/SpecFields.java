@@ -6,12 +6,16 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Duration;
 import com.google.protobuf.MapEntry;
 import com.google.protobuf.Message;
+import dev.muster.api.DeviceRequest;
 import dev.muster.api.Durations;
+import dev.muster.api.GenericResource;
 import dev.muster.api.HookSpec;
 import dev.muster.api.LetterCase;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
+import dev.muster.api.container.DeviceNames;
+import dev.muster.api.container.DeviceRequests;
 import dev.muster.host.DurationText;
 import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.NanoCpus;
@@ -114,6 +118,16 @@ final class SpecFields {
                             + (port.getPreferLocal() ? ", prefer=local" : "")
                             + (port.getName().isEmpty() ? "" : ", name=" + port.getName()),
                     false);
+            return;
+        }
+        if (element instanceof GenericResource resource && resource.hasDiscrete() && DeviceNames.isDevice(resource)) {
+            var name = "deploy.resources.reservations.devices."
+                    + DeviceNames.kind(resource).orElseThrow();
+            put(unique(name), "count=" + resource.getDiscrete(), element, false);
+            return;
+        }
+        if (element instanceof DeviceRequest request) {
+            put(unique(FieldNames.join(path, DeviceRequests.text(request))), "shared", element, false);
             return;
         }
         var key = FieldNames.key(list);

@@ -86,7 +86,8 @@ public record FailureTolerance(Kind kind, String node, String service) {
             List<Object> needs = List.of(
                     task.getPlacement().getConstraintsList(),
                     task.getPlacement().getPlatformsList(),
-                    HostAccess.isWanted(task));
+                    HostAccess.isWanted(task),
+                    task.getContainer().getDeviceRequestsList());
             if (fitting.size() >= MAX_CONSTRAINTS && !fitting.containsKey(needs)) {
                 otherwise = Kind.UNKNOWN;
                 continue;

@@ -7,6 +7,7 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.TaskStates;
+import dev.muster.api.container.DeviceUse;
 import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.form.Input;
 import dev.muster.manager.dashboard.view.Facts;
@@ -50,7 +51,7 @@ public record NodeView(
         List<Task> tasks,
         int more,
         List<Resource> resources,
-
+        List<DeviceUse> devices,
         List<Label> labels,
         List<Input> settings,
         List<NodeEvents.Event> events,
@@ -150,6 +151,7 @@ public record NodeView(
                 tasks.stream().limit(MAX_TASKS).toList(),
                 Math.max(0, tasks.size() - MAX_TASKS),
                 resources(model, node),
+                DeviceUse.of(node, state.tasksByNode(node.getId()).values(), state::revision),
                 node.getSpec().getAnnotations().getLabelsMap().keySet().stream()
                         .sorted()
                         .map(key -> new Label(

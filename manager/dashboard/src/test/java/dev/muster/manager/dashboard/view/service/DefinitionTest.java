@@ -19,14 +19,16 @@ class DefinitionTest {
     @Test
     void everyFieldOfASpecIsShown() {
         walk(ServiceSpec.getDefaultInstance(), spec -> spec);
-        // The page's title has the name, objects are shown by their names, only containers have ranges of ports, and
-        // the others are passwords.
+        // The page's title has the name, objects are shown by their names, only containers have ranges of ports,
+        // a device's driver is part of its name, its capabilities change nothing, and the others are passwords.
         assertThat(invisible.stream().distinct())
                 .containsExactlyInAnyOrder(
                         "Annotations.name",
                         "SecretReference.secret_id",
                         "ConfigReference.config_id",
                         "PortConfig.last_published_port",
+                        "DeviceRequest.driver",
+                        "DeviceRequest.capabilities",
                         "PullOptions.registry_auth",
                         "OptionsEntry.value");
     }
