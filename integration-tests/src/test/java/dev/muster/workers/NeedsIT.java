@@ -7,6 +7,8 @@ import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.TaskView;
 import dev.muster.cluster.TestCluster;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,7 @@ class NeedsIT {
     private static final int WORKER = 4;
 
     private final TestCluster cluster;
+    private List<Long> gpuTasks = List.of();
 
     NeedsIT(TestCluster cluster) {
         this.cluster = cluster;
@@ -52,6 +55,37 @@ class NeedsIT {
 
     @Test
     @Order(2)
+    void servicesWaitForAGpuThatACdiFileDescribes() {
+        String open = " --user 1000 --health-interval 1s --health-cmd ': <>/dev/nvidia0' busybox sleep 1h";
+        create("train --gpus 1" + open);
+        create("view --gpus all" + open);
+        Eventually.within(SOON, () -> assertThat(error("train")).contains("reserves 1 gpu", "no CDI file"));
+        cluster.type(WORKER, """
+            mkdir -p /run/cdi && cat >/run/cdi/nvidia.yaml <<END
+            cdiVersion: 0.7.0
+            kind: nvidia.com/gpu
+            devices: [{name: GPU-a, containerEdits: {deviceNodes: [{path: /dev/nvidia0, hostPath: /dev/fuse}]}}]
+            END""").ok();
+        Eventually.within(SOON, () -> assertThat(withGpu()).hasSize(2));
+        gpuTasks = withGpu();
+        cluster.type(1, "docker service update -d --label-add a=b view").ok();
+        assertThat(cluster.type(1, "muster node inspect --pretty node-4").ok())
+                .contains("nvidia.com/gpu=GPU-a: reserved by train.1; shared by view.1");
+        assertThat(cluster.type(WORKER, "docker run --rm --gpus all busybox ls /dev/nvidia0")
+                        .ok())
+                .contains("/dev/nvidia0");
+        cluster.type(WORKER, "rm -r /run/cdi").ok();
+    }
+
+    private List<Long> withGpu() {
+        return Stream.of("train", "view")
+                .flatMap(service -> TaskView.running(cluster, service).stream())
+                .map(TaskView::pid)
+                .toList();
+    }
+
+    @Test
+    @Order(3)
     void aPrivilegedServiceWaitsForAHostThatAllowsIt() {
         // Tasks stay where they are while a daemon is restarted, however long a busy machine takes.
         cluster.type(1, "muster swarm update --dispatcher-heartbeat 20s").ok();
@@ -71,5 +105,19 @@ class NeedsIT {
                         .as("a restart of the daemon stops no container")
                         .extracting(TaskView::pid)
                         .containsExactly(process));
+    }
+
+    @Test
+    @Order(4)
+    void tasksHaveKeptTheirGpuWhileItsFileWasGoneAndTheDaemonRestarted() {
+        Eventually.within(
+                SOON,
+                () -> assertThat(cluster.type(1, "muster node inspect --pretty node-4")
+                                .ok())
+                        .contains("but no CDI file in /etc/cdi or /var/run/cdi"));
+        assertThat(withGpu()).isEqualTo(gpuTasks);
+        assertThat(cluster.type(1, "docker service ps --format '{{.DesiredState}}' train view")
+                        .lines())
+                .containsExactly("Running", "Running");
     }
 }

@@ -269,7 +269,7 @@ class ComposeFilesTest {
     void containersHaveDevicesAndPrivileges() {
         var container = container(Stacks.service("""
             privileged: true, shm_size: 256m,
-            devices: [/dev/fuse, '/dev/a:/dev/b:r', {source: /dev/c, target: /dev/d}, vendor.com/gpu=all],
+            devices: [/dev/fuse, '/dev/a:/dev/b:r', {source: /dev/c, target: /dev/d}],
             security_opt: ['no-new-privileges:true', seccomp=unconfined, 'apparmor:unconfined']\
             """));
         assertThat(container.getPrivileged()).isTrue();

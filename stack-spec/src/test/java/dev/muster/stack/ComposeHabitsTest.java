@@ -74,7 +74,6 @@ class ComposeHabitsTest {
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", quoteCharacter = '\0', textBlock = """
         runtime: nvidia          => nodes have one runtime for all containers: remove it
-        gpus: all                => in a stack file, use deploy.resources.reservations.generic_resources
         models: [a]              => run the model as a service with its own image
         provider: {type: a}      => a stack needs an image: specify it with image:
         pre_start: [a]           => must be a mapping

@@ -220,7 +220,9 @@ final class SampleCluster {
                 .on(NodeCalls.restore(), message("node_id: \"n1\"", RestoreResponse.class))
                 .on(
                         NodeCalls.nodeInfo(),
-                        message("node_id: \"n1\" state: LOCAL_ACTIVE control_available: true", NodeInfoResponse.class))
+                        message(
+                                "node_id: \"n1\" state: LOCAL_ACTIVE control_available: true cdi_dirs: '/c'",
+                                NodeInfoResponse.class))
                 .on(NodeCalls.version(), VersionResponse.getDefaultInstance())
                 .on(
                         ControlCalls.getNode(),

@@ -4,6 +4,7 @@ import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ControlCalls;
+import dev.muster.api.GetClusterResponse;
 import dev.muster.api.GetNetworkResponse;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetServiceResponse;
@@ -16,6 +17,8 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceResponse;
+import dev.muster.api.container.DeviceNames;
+import dev.muster.api.container.DeviceRequests;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +73,25 @@ class ServiceUpdateTest {
                         "pre_start { command: 'a' timeout { seconds: 60 } }"
                                 + " pre_start { command: 'b' timeout { seconds: 60 } } pre_stop { command: 'c' }",
                         HookSpec.class));
+    }
+
+    @Test
+    void aCountOfGpusReservesAndOtherDevicesAreShared() {
+        daemon.on(ControlCalls.getCluster(), message("cluster { feature_level: 12 }", GetClusterResponse.class));
+        var task = updated("--gpus 2,driver=amd --gpus \"device=0,1\" --device-add a.com/b=c")
+                .getTask();
+        assertThat(task.getResources().getReservations().getGenericList())
+                .containsExactly(DeviceNames.reservation("amd.com/gpu", 2));
+        assertThat(task.getContainer().getDeviceRequestsList())
+                .map(DeviceRequests::text)
+                .containsExactly("a.com/b=c", "gpu=0, gpu=1");
+    }
+
+    @Test
+    void sharedDevicesAreNotSentToManagersThatWouldIgnoreThem() {
+        daemon.on(ControlCalls.getService(), message("service {" + CURRENT + "}", GetServiceResponse.class));
+        daemon.on(ControlCalls.getCluster(), message("cluster { feature_level: 11 }", GetClusterResponse.class));
+        assertThat(daemon.run("service update -d --gpus all web").err()).contains("requires feature level 12");
     }
 
     private ServiceSpec updated(String flags) {

@@ -9,6 +9,8 @@ import dev.muster.api.Mount;
 import dev.muster.api.Privileges;
 import dev.muster.api.SyntaxFailure;
 import dev.muster.api.TmpfsOptions;
+import dev.muster.api.container.DeviceNames;
+import dev.muster.api.container.DeviceRequests;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.load.LoadContext;
@@ -70,7 +72,19 @@ record ComposeContainer(LoadContext context) {
     }
 
     private void device(Value.Scalar written, ContainerSpec.Builder container) {
+        if (DeviceNames.isName(written.text())) {
+            container.addDeviceRequests(DeviceRequests.named(written.text()));
+            return;
+        }
         Matcher device = DEVICE.matcher(written.text());
+        if (!device.matches() && written.text().matches("[^/].*=.*")) {
+            context.problems()
+                    .add(
+                            written.at(),
+                            "invalid device " + written.text(),
+                            "expected VENDOR/CLASS=NAME, without a target or permissions");
+            return;
+        }
         if (!device.matches()) {
             ignore(written, "devices", "expected a path such as /dev/ttyUSB0");
             return;

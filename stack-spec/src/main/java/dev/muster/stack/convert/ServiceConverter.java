@@ -104,6 +104,7 @@ final class ServiceConverter {
         dependencies.ifPresent(all -> {
             spec.addAllDependencies(all.of(name));
             compose(service, deploy, all.isToComplete(name), task);
+            new DeviceConverter(name, problems).put(service, task);
         });
         task.addAllNetworks(networks(name, service));
         service.mapping("logging")

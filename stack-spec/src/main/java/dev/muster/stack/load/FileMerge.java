@@ -1,6 +1,7 @@
 package dev.muster.stack.load;
 
 import dev.muster.api.LetterCase;
+import dev.muster.api.container.DeviceNames;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Value;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ public final class FileMerge {
     private static final Set<String> ZERO_COUNTS = Set.of("replicas", "parallelism", "max_attempts", "retries");
 
     /** Lists that are replaced as a whole, never merged. */
-    private static final Set<String> WHOLE = Set.of("command", "entrypoint", "test");
+    private static final Set<String> WHOLE = Set.of("command", "entrypoint", "test", "gpus");
 
     private final List<String> warnings;
 
@@ -187,7 +188,10 @@ public final class FileMerge {
         return switch (list) {
             case "extra_hosts", "tmpfs" -> parts[0];
             case "security_opt", "dns_opt" -> parts[0].split("=", -1)[0];
-            case "devices" -> parts.length > 1 && parts[1].startsWith("/") ? parts[1] : parts[0];
+            case "devices" ->
+                item instanceof Value.Scalar name && DeviceNames.isName(name.text())
+                        ? name.text()
+                        : parts.length > 1 && parts[1].startsWith("/") ? parts[1] : parts[0];
             default -> item.bare();
         };
     }

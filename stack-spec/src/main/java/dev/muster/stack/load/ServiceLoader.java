@@ -2,6 +2,7 @@ package dev.muster.stack.load;
 
 import dev.muster.api.Hooks;
 import dev.muster.api.SyntaxFailure;
+import dev.muster.api.container.DeviceNames;
 import dev.muster.host.DurationText;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Value;
@@ -180,6 +181,10 @@ final class ServiceLoader {
         }
         String permissions = mapping.text("permissions");
         String target = mapping.text("target").isEmpty() ? mapping.text("source") : mapping.text("target");
+        if (DeviceNames.isName(target) && target.equals(mapping.text("source")) && permissions.matches("(rwm)?")) {
+            // As `docker compose config` prints the name of a CDI device.
+            return Value.Scalar.of(value.at(), target);
+        }
         return Value.Scalar.of(
                 value.at(), mapping.text("source") + ":" + target + (permissions.isEmpty() ? "" : ":" + permissions));
     }

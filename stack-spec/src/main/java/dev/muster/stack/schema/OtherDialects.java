@@ -28,7 +28,6 @@ final class OtherDialects {
             Map.entry("cpus", "in a stack file, use deploy.resources.limits.cpus"),
             Map.entry("develop", "it is only for local development: remove it"),
             Map.entry("device_cgroup_rules", "a service's containers cannot use host devices"),
-            Map.entry("gpus", "in a stack file, use deploy.resources.reservations.generic_resources"),
             Map.entry("label_file", "list the labels under labels:"),
             Map.entry("mem_reservation", "in a stack file, use deploy.resources.reservations.memory"),
             Map.entry("mem_swappiness", LIMITS),
@@ -43,7 +42,7 @@ final class OtherDialects {
             Map.entry("replicas", "in a stack file, use deploy.replicas"),
             Map.entry("resources", "in a stack file, use deploy.resources"),
             Map.entry("restart_policy", "in a stack file, use deploy.restart_policy"),
-            Map.entry("runtime", "nodes have one runtime for all containers: remove it"),
+            Map.entry("runtime", "nodes have one runtime for all containers: remove it. For GPUs, write gpus: all"),
             Map.entry("scale", "in a stack file, use deploy.replicas"),
             Map.entry("storage_opt", "a container's own disk space cannot be limited: use a volume"),
             Map.entry("update_config", "in a stack file, use deploy.update_config"),
@@ -84,7 +83,6 @@ final class OtherDialects {
             Map.entry("secrets content", "put the value into a file and refer to it with file:"),
             Map.entry("configs environment", "put the value into a file and refer to it with file:"),
             Map.entry("configs content", "put the text into a file and refer to it with file:"),
-            Map.entry("reservations devices", "use generic_resources, with the kind that your nodes advertise"),
             Map.entry("volumes image", "image mounts are not supported yet"));
 
     private OtherDialects() {}

@@ -136,6 +136,7 @@ final class ServiceSchema {
                 .key("develop", COMPOSE, Keyed.open().orNull())
                 .key("device_cgroup_rules", COMPOSE, UNIQUE_STRINGS)
                 .key("extends", COMPOSE, Either.of(STRING, extended))
+                .key("gpus", COMPOSE, Either.of(STRING, deviceRequests()))
                 .key("mem_limit", COMPOSE, STRING)
                 .key("mem_reservation", COMPOSE, STRING)
                 .key("mem_swappiness", COMPOSE, STRING_OR_NUMBER)
@@ -176,6 +177,16 @@ final class ServiceSchema {
                 .key("source", COMPOSE, STRING)
                 .key("target", COMPOSE, STRING)
                 .key("permissions", COMPOSE, STRING);
+    }
+
+    private static Shape deviceRequests() {
+        Keyed request = Keyed.closed()
+                .key("driver", STRING)
+                .key("count", STRING_OR_NUMBER)
+                .key("device_ids", STRINGS)
+                .key("capabilities", STRINGS)
+                .key("options", LIST_OR_MAP);
+        return new ListOf(request, false);
     }
 
     private static Keyed envFile() {
@@ -296,7 +307,8 @@ final class ServiceSchema {
         Keyed reservations = Keyed.closed()
                 .key("cpus", STRING)
                 .key("memory", STRING)
-                .key("generic_resources", 5, new ListOf(Keyed.closed().key("discrete_resource_spec", spec), false));
+                .key("generic_resources", 5, new ListOf(Keyed.closed().key("discrete_resource_spec", spec), false))
+                .key("devices", COMPOSE, deviceRequests());
         return Keyed.closed().key("limits", limits).key("reservations", reservations);
     }
 

@@ -2,6 +2,7 @@ package dev.muster.cli.command;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.ControlCalls;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Filter;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.ListNetworksRequest;
@@ -11,7 +12,9 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeInfoResponse;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
+import dev.muster.api.container.DeviceRequests;
 import dev.muster.cli.transport.Daemon;
 import java.util.List;
 
@@ -24,6 +27,15 @@ public final class Queries {
     public static Cluster cluster(Invocation invocation) {
         var request = GetClusterRequest.newBuilder().setWithoutTokens(true).build();
         return invocation.call(ControlCalls.getCluster(), request).getCluster();
+    }
+
+    /** Fails if the cluster is too old for the devices of these services: an older leader would start them without. */
+    public static void requireDevices(Invocation invocation, List<ServiceSpec> services) {
+        if (services.stream()
+                        .anyMatch(service -> service.getTask().getContainer().getDeviceRequestsCount() > 0)
+                && cluster(invocation).getFeatureLevel() < FeatureLevel.V0_2_0) {
+            throw new CommandFailure(FeatureLevel.required(DeviceRequests.FEATURE, FeatureLevel.V0_2_0));
+        }
     }
 
     /** The nodes of these tasks. */

@@ -2,6 +2,7 @@ package dev.muster.cli.container;
 
 import dev.muster.api.SyntaxFailure;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.value.GpuOption;
 import dev.muster.cli.value.MountOption;
 import dev.muster.cli.value.NetworkOption;
 import dev.muster.cli.value.Pairs;
@@ -91,7 +92,10 @@ final class RunFlags {
                 .list("cap-drop", "Linux capabilities to drop")
                 .list("security-opt", "no-new-privileges, apparmor=unconfined, seccomp=unconfined or seccomp=FILE")
                 .bool("privileged", "Give the container full access to the host (needs musterd --allow-privileged)")
-                .list("device", "Devices of the host: PATH[:TARGET[:rwm]] (needs musterd --allow-privileged)")
+                .list(
+                        "device",
+                        "Devices of the host: VENDOR/CLASS=NAME, or PATH[:TARGET[:rwm]] with musterd --allow-privileged")
+                .list("gpus", "gpus", "GPUs to share: all, a count, or device=ID", GpuOption::parse)
                 .list("sysctl", "Kernel parameters: KEY=VALUE")
                 .section("Limits and restarts")
                 .list("ulimit", "ulimit", "Ulimits: NAME=SOFT[:HARD]", Pairs::ulimit));

@@ -11,11 +11,14 @@ import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.SyntaxFailure;
+import dev.muster.api.container.DeviceNames;
+import dev.muster.api.container.DeviceRequests;
 import dev.muster.api.container.DeviceRules;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.value.EnvFile;
+import dev.muster.cli.value.GpuOption;
 import dev.muster.cli.value.MountOption;
 import dev.muster.cli.value.NetworkOption;
 import dev.muster.cli.value.Pairs;
@@ -105,9 +108,16 @@ record RunSpec(Arguments flags, Console console) {
                 .addAllMounts(flags.list("mount", MountOption::parse))
                 .setReadOnly(flags.is("read-only"))
                 .setPrivileged(flags.is("privileged"))
-                .addAllDevices(flags.list("device", DeviceRules::parse))
+                .addAllDeviceRequests(flags.list("gpus", GpuOption::parse))
                 .putAllSysctls(Pairs.map(flags.list("sysctl")))
                 .addAllUlimits(flags.list("ulimit", Pairs::ulimit));
+        for (String device : flags.list("device")) {
+            if (DeviceNames.isName(device)) {
+                container.addDeviceRequests(DeviceRequests.named(device));
+            } else {
+                container.addDevices(DeviceRules.parse(device));
+            }
+        }
         flags.find("entrypoint").ifPresent(container::addCommand);
         Capabilities.of(flags.list("cap-add"), flags.list("cap-drop")).put(container);
         var variables = EnvFile.variables(flags.list("env-file"), flags.list("env"), console);

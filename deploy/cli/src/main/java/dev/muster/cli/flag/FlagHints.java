@@ -11,7 +11,6 @@ final class FlagHints {
             Map.entry("add-host", "host"),
             Map.entry("cpus", "limit-cpu"),
             Map.entry("file", "compose-file"),
-            Map.entry("gpus", "generic-resource"),
             Map.entry("ip", "network"),
             Map.entry("memory", "limit-memory"),
             Map.entry("memory-reservation", "reserve-memory"),

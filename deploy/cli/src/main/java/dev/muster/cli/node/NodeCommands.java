@@ -4,13 +4,17 @@ import dev.muster.api.Architectures;
 import dev.muster.api.Availability;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
+import dev.muster.api.Ids;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ListNodesRequest;
+import dev.muster.api.ListTasksRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeSpec;
 import dev.muster.api.RemoveNodeRequest;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.UpdateNodeRequest;
+import dev.muster.api.container.DeviceUse;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
@@ -170,9 +174,25 @@ public final class NodeCommands {
                 .withLabels(node.getSpec().getAnnotations().getLabelsMap());
     }
 
+    private static List<DeviceUse> devices(Invocation invocation, Node node) {
+        if (node.getDescription().getDevicesCount() == 0) {
+            return List.of();
+        }
+        var request = ListTasksRequest.newBuilder()
+                .addFilters(Filter.newBuilder().setKey("node").addValues(node.getId()));
+        var tasks = invocation.call(ControlCalls.listTasks(), request.build());
+        return DeviceUse.of(
+                node,
+                tasks.getTasksList(),
+                task -> tasks.getRevisionsOrDefault(Ids.revision(task), ServiceRevision.getDefaultInstance()));
+    }
+
     private static void inspect(Invocation invocation) {
         if (invocation.is("pretty")) {
-            Inspection.pretty(invocation, name -> NodePretty.render(NodeNames.get(invocation, name)));
+            Inspection.pretty(invocation, name -> {
+                Node node = NodeNames.get(invocation, name);
+                return NodePretty.render(node, devices(invocation, node));
+            });
         } else {
             Inspection.print(
                     invocation,

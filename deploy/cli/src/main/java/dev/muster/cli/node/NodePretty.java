@@ -4,18 +4,22 @@ import com.google.protobuf.Timestamp;
 import dev.muster.api.Node;
 import dev.muster.api.NodeProblems;
 import dev.muster.api.Reachability;
+import dev.muster.api.Task;
+import dev.muster.api.container.DeviceUse;
 import dev.muster.cli.output.Outline;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Words;
 import dev.muster.host.SizeText;
 import dev.muster.stack.grammar.NanoCpus;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** {@code node inspect --pretty}: one node in a readable form. */
 final class NodePretty {
 
     private NodePretty() {}
 
-    static String render(Node node) {
+    static String render(Node node, List<DeviceUse> devices) {
         var description = node.getDescription();
         Outline out = new Outline().line("ID", node.getId());
         out.lineIf("Name", node.getSpec().getAnnotations().getName());
@@ -43,6 +47,7 @@ final class NodePretty {
                 .line("CPUs", NanoCpus.format(description.getResources().getNanoCpus()));
         out.line("Memory", SizeText.memory(description.getResources().getMemoryBytes()))
                 .end();
+        out.list("Devices", devices, NodePretty::device);
         plugins(out, node);
         out.lineIf(
                 "Opened Firewalls", String.join(", ", description.getNetwork().getOpenedFirewallsList()));
@@ -65,6 +70,19 @@ final class NodePretty {
             out.end();
         }
         return out.toString();
+    }
+
+    private static String device(DeviceUse use) {
+        return String.join(", ", use.names()) + ": "
+                + (use.reserved().isEmpty() ? "not reserved" : "reserved by " + names(use.reserved()))
+                + (use.shared().isEmpty() ? "" : "; shared by " + names(use.shared()));
+    }
+
+    private static String names(List<Task> tasks) {
+        return tasks.stream()
+                .map(task -> task.getServiceName() + (task.getSlot() == 0 ? "" : "." + task.getSlot()))
+                .distinct()
+                .collect(Collectors.joining(", "));
     }
 
     private static void plugins(Outline out, Node node) {

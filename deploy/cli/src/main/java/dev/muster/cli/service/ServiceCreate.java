@@ -5,6 +5,7 @@ import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.ImageReference;
 import dev.muster.cli.auth.RegistryCredentials;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.progress.Progress;
 import dev.muster.cli.route.RouteNotes;
 import java.util.List;
@@ -17,6 +18,7 @@ final class ServiceCreate {
     static void run(Invocation invocation) {
         warnOfFlagsAfterTheImage(invocation);
         var spec = new SpecFromFlags(invocation.arguments(), invocation.console()).build();
+        Queries.requireDevices(invocation, List.of(spec));
         CreateServiceRequest.Builder request =
                 CreateServiceRequest.newBuilder().setSpec(spec).setResolveImage(!invocation.is("no-resolve-image"));
         if (invocation.is("with-registry-auth")) {

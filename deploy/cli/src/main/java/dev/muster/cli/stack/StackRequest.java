@@ -63,6 +63,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds, Hid
         StackResult.Parsed parsed = parsed(reading.result());
         parsed.warnings().forEach(invocation::warn);
         checkManager(invocation);
+        Queries.requireDevices(invocation, parsed.specs().getServicesList());
         ApplyStackRequest.Builder request = ApplyStackRequest.newBuilder()
                 .setStack(parsed.specs())
                 .setPrune(invocation.is("prune"))

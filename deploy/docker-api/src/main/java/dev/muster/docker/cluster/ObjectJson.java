@@ -198,6 +198,12 @@ public final class ObjectJson {
                         description.getProblemsList().stream()
                                 .map(NodeProblem::getMessage)
                                 .toList())
+                .some(
+                        "Devices",
+                        description.getDevicesList(),
+                        device -> Json.object()
+                                .some("Names", device.getNamesList())
+                                .some("Group", device.getGroup()))
                 .put("Platform", SharedForms.PLATFORM.write(description.getPlatform()))
                 .put("Resources", SharedForms.RESOURCES.write(description.getResources()))
                 .put(

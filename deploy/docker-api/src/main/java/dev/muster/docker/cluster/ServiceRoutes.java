@@ -129,6 +129,14 @@ final class ServiceRoutes {
         var sent = spec(body);
         var before = service(calls, service).getSpec();
         var kept = Hooks.keeping(before, PortAddresses.keeping(before, sent));
+        if (!body.at("/TaskTemplate/ContainerSpec").has("DeviceRequests")) {
+            var withDevices = kept.toBuilder();
+            withDevices
+                    .getTaskBuilder()
+                    .getContainerBuilder()
+                    .addAllDeviceRequests(before.getTask().getContainer().getDeviceRequestsList());
+            kept = withDevices.build();
+        }
         return body.at("/TaskTemplate/Runtime").asText("").isEmpty()
                 ? kept
                 : ImageBuilds.withId(kept, ImageBuilds.id(before));

@@ -9,6 +9,7 @@ import dev.muster.api.ConfigReference;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.CredentialSpec;
 import dev.muster.api.Device;
+import dev.muster.api.DeviceRequest;
 import dev.muster.api.DnsConfig;
 import dev.muster.api.FileTarget;
 import dev.muster.api.HealthConfig;
@@ -21,8 +22,11 @@ import dev.muster.api.SelinuxContext;
 import dev.muster.api.TmpfsOptions;
 import dev.muster.api.Ulimit;
 import dev.muster.api.VolumeOptions;
+import dev.muster.http.HttpFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The form of a {@link ContainerSpec} and of what is in it. Registry credentials have no form: they are never shown. */
 public final class ContainerForms {
@@ -150,6 +154,36 @@ public final class ContainerForms {
             .always("PathInContainer", "target")
             .always("CgroupPermissions", "permissions");
 
+    /** A list of words in JSON. */
+    private static final Codec<String> CAPABILITIES = Codec.of(
+            words -> {
+                ArrayNode list = JSON.arrayNode();
+                Stream.of(words.split(",", -1)).forEach(list::add);
+                return list;
+            },
+            (json, where) -> {
+                if (!json.isArray()) {
+                    throw Codec.mismatch(where, "a list of strings", json);
+                }
+                return json.valueStream()
+                        .map(word -> PlainCodecs.text(word, where))
+                        .collect(Collectors.joining(","));
+            });
+
+    private static final Form<DeviceRequest> REQUEST_FIELDS = Form.of(DeviceRequest.getDefaultInstance())
+            .always("Driver")
+            .always("Count")
+            .orNull("DeviceIDs", "device_ids")
+            .orElse("Capabilities", "capabilities", CAPABILITIES, NULL)
+            .output("Options", _ -> JSON.objectNode());
+
+    static final Codec<DeviceRequest> DEVICE_REQUEST = Codec.of(REQUEST_FIELDS::write, (json, where) -> {
+        if (!StandaloneForms.at(json, "Options").isEmpty()) {
+            throw new HttpFailure(400, "options of a device driver are not supported: remove them");
+        }
+        return REQUEST_FIELDS.read(json, where);
+    });
+
     private static final Form<Hook> HOOK = Form.of(Hook.getDefaultInstance())
             .some("Command")
             .some("Image")
@@ -202,6 +236,7 @@ public final class ContainerForms {
             .some("OomScoreAdj")
             .some("Privileged")
             .some("Devices", "devices", DEVICE)
+            .some("DeviceRequests", "device_requests", DEVICE_REQUEST)
             .some("Hooks", "hooks", HOOKS);
 
     private ContainerForms() {}

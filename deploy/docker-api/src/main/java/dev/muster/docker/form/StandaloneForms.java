@@ -42,7 +42,6 @@ public final class StandaloneForms {
             Map.entry("CpuPercent", "--cpu-percent"),
             Map.entry("CpuRealtimePeriod", "--cpu-rt-period"),
             Map.entry("CpuRealtimeRuntime", "--cpu-rt-runtime"),
-            Map.entry("DeviceRequests", "--gpus"),
             Map.entry("IOMaximumBandwidth", "--io-maxbandwidth"),
             Map.entry("IOMaximumIOps", "--io-maxiops"),
             Map.entry("Isolation=default", "--isolation"),
@@ -143,7 +142,15 @@ public final class StandaloneForms {
                             .some("Init"))
             .orNull("SecurityOpt", "security_opt")
             .inline("limits", LIMITS)
-            .inline("container", container().always("Devices", "devices", ContainerForms.DEVICE))
+            .inline(
+                    "container",
+                    container()
+                            .always("Devices", "devices", ContainerForms.DEVICE)
+                            .orElse(
+                                    "DeviceRequests",
+                                    "device_requests",
+                                    ContainerForms.DEVICE_REQUEST,
+                                    JSON.nullNode()))
             .inline("container", container().always("Ulimits", "ulimits", ContainerForms.ULIMIT));
 
     private static final Form<ContainerSpec> PROCESS = container()
@@ -266,6 +273,7 @@ public final class StandaloneForms {
                 body,
                 Stream.of(
                                 "Devices",
+                                "DeviceRequests",
                                 "Ulimits",
                                 "BlkioWeightDevice",
                                 "BlkioDeviceReadBps",

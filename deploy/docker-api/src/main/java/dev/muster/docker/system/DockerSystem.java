@@ -148,6 +148,7 @@ public record DockerSystem(
                 .put("LiveRestoreEnabled", true)
                 .put("InitBinary", "docker-init");
         body.putArray("Labels");
+        info.getCdiDirsList().forEach(body.putArray("CDISpecDirs")::add);
         body.putObject("Runtimes").putObject(info.getOciRuntime()).put("path", info.getOciRuntime());
         body.putObject("ContainerdCommit").put("ID", info.getContainerdVersion());
         body.putObject("RuncCommit").put("ID", info.getOciRuntimeVersion());
