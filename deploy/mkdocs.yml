@@ -37,6 +37,7 @@ nav:
       - services.md
       - placement.md
       - resources.md
+      - gpus.md
       - health.md
       - autoscaling.md
       - jobs.md

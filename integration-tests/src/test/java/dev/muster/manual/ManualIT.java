@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestFactory;
  * run, and every command must exit with 0, unless its comment begins with "exits with 1" or ends with "until Ctrl-C".
  * {@code MUSTER_PAGES='jobs|routes'} runs only these pages.
  */
-@OnCluster(managers = 1, workers = 2, daemons = "--docker-addr 0.0.0.0:2376 --generic-resource gpu=GPU-a,GPU-b")
+@OnCluster(managers = 1, workers = 2, daemons = "--docker-addr 0.0.0.0:2376 --generic-resource seat=key-a,key-b")
 @Tag("group.guide")
 class ManualIT {
 
