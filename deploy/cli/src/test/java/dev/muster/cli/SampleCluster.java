@@ -93,6 +93,7 @@ import java.util.stream.Stream;
 
 /** A daemon's answers for a cluster of one node, with one richly filled object of each kind. */
 final class SampleCluster {
+    private static final String SELF = "node_id: 'n1' state: LOCAL_ACTIVE control_available: true cdi_dirs: '/c'";
     private static final String UPGRADED = "HTTP/1.1 101 UPGRADED\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n";
 
     /** An envelope with an {@code ExecOutput} whose end says nothing. */
@@ -218,11 +219,7 @@ final class SampleCluster {
                 .on(NodeCalls.join(), JoinResponse.getDefaultInstance())
                 .on(NodeCalls.leave(), LeaveResponse.getDefaultInstance())
                 .on(NodeCalls.restore(), message("node_id: \"n1\"", RestoreResponse.class))
-                .on(
-                        NodeCalls.nodeInfo(),
-                        message(
-                                "node_id: \"n1\" state: LOCAL_ACTIVE control_available: true cdi_dirs: '/c'",
-                                NodeInfoResponse.class))
+                .on(NodeCalls.nodeInfo(), message(SELF, NodeInfoResponse.class))
                 .on(NodeCalls.version(), VersionResponse.getDefaultInstance())
                 .on(
                         ControlCalls.getNode(),
