@@ -123,23 +123,31 @@ final class ServiceRoutes {
 
     /**
      * The spec with what Docker's clients drop. A client that sends back what it has read, as for scaling, keeps the id of
-     * the image; a deploy takes the current one. Only a spec that was read names its runtime.
+     * the image, privileges, devices by path and dependencies; a deploy replaces them. Only a spec that was read names its runtime.
      */
     private static ServiceSpec withKept(Calls calls, String service, JsonNode body) {
         var sent = spec(body);
         var before = service(calls, service).getSpec();
-        var kept = Hooks.keeping(before, PortAddresses.keeping(before, sent));
-        if (!body.at("/TaskTemplate/ContainerSpec").has("DeviceRequests")) {
-            var withDevices = kept.toBuilder();
-            withDevices
-                    .getTaskBuilder()
-                    .getContainerBuilder()
-                    .addAllDeviceRequests(before.getTask().getContainer().getDeviceRequestsList());
-            kept = withDevices.build();
+        var kept = Hooks.keeping(before, PortAddresses.keeping(before, sent)).toBuilder();
+        var written = body.at("/TaskTemplate/ContainerSpec");
+        var stored = before.getTask().getContainer();
+        var container = kept.getTaskBuilder().getContainerBuilder();
+        if (!written.has("DeviceRequests")) {
+            container.addAllDeviceRequests(stored.getDeviceRequestsList());
         }
-        return body.at("/TaskTemplate/Runtime").asText("").isEmpty()
-                ? kept
-                : ImageBuilds.withId(kept, ImageBuilds.id(before));
+        if (body.at("/TaskTemplate/Runtime").asText("").isEmpty()) {
+            return kept.build();
+        }
+        if (!written.has("Privileged")) {
+            container.setPrivileged(stored.getPrivileged());
+        }
+        if (!written.has("Devices")) {
+            container.addAllDevices(stored.getDevicesList());
+        }
+        if (!body.has("Dependencies")) {
+            kept.addAllDependencies(before.getDependenciesList());
+        }
+        return ImageBuilds.withId(kept.build(), ImageBuilds.id(before));
     }
 
     /** Clients for API versions before 1.44 may put the networks next to the task template instead of inside it. */

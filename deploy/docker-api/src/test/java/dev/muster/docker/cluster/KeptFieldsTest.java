@@ -22,7 +22,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LocalImageIdTest {
+/** What an update keeps of the fields that Docker's clients do not know. */
+class KeptFieldsTest {
     private static final String WEB = "{\"Name\":\"web\",\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"app\"}}}";
 
     private final LocalLog log = new LocalLog(new ClusterStates());
@@ -66,6 +67,28 @@ class LocalImageIdTest {
                 "POST", "/services/web/update?version=" + stored().getMeta().getVersion(), spec);
         assertThat(answer.status()).as(answer.body()).isEqualTo(200);
         return ImageBuilds.id(stored().getSpec());
+    }
+
+    @Test
+    void scalingKeepsPrivilegesDevicesAndDependenciesUnlessItNamesThem(@TempDir Path dir) throws IOException {
+        var spec = """
+            {"Name":"web",%s"TaskTemplate":{"Runtime":"container","ContainerSpec":{%s"Image":"app"}}}""";
+        try (var api = new ServedApi(dir, routes())) {
+            api.ask("POST", "/services/create", WEB.replace("web", "db"));
+            var answer = api.ask(
+                    "POST",
+                    "/services/create",
+                    spec.formatted("\"Dependencies\":[{\"Service\":\"db\",\"Condition\":\"started\"}],", """
+                "Privileged":true,"Devices":[{"PathOnHost":"/dev/fuse","PathInContainer":"/dev/fuse","CgroupPermissions":"rw"}],"""));
+            assertThat(answer.status()).as(answer.body()).isEqualTo(201);
+            var created = stored().getSpec();
+
+            idAfterUpdate(api, spec.formatted("", ""));
+            assertThat(stored().getSpec()).isEqualTo(created);
+
+            idAfterUpdate(api, spec.formatted("\"Dependencies\":[],", "\"Privileged\":false,\"Devices\":[],"));
+            assertThat(stored().getSpec().toString()).doesNotContain("privileged", "device", "dependencies");
+        }
     }
 
     @Test
