@@ -6,6 +6,7 @@ import dev.muster.api.TaskSpec;
 import dev.muster.api.container.DeviceRequests;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -53,9 +54,17 @@ class DeviceKeysTest {
         [{driver: intel}]                             => unknown device driver "intel"
         [{driver: cdi, count: 1}]                     => cdi needs IDs
         [{driver: cdi, device_ids: ['0']}]            => expected VENDOR/CLASS=NAME
-        devices: [gpu=0]                              => expected VENDOR/CLASS=NAME
         """)
     void aRequestThatCannotBeMetIsRefused(String keys, String problem) {
         assertThat(stack(keys).problems()).startsWith("f1.yml:1:").contains(problem);
+    }
+
+    /** Earlier releases deployed such a file too. */
+    @Test
+    void aDeviceThatIsNeitherPathNorNameIsIgnoredWithAWarning() {
+        assertThat(stack("devices: [gpu=0]").parsed().warnings())
+                .singleElement()
+                .asString()
+                .contains("VENDOR/CLASS=NAME");
     }
 }

@@ -77,16 +77,9 @@ record ComposeContainer(LoadContext context) {
             return;
         }
         Matcher device = DEVICE.matcher(written.text());
-        if (!device.matches() && written.text().matches("[^/].*=.*")) {
-            context.problems()
-                    .add(
-                            written.at(),
-                            "invalid device " + written.text(),
-                            "expected VENDOR/CLASS=NAME, without a target or permissions");
-            return;
-        }
+
         if (!device.matches()) {
-            ignore(written, "devices", "expected a path such as /dev/ttyUSB0");
+            ignore(written, "devices", "expected a path such as /dev/ttyUSB0, or VENDOR/CLASS=NAME alone");
             return;
         }
         String target = device.group(2) == null ? device.group(1) : device.group(2);
