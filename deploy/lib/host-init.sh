@@ -17,6 +17,8 @@ fresh_run() {
     mount -t tmpfs -o mode=755,nosuid,nodev tmpfs /run
     mkdir -m 1777 /run/lock
     mkdir /run/netns
+    # As a vendor's unit writes its CDI files at each boot.
+    if [ -d "$dir/cdi" ]; then cp -r "$dir/cdi" /run/cdi; fi
 }
 
 # sysfs shows the network namespace in which it was mounted. A new sysfs hides the mounts below the old one, so they are

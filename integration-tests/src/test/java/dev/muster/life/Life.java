@@ -84,6 +84,7 @@ final class Life {
     void run(int count) {
         live("", count, () -> {
             try (var _ = cluster.outsideInBackground("exec python3 " + Probe.PROGRAM + " " + outside.socket())) {
+                Gpus.install(cluster);
                 openDashboard();
                 var empty = Model.HOSTS.stream()
                         .map(host -> HostContents.of(cluster, host))

@@ -7,12 +7,12 @@ import java.util.Set;
 
 /** The workload. Each service has as few options as its purpose needs. All but {@link #PLAIN} run the probe. */
 enum Service {
-    /** Several tasks in two networks, with a health check, a secret, a route, and a TCP port in the routing mesh. */
+    /** Several tasks in two networks, with a health check, a secret, a GPU each, a route, and a TCP port in the routing mesh. */
     WEB(
             Set.of("front", "back"),
-            "-p 8080:8000 --secret token --health-cmd 'test ! -e /tmp/unhealthy' --health-interval 3s --health-retries 1"),
-    /** No count of replicas, and a UDP port in the routing mesh. */
-    ECHO(Set.of("front"), "-p 5000:8000/udp"),
+            "-p 8080:8000 --gpus 1 --secret token --health-cmd 'test ! -e /tmp/unhealthy' --health-interval 3s --health-retries 1"),
+    /** No count of replicas, a shared device, and a UDP port in the routing mesh. */
+    ECHO(Set.of("front"), "-p 5000:8000/udp --device example.com/accelerator=a"),
     /** A volume for each slot, and a secret, in the network that is encrypted and has IPv6. */
     DB(Set.of("back"), "--user 0 --secret token --mount 'source=db-{{.Task.Slot}},target=/data'"),
     /** A task on each node, with ports of its host and the daemon's socket. */

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The right containers run, and each finds its data, its secret and the daemon's socket.
+ * The right containers run, and each finds its data, its secret, its GPU and the daemon's socket.
  *
  * @param dir the cluster's directory
  */
@@ -20,6 +20,7 @@ record TaskPromises(Model model, Census census, Reported reported, Path dir) {
         for (Container container : census.probes()) {
             checkContents(container);
         }
+        Gpus.check(census.of(Service.WEB));
     }
 
     private void checkContainers(Service service) {
