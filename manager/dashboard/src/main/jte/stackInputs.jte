@@ -13,8 +13,12 @@
           <input type="file" data-upload="${file.key()}" data-needed="${file.source() == Source.NEEDED ? "1" : null}">
         </label>
         <p class="muted">
-          <i class="mark ${file.source() == Source.NEEDED ? "warn" : file.source() == Source.NONE ? "off" : "ok"}"></i>
-          ${file.status("optional")}
+          @if(file.problem().isEmpty())
+            <i class="mark ${file.source() == Source.NEEDED ? "warn" : file.source() == Source.NONE ? "off" : "ok"}"></i>
+            ${file.status("optional")}
+          @else
+            <i class="mark bad"></i> ${file.problem()}
+          @endif
           @if(file.source() == Source.GIVEN)
             <button type="button" class="plain" data-forget="${file.key()}">Undo</button>
           @endif

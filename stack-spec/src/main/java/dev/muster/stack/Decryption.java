@@ -16,8 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /**
  * Decrypts the env files and the secrets' files of a stack while it is read, each once. Configs stay encrypted, because viewers
@@ -84,12 +83,31 @@ public final class Decryption {
         return Objects.requireNonNull(decrypted.get(request)).getContent().toByteArray();
     }
 
-    /** Those of the keys that have opened files. */
-    SortedSet<String> publicKeys() {
-        var keys = new TreeSet<String>();
-        decrypted.values().forEach(response -> keys.add(response.getPublicKey()));
-        keys.remove("");
+    /** By path, the public key that has opened the file. */
+    Map<String, String> publicKeys() {
+        var keys = new TreeMap<String, String>();
+        decrypted.forEach((request, response) -> keys.put(request.getPath(), response.getPublicKey()));
+        keys.values().removeIf(String::isEmpty);
         return keys;
+    }
+
+    List<String> warnings() {
+        return decrypted.entrySet().stream()
+                .filter(file ->
+                        !file.getValue().getPublicKey().equals(file.getValue().getNewestKey()))
+                .map(file -> file.getKey().getPath() + ": only an old key of the stack opens it: encrypt it for "
+                        + file.getValue().getNewestKey())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Why this file could not be decrypted. */
+    public Optional<String> failure(String path) {
+        return failed.entrySet().stream()
+                .filter(file -> file.getKey().getPath().equals(path))
+                .map(file -> String.valueOf(file.getValue().getMessage()))
+                .findFirst();
     }
 
     /** The values that each decrypted env file has for these variables. */

@@ -33,6 +33,10 @@ public final class HiddenValues implements UnaryOperator<String> {
                 .collect(Collectors.joining("|")));
     }
 
+    boolean areIn(String text) {
+        return !names.isEmpty() && values.matcher(text).find();
+    }
+
     public Problem apply(Problem problem) {
         return new Problem(problem.at(), apply(problem.message()), apply(problem.hint()));
     }

@@ -89,14 +89,23 @@ public record StackFiles(
                 .setStrictSwarm(options.dialect() == Dialect.SWARM)
                 .putAllVariables(variables.values(used))
                 .addAllFiles(reader.files())
-                .addAllPublicKeys(decryption.publicKeys());
+                .putAllPublicKeys(decryption.publicKeys());
         if (!options.profiles().isEmpty()) {
             inputs.putVariables(StackLoader.PROFILES, String.join(",", new TreeSet<>(options.profiles())));
         }
         // A value such as the stack's name is no secret, and messages must be able to say it.
         var visible = Stream.concat(sources.stream(), Stream.of(new StackLoader.Source("", stack + " " + directory)));
         var hidden = new HiddenValues(decryption.values(used), visible.toList());
-        return new Reading(without(hidden, result), used, inputs.build(), hidden);
+        return new Reading(without(hidden, result, decryption.warnings()), used, inputs.build(), hidden);
+    }
+
+    private static List<String> exposed(HiddenValues hidden, StackSpec specs) {
+        return specs.getConfigsList().stream()
+                .filter(config -> hidden.areIn(config.getData().toStringUtf8()))
+                .map(
+                        config -> "config " + config.getAnnotations().getName()
+                                + " has the value of an encrypted variable, and viewers can read configs: use a secret for a password")
+                .toList();
     }
 
     /** Docker decrypts nothing. */
@@ -104,10 +113,20 @@ public record StackFiles(
         return options.dialect() == Dialect.SWARM ? files : decryption.of(files);
     }
 
-    private static StackResult without(HiddenValues hidden, StackResult result) {
+    /** The result, without decrypted values in its messages, and with the warnings about encrypted files. */
+    private static StackResult without(HiddenValues hidden, StackResult result, List<String> more) {
         return switch (result) {
             case StackResult.Parsed(var specs, var warnings, var places, var builds, var set, var unset) ->
-                new StackResult.Parsed(specs, warnings.stream().map(hidden).toList(), places, builds, set, unset);
+                new StackResult.Parsed(
+                        specs,
+                        Stream.of(warnings, more, exposed(hidden, specs))
+                                .flatMap(List::stream)
+                                .map(hidden)
+                                .toList(),
+                        places,
+                        builds,
+                        set,
+                        unset);
             case StackResult.Invalid(var problems) ->
                 new StackResult.Invalid(problems.stream().map(hidden::apply).toList());
             case StackResult.Rendered _ -> result;

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +21,8 @@ public final class SopsFile {
 
     private static final String BYTE_ORDER_MARK = new String("\uFEFF".getBytes(UTF_8), ISO_8859_1);
     private static final Pattern CHECKSUM_WITH_CRLF = Pattern.compile("(?m)^[ \t]*+(sops_|\")?mac\\b[^\r\n]*+\r\n");
+    private static final Pattern CHECKSUM = Pattern.compile("(?m)^[ \t]*+(sops_)?mac[ =:]++ENC|\"mac\"");
+    private static final Pattern INI_KEY = Pattern.compile("(?m)^(age_\\w++ ++= )(-----BEGIN.*+)");
     private static final Pattern VARIABLE = Pattern.compile("(?m)^(?:export )?(?!sops_)([\\w.-]++)=");
     private static final Pattern ONLY_DATA = Pattern.compile("\\s*+\\{\\s*+\"data\":\\s*+\"[^\"]*+\",\\s*+\"sops\":");
 
@@ -32,7 +35,11 @@ public final class SopsFile {
         marked = bytes.startsWith(BYTE_ORDER_MARK);
         String rest = bytes.substring(marked ? BYTE_ORDER_MARK.length() : 0);
         // sops ends its own lines with LF. Before that, a CR belongs to a value that is not encrypted.
-        text = CHECKSUM_WITH_CRLF.matcher(rest).find() ? rest.replace("\r\n", "\n") : rest;
+        String lines = CHECKSUM_WITH_CRLF.matcher(rest).find() ? rest.replace("\r\n", "\n") : rest;
+        // sops 3.13.0 and 3.13.1 cannot read the escaped line ends that others write in INI files (getsops/sops#2188).
+        text = INI_KEY.matcher(lines)
+                .replaceAll(key -> Matcher.quoteReplacement(
+                        key.group(1) + "\"\"\"" + key.group(2).replace("\\n", "\n") + "\"\"\""));
     }
 
     /** Empty if the file is not encrypted. It may be in UTF-16, as PowerShell saves the output of a command. */
@@ -59,13 +66,16 @@ public final class SopsFile {
 
     /** The format as sops names it; empty if the metadata is missing. */
     public Optional<String> format(String path) {
+        if (!CHECKSUM.matcher(text).find()) {
+            return Optional.empty();
+        }
         if (ONLY_DATA.matcher(text).lookingAt()) {
             // A JSON file whose only key is "data" looks the same, except that it always has a rule such as
             // unencrypted_suffix.
             return Optional.of(path.endsWith(".json") && text.contains("encrypted_") ? "json" : "binary");
         }
         if (text.stripLeading().startsWith("{")) {
-            return Optional.of("json").filter(_ -> text.contains("\"sops\""));
+            return Optional.of("json");
         }
         if (text.contains("\nsops_mac=")) {
             return Optional.of("dotenv");

@@ -50,9 +50,14 @@ final class OtherDialects {
             Map.entry("uts", "every container has its own hostname: see hostname:"));
 
     private static final Map<String, String> OF_FILE = Map.of(
-            "include", "specify several files with -c instead",
-            "models", "run a model as a service with its own image",
-            "name", "the stack name is set on the command line: remove it");
+            "include",
+            "specify several files with -c instead",
+            "models",
+            "run a model as a service with its own image",
+            "name",
+            "the stack name is set on the command line: remove it",
+            "sops",
+            "a stack file cannot be encrypted: encrypt its .env and the files of its secrets");
 
     /** Keys of networks, ports, secrets and other parts, by the end of the path and the key. */
     private static final Map<String, String> DEEPER = Map.ofEntries(

@@ -133,13 +133,15 @@ final class EditedStack {
         return reading;
     }
 
-    /** What the deploy keeps for the next one. Without a new encrypted file, the stack still depends on the keys that it had. */
+    /** What the deploy keeps for the next one. A file that was not uploaded still depends on the key that it had. */
     StackInputs toKeep() {
-        return reading.inputs().getPublicKeysCount() > 0
-                ? reading.inputs()
-                : reading.inputs().toBuilder()
-                        .addAllPublicKeys(last.getPublicKeysList())
-                        .build();
+        var inputs = reading.inputs().toBuilder();
+        last.getPublicKeysMap().forEach((path, key) -> {
+            if (!form.has(NamedFiles.UPLOAD + path)) {
+                inputs.putPublicKeys(path, key);
+            }
+        });
+        return inputs.build();
     }
 
     /** Hides the old and new values of the stack's variables. */
@@ -216,11 +218,15 @@ final class EditedStack {
         return new StackInputsView(
                 paths.entrySet().stream()
                         .limit(MAX_FIELDS)
-                        .map(file -> new Input(file.getKey(), relative(file.getKey()), file.getValue()))
+                        .map(file -> new Input(
+                                file.getKey(),
+                                relative(file.getKey()),
+                                file.getValue(),
+                                decryption.failure(file.getKey()).orElse("")))
                         .toList(),
                 names.stream()
                         .limit(MAX_FIELDS)
-                        .map(name -> new Input(name, name, source(name, problems)))
+                        .map(name -> new Input(name, name, source(name, problems), ""))
                         .toList(),
                 kept.keepsInputs());
     }

@@ -146,14 +146,22 @@ class StackInputsTest {
                 .map(bytes -> new String(bytes, UTF_8))
                 .containsExactly("k3y", "t0ken");
 
-        fields.put("file", FILE.replace("nginx", "nginx:2"));
+        upload("/key.bin", "plain".getBytes(UTF_8));
         deploy(plan());
-        assertThat(lastDeploy().getInputs().getPublicKeysList()).containsExactly(keys.getFirst());
+        assertThat(lastDeploy().getInputs().getPublicKeysMap())
+                .isEqualTo(Map.of("/.env", keys.getFirst(), "/web.env", keys.getFirst()));
 
         upload(
                 "/.env",
                 RealSops.encrypt(".env", "PASSWORD=next\n", keys.getLast()).getBytes(UTF_8));
-        assertThat(plan().toString()).contains("it is not encrypted for the stack shop: add " + keys.getFirst());
+        assertThat(plan().previewed()).isEmpty();
+        assertThat(deployment
+                        .preview(new Form(fields))
+                        .inputs()
+                        .files()
+                        .getFirst()
+                        .problem())
+                .contains("it is not encrypted for the stack shop: add " + keys.getFirst());
     }
 
     @Test

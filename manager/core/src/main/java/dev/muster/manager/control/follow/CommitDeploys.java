@@ -129,7 +129,7 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
                             .setCommit(commit)
                             .setAfterVersion(state.version())
                             .clearPublicKeys()
-                            .addAllPublicKeys(request.getInputs().getPublicKeysList());
+                            .putAllPublicKeys(request.getInputs().getPublicKeysMap());
                     return changes.update(next.build());
                 }));
     }
@@ -202,7 +202,7 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
                     .setDeployed(StackDrift.baseline(state, changes, request.getStack())
                             .setCommit(read.commit())
                             .setAt(Timestamps.of(changes.at()))
-                            .addAllPublicKeys(request.getInputs().getPublicKeysList())
+                            .putAllPublicKeys(request.getInputs().getPublicKeysMap())
                             .setAfterVersion(state.version()))
                     .build();
             Owners.require(state, stack, changes.at());

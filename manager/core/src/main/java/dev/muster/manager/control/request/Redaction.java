@@ -28,7 +28,7 @@ public final class Redaction {
     public static FollowedStack shown(FollowedStack stack) {
         var shown = stack.toBuilder().clearWebhookToken().clearOwnerFingerprint();
         shown.getSourceBuilder().clearVariables();
-        shown.getDeployedBuilder().clearSpecHashes().clearStackHash();
+        shown.getDeployedBuilder().clearSpecHashes().clearStackHash().clearPublicKeys();
         return shown.build();
     }
 

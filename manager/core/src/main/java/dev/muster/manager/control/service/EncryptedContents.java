@@ -17,6 +17,10 @@ public final class EncryptedContents {
     private static final String REMEDY =
             "only `muster stack deploy`, the dashboard and followed stacks decrypt files, with the key from `muster stack key`";
 
+    private static final List<ByteString> AGE = List.of(
+            ByteString.copyFromUtf8("age-encryption.org/v1\n"),
+            ByteString.copyFromUtf8("-----BEGIN AGE ENCRYPTED FILE-----"));
+
     private EncryptedContents() {}
 
     static List<String> warnings(ClusterState state, ServiceSpec spec) {
@@ -40,6 +44,10 @@ public final class EncryptedContents {
             if (isEncrypted(secret.getData())) {
                 warnings.add(
                         "the content of secret " + secret.getAnnotations().getName() + " is" + NOT_DECRYPTED + REMEDY);
+            } else if (AGE.stream().anyMatch(secret.getData()::startsWith)) {
+                warnings.add(
+                        "the content of secret " + secret.getAnnotations().getName()
+                                + " is encrypted with age alone, and containers get it that way: to have it decrypted, encrypt it with sops");
             }
         }
         for (var config : stack.getConfigsList()) {

@@ -51,8 +51,9 @@ public final class Sops {
         var file = SopsFile.of(request.getContent().toByteArray())
                 .orElseThrow(() -> new IOException("it is not encrypted with SOPS"));
         var format = file.format(request.getPath())
-                .orElseThrow(() -> new IOException(
-                        "it has encrypted values, but not the metadata of SOPS: restore it, or encrypt it again"));
+                .orElseThrow(
+                        () -> new IOException(
+                                "it has encrypted values, but the metadata of SOPS is missing or cut off: restore it, or encrypt it again"));
         var keys = StackKeys.of(state, request.getName());
         var key = keys.stream()
                 .filter(one -> file.isEncryptedFor(one.publicKey()))
@@ -61,6 +62,7 @@ public final class Sops {
             return DecryptFileResponse.newBuilder()
                     .setContent(decrypt(file, format, key.get()))
                     .setPublicKey(key.get().publicKey())
+                    .setNewestKey(keys.getFirst().publicKey())
                     .build();
         }
         if (decryptsItself(state, request)) {
@@ -111,7 +113,8 @@ public final class Sops {
         }
         throw new IOException(Tool.SOPS
                 .obstacle(path)
-                .map(problem -> "it is encrypted, and every manager needs sops, but " + problem)
+                .map(problem -> "it is encrypted, and on the manager that reads it " + problem
+                        + ". `muster stack key STACK` names all such managers")
                 .orElse(
                         code == NO_KEY
                                 ? "the stack's key does not open it: it is damaged, or needs the keys of several key groups"

@@ -9,6 +9,7 @@ import dev.muster.api.DecryptFileResponse;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetStackKeyRequest;
 import dev.muster.api.GetStackKeyResponse;
+import dev.muster.api.Names;
 import dev.muster.api.RetireStackKeysRequest;
 import dev.muster.api.RetireStackKeysResponse;
 import dev.muster.api.RotateStackKeysResponse;
@@ -25,6 +26,7 @@ import dev.muster.rpc.ObjectType;
 import dev.muster.stack.Decryption;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -49,16 +51,19 @@ public record StackKeys(Transactions transactions, Sops sops, SopsChecks checks,
     }
 
     /** The public keys that the last deploy or commit of each stack has needed. Stacks without encrypted files are left out. */
-    public static SortedMap<String, List<String>> used(ClusterState state) {
-        var used = new TreeMap<String, List<String>>();
-        state.stacks().forEach((name, stack) -> used.put(name, stack.getInputs().getPublicKeysList()));
+    public static SortedMap<String, Collection<String>> used(ClusterState state) {
+        var used = new TreeMap<String, Collection<String>>();
+        state.stacks()
+                .forEach((name, stack) ->
+                        used.put(name, stack.getInputs().getPublicKeysMap().values()));
         FollowedStacks.all(state)
-                .forEach(stack -> used.put(stack.getId(), stack.getDeployed().getPublicKeysList()));
-        used.values().removeIf(List::isEmpty);
+                .forEach(stack -> used.put(
+                        stack.getId(), stack.getDeployed().getPublicKeysMap().values()));
+        used.values().removeIf(Collection::isEmpty);
         return used;
     }
 
-    private static boolean needsOldKey(ClusterState state, String stack, List<String> used) {
+    private static boolean needsOldKey(ClusterState state, String stack, Collection<String> used) {
         return of(state, stack).stream().skip(1).anyMatch(key -> used.contains(key.publicKey()));
     }
 
@@ -66,6 +71,9 @@ public record StackKeys(Transactions transactions, Sops sops, SopsChecks checks,
     public GetStackKeyResponse get(GetStackKeyRequest request) {
         String stack = request.getName();
         StackCheck.namespace(stack);
+        if (Names.problemOfSecret(stack + "_x").isPresent()) {
+            throw ControlFailure.invalid("invalid stack name: \"" + stack + "\"");
+        }
         var response = GetStackKeyResponse.newBuilder();
         if (seeds(transactions.read()).isEmpty()) {
             transactions.commit(

@@ -16,6 +16,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,8 +110,19 @@ class SopsTest {
             assertThatThrownBy(() -> decrypt(".env", damaged))
                     .hasMessage("it is damaged, or was changed without sops: restore it, or encrypt it again");
         }
-        assertThatThrownBy(() -> decrypt(".env", file.substring(0, 40)))
-                .hasMessageContaining("not the metadata of SOPS");
+        for (var name : List.of(".env", "a.txt")) {
+            var cut = RealSops.encrypt(name, "A=1\n", key).substring(0, 400);
+            assertThatThrownBy(() -> decrypt(name, cut)).hasMessageContaining("missing or cut off");
+        }
+    }
+
+    @Test
+    void anIniFileMayHaveItsKeyOnOneLineAsMostVersionsWriteIt() throws IOException {
+        var file = Pattern.compile("(?s)\"\"\"(.*)\"\"\"")
+                .matcher(RealSops.encrypt("a.ini", "[db]\na = 1\n", key))
+                .replaceAll(armor -> Matcher.quoteReplacement(armor.group(1).replace("\n", "\\n")));
+
+        assertThat(decrypt("a.ini", file)).isEqualTo("[db]\na = 1\n");
     }
 
     @Test
@@ -120,7 +133,7 @@ class SopsTest {
         sops = new Sops(Map.of("PATH", directory.toString()));
 
         assertThatThrownBy(() -> decrypt("a.txt", file))
-                .hasMessageContainingAll("every manager needs sops", "Permission denied");
+                .hasMessageContainingAll("on the manager that reads it", "Permission denied");
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         assertThatThrownBy(() -> decrypt("a.txt", file)).hasMessageContaining("sops 3.9.4 is too old");
     }

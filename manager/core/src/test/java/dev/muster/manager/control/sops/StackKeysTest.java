@@ -145,8 +145,8 @@ class StackKeysTest {
         assertThat(List.of(secret("shop_db"), secret("shop_token"))).containsExactly("pa55-value", "t0ken-value");
 
         assertThat(rotate()).isEqualTo(key()).isNotEqualTo(old);
-        server.commit();
-        assertThat(checkAsANewLeader().getError()).isEmpty();
+        assertThat(follow().getWarningsList())
+                .contains("db.txt: only an old key of the stack opens it: encrypt it for " + key());
         assertThat(answer().getWarningsList()).anyMatch(warning -> warning.contains("only for an older key"));
         assertThatThrownBy(() -> retire(false))
                 .hasMessageContaining("the last deploy of shop had files that only an old key opens");
@@ -170,6 +170,22 @@ class StackKeysTest {
 
             assertThatThrownBy(this::follow).hasMessageContaining("${TOKEN}").hasMessageNotContaining("t0ken");
         }
+    }
+
+    @Test
+    void contentThatIsOpenToViewersOrStaysEncryptedGetsAWarning() throws IOException {
+        commit(key());
+        server.commit(
+                "stack.yml",
+                STACK + "configs: {open: {environment: TOKEN}, closed: {file: web.env}}",
+                "db.txt",
+                "age-encryption.org/v1\n-> X25519");
+
+        assertThat(String.join("\n", follow().getWarningsList()))
+                .contains(
+                        "config shop_open has the value of an encrypted variable",
+                        "config shop_closed is encrypted with SOPS",
+                        "secret shop_db is encrypted with age alone");
     }
 
     @Test

@@ -30,8 +30,9 @@ public record StackInputsView(List<Input> files, List<Input> variables, boolean 
      *
      * @param key the absolute path, or the variable's name
      * @param label the path from the stack's directory, or the variable's name
+     * @param problem why the file cannot be decrypted; empty if there is none
      */
-    public record Input(String key, String label, Source source) {
+    public record Input(String key, String label, Source source, String problem) {
         public String status(String none) {
             return switch (source) {
                 case GIVEN -> "new";
