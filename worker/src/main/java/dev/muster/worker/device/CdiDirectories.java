@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.DeviceRequest;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeProblem;
+import dev.muster.api.ShownText;
 import dev.muster.api.container.DeviceNames;
 import dev.muster.api.container.DeviceRequests;
 import java.io.IOException;
@@ -79,12 +80,13 @@ public final class CdiDirectories {
         return description.build();
     }
 
-    /** Keeps the end, which has the remedy. */
+    /** As one line, whatever the file had. Keeps the end, which has the remedy. */
     private static String shortened(String text) {
         int half = MAX_PROBLEM_LENGTH / 2;
-        return text.length() <= MAX_PROBLEM_LENGTH
-                ? text
-                : text.substring(0, half) + "…" + text.substring(text.length() - half);
+        return ShownText.line(
+                text.length() <= MAX_PROBLEM_LENGTH
+                        ? text
+                        : text.substring(0, half) + "…" + text.substring(text.length() - half));
     }
 
     private String noFile() {
