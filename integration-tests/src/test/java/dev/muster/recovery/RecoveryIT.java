@@ -294,7 +294,7 @@ class RecoveryIT {
         assertThat(type(
                                 SURVIVOR,
                                 "grep -rlE -D skip '(pa55|t0ken)-of-shop' " + cluster.dir()
-                                        + "/node-* | xargs -r df --output=fstype,file | tail -n +2")
+                                        + "/node-* /run/muster/secrets | xargs -r df --output=fstype,file | tail -n +2")
                         .lines())
                 .as("files with a decrypted secret")
                 .isNotEmpty()
