@@ -43,6 +43,8 @@ final class Candidate {
     private int leaving;
     private boolean exact;
     private @Nullable Map<HostPort, Set<String>> hostPorts;
+    private @Nullable Map<String, List<GenericResource>> keptDevices;
+    private boolean withheld;
 
     private record HostPort(int protocol, int number) {}
 
@@ -103,6 +105,27 @@ final class Candidate {
                 || former.map(this::freeWithout)
                         .filter(all -> all.covers(reserved))
                         .isPresent();
+    }
+
+    /** Whether the group's task leaves enough devices for the replacements of other services' tasks. */
+    boolean leavesKeptDevices(TaskGroup group, Optional<Task> former) {
+        if (keptDevices == null) {
+            keptDevices = KeptDevices.on(state, node.getId());
+        }
+        var together = group.reservations().toBuilder();
+        keptDevices.forEach((service, kept) -> {
+            if (!service.equals(group.serviceId()) && !placedByService.containsKey(service)) {
+                together.addAllGeneric(kept);
+            }
+        });
+        boolean leaves = covers(together.build(), former);
+        withheld |= !leaves;
+        return leaves;
+    }
+
+    /** Whether a task was left out because of kept devices. */
+    boolean hasWithheldDevices() {
+        return withheld;
     }
 
     /** Whether none of the ports, where they are published on the node itself, is in use there by others. */

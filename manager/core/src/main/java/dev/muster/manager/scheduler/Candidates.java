@@ -47,6 +47,10 @@ final class Candidates {
         return read.computeIfAbsent(node.getId(), _ -> new Candidate(state, node));
     }
 
+    boolean haveWithheldDevices() {
+        return read.values().stream().anyMatch(Candidate::hasWithheldDevices);
+    }
+
     /** All nodes, ordered by id. */
     List<Candidate> all() {
         if (all.isEmpty()) {

@@ -85,6 +85,9 @@ record NodeFilter(
         filters.add(plugins(state, group));
         filters.add(constraints(group));
         filters.add(platforms(group));
+        if (group.reservesDevices()) {
+            filters.add(keptDevices(group));
+        }
         if (HostAccess.isWanted(group.revision().getTask())) {
             filters.add(hostAccess(group));
         }
@@ -221,6 +224,16 @@ record NodeFilter(
                                 ? "no node allows privileged containers and devices"
                                 : "privileged containers and devices need a node that allows them")
                         + ": start musterd with --allow-privileged");
+    }
+
+    private static NodeFilter keptDevices(TaskGroup group) {
+        return new NodeFilter(
+                Code.RESOURCES,
+                (candidate, former) -> candidate.leavesKeptDevices(group, former),
+                false,
+                "devices kept for a restart on 1 node",
+                "devices kept for a restart on %d nodes",
+                (_, _) -> "a task of another service has had them, and is being replaced");
     }
 
     /** A node of an older release describes no devices. */

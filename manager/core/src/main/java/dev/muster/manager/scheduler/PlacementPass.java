@@ -67,6 +67,11 @@ final class PlacementPass {
         return reasons.nextReview();
     }
 
+    /** No event may follow when kept devices become free. */
+    boolean hasWithheldDevices() {
+        return candidates.haveWithheldDevices();
+    }
+
     /** Places the group's tasks, as far as there is room, or notes why they have to wait. */
     void place(TaskGroup group) {
         var hooks = group.tasks().stream().collect(Collectors.partitioningBy(Hooks::isPreStart));

@@ -61,7 +61,9 @@ public final class SchedulerReconciler implements ControlLoop {
         if (pass.full()) {
             return decision.orWakeAt(now);
         }
-        return touched.roomierNodes().isEmpty() ? decision : decision.orWakeAt(now.plus(REVIEW));
+        return touched.roomierNodes().isEmpty() && !pass.hasWithheldDevices()
+                ? decision
+                : decision.orWakeAt(now.plus(REVIEW));
     }
 
     private static List<TaskGroup> byPriority(ClusterState state, Collection<TaskGroup> groups) {
@@ -72,7 +74,9 @@ public final class SchedulerReconciler implements ControlLoop {
                     .orElse(0);
             sorted.computeIfAbsent(priority, _ -> new ArrayList<>()).add(group);
         }
-        return sorted.values().stream().flatMap(List::stream).toList();
+        return sorted.values().stream()
+                .flatMap(same -> same.stream().sorted(Comparator.comparing(group -> !KeptDevices.areWantedBack(group))))
+                .toList();
     }
 
     private static Collection<TaskGroup> all(ClusterState state) {

@@ -8,6 +8,7 @@ import dev.muster.api.Resources;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.api.container.DeviceNames;
 import dev.muster.manager.service.placement.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
@@ -34,6 +35,10 @@ record TaskGroup(ServiceRevision revision, List<Task> tasks) {
 
     Resources reservations() {
         return revision.getTask().getResources().getReservations();
+    }
+
+    boolean reservesDevices() {
+        return reservations().getGenericList().stream().anyMatch(DeviceNames::isDevice);
     }
 
     List<PortConfig> ports() {

@@ -94,7 +94,7 @@ public final class Destinations {
                         .map(reason -> host + reason))
                 .or(() -> hasRoom(group, node)
                         ? Optional.empty()
-                        : Optional.of(host + " does not have the resources that the tasks reserve"))
+                        : Optional.of(host + " does not have the free CPUs, memory or devices that the tasks reserve"))
                 .or(() -> arriving.stream()
                         .filter(name -> hasOwn(name, node.getId()))
                         .findFirst()

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.DeviceRequest;
 import dev.muster.api.Node;
+import dev.muster.api.Reason;
+import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -13,14 +15,19 @@ import dev.muster.api.container.DeviceNames;
 import dev.muster.api.container.DeviceRequests;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.state.Touched;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who gets the devices that CDI files describe, and what waiting tasks say. */
 class DeviceScenarioTest {
@@ -96,6 +103,79 @@ class DeviceScenarioTest {
         assertThat(only("second").getNodeId()).isEmpty();
     }
 
+    @Test
+    void aDeviceWhoseUuidIsGoneIsNotReservedAgainByItsIndex() {
+        cluster.put(with(Specs.node("node1"), "a.com/gpu=GPU-a a.com/gpu=0").build());
+        create("first", "", 1);
+
+        cluster.node("node1", node -> with(node, "a.com/gpu=0"));
+        create("second", "", 1);
+        assertThat(only("second").getNodeId()).isEmpty();
+
+        cluster.remove("first");
+        cluster.run(SETTLE);
+        assertThat(held(only("second"))).containsExactly("a.com/gpu=0");
+    }
+
+    /** The services' ids decide which is asked first, so both orders are tried. */
+    @ParameterizedTest
+    @ValueSource(strings = {"db waits", "waits db"})
+    void aWaitingTaskDoesNotTakeTheDeviceOfOneThatRestarts(String order) {
+        cluster.put(with(Specs.node("node1"), "a.com/gpu=0").build());
+        Stream.of(order.split(" ")).forEach(name -> cluster.create(asking(Specs.replicated(name, 0), "", 1)));
+        for (var name : List.of("db", "waits")) {
+            cluster.scale(name, 1);
+            cluster.run(SETTLE);
+        }
+
+        cluster.crash(only("db"));
+        assertThat(wouldBePlaced()).as("before the replacement exists").isEmpty();
+        cluster.run(SETTLE);
+        assertThat(only("db").getStatus().getState()).isEqualTo(TaskState.TASK_RUNNING);
+
+        // As after a reboot, where the file comes late.
+        cluster.node("node1", node -> with(node));
+        cluster.crash(only("db"));
+        cluster.run(SETTLE);
+        assertThat(KeptDevices.on(cluster.state(), "node1")).isEmpty();
+        var pending = only("db");
+        var held = pending.toBuilder();
+        held.getStatusBuilder().getReasonBuilder().setCode(Reason.Code.VOLUME_HELD);
+        cluster.replace(held.build());
+        assertThat(KeptDevices.on(cluster.state(), "node1"))
+                .as("as during a restore")
+                .containsOnlyKeys(held.getServiceId());
+        cluster.replace(only("db").toBuilder().setStatus(pending.getStatus()).build());
+        cluster.node("node1", node -> with(node, "a.com/gpu=0"));
+        cluster.run(SETTLE);
+        assertThat(only("db").getStatus().getState()).isEqualTo(TaskState.TASK_RUNNING);
+    }
+
+    private List<String> wouldBePlaced() {
+        return new SchedulerReconciler()
+                .decide(cluster.state(), cluster.now(), new Random(1), Touched.EVERYTHING).changeSets().stream()
+                        .flatMap(changes -> changes.getChangesList().stream())
+                        .map(change -> change.getObject().getTask())
+                        .filter(task -> !task.getNodeId().isEmpty())
+                        .map(Task::getServiceName)
+                        .toList();
+    }
+
+    @Test
+    void theDeviceOfATaskThatIsNotRestartedGoesToOneThatWaits() {
+        cluster.put(with(Specs.node("node1"), "a.com/gpu=0").build());
+        var once = asking(Specs.replicated("once", 1), "", 1);
+        once.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
+        cluster.create(once);
+        cluster.run(SETTLE);
+        create("waits", "", 1);
+
+        cluster.crash(only("once"));
+        cluster.run(SETTLE);
+
+        assertThat(held(only("waits"))).containsExactly("a.com/gpu=0");
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"STOP_FIRST", "START_FIRST"})
     void anUpdateHandsOverTheOnlyGpu(UpdateConfig.Order order) {
@@ -112,6 +192,7 @@ class DeviceScenarioTest {
     }
 
     @Test
+    @Tag("slow")
     void noDeviceIsReservedTwiceInAThousandPlacements() {
         var random = new SplittableRandom(55);
         cluster.agents().times(Duration.ofSeconds(1), Duration.ofSeconds(3));

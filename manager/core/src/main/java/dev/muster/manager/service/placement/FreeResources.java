@@ -7,6 +7,7 @@ import dev.muster.api.Resources;
 import dev.muster.api.container.DeviceNames;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A node's resources minus its tasks' reservations. Mutable, one thread. */
 public final class FreeResources {
@@ -40,7 +41,26 @@ public final class FreeResources {
 
     /** Takes out generic resources that a task holds. */
     public void takeGeneric(List<GenericResource> held) {
-        generic.take(held.stream().map(this::current).toList());
+        generic.take(held.stream().flatMap(this::possible).toList());
+    }
+
+    /** If a new CDI file has dropped a whole sort of names, such as UUIDs, the held device may be any of its kind. */
+    private Stream<GenericResource> possible(GenericResource held) {
+        var sort = DeviceNames.name(held).map(FreeResources::sortOf);
+        boolean renamed = sort.isPresent()
+                && node.getDevicesList().stream()
+                        .flatMap(device -> device.getNamesList().stream())
+                        .map(FreeResources::sortOf)
+                        .noneMatch(sort.get()::equals);
+        return renamed
+                ? node.getResources().getGenericList().stream()
+                        .filter(device -> device.getKind().equals(held.getKind()))
+                : Stream.of(current(held));
+    }
+
+    /** The kind, and whether the name is an index. */
+    private static String sortOf(String name) {
+        return DeviceNames.kind(name) + " " + DeviceNames.id(name).matches("[0-9:]+|all");
     }
 
     /** A new CDI file may give a device that is in use another first name. */
