@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -106,6 +105,12 @@ public final class CdiDirectories {
     }
 
     private DeviceFailure missing(DeviceRequest request, DeviceCatalog catalog) {
+        long single =
+                catalog.devices().stream().filter(device -> !device.getGroup()).count();
+        if (request.getCount() > single && single > 0 && catalog.problems().isEmpty()) {
+            return new DeviceFailure("this node does not have " + DeviceRequests.text(request)
+                    + ": its CDI files describe only " + single);
+        }
         String others = catalog.devices().stream()
                 .flatMap(device -> device.getNamesList().stream())
                 .collect(Collectors.joining(", "));
@@ -137,7 +142,7 @@ public final class CdiDirectories {
             described.putAll(here);
         }
         parsed = now;
-        return new DeviceCatalog(described.values(), problems, CdiDirectories::exists);
+        return new DeviceCatalog(described.values(), problems, new HostFiles());
     }
 
     private static CdiDevice conflict(CdiDevice first, CdiDevice second) {
@@ -149,14 +154,6 @@ public final class CdiDirectories {
                         first.common(),
                         first.own(),
                         Optional.of("it is described differently in " + second.file()));
-    }
-
-    private static boolean exists(String path) {
-        try {
-            return Files.exists(Path.of(path));
-        } catch (InvalidPathException _) {
-            return false;
-        }
     }
 
     private static List<Path> files(Path directory, List<String> problems) {

@@ -45,6 +45,11 @@ final class CdiFile {
     }
 
     private static JsonNode tree(Path file, byte[] content) {
+        for (byte one : content) {
+            if (one == 0) {
+                throw new DeviceFailure("it is not UTF-8");
+            }
+        }
         ObjectMapper mapper = file.toString().endsWith(".json") ? new ObjectMapper() : new YAMLMapper();
         mapper.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -54,8 +59,14 @@ final class CdiFile {
         } catch (JsonProcessingException e) {
             String line =
                     e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr();
+            // The rest of Jackson's message is about its own classes.
             throw new DeviceFailure("syntax error" + line + " ("
-                    + e.getOriginalMessage().lines().findFirst().orElse("") + ")");
+                    + e.getOriginalMessage()
+                            .lines()
+                            .findFirst()
+                            .orElse("")
+                            .replaceFirst(" ?(\\(of type|\\(bound|: not allowed as per|: enable).*", "")
+                    + ")");
         } catch (IOException e) {
             throw new DeviceFailure(String.valueOf(e.getMessage()));
         }

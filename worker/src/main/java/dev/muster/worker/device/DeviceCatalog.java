@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The devices that a node offers at one moment, and why it does not offer others. Immutable. */
@@ -38,9 +37,9 @@ final class DeviceCatalog {
     /**
      * @param described one entry for each name
      * @param problemsOfFiles of the files that could not be read
-     * @param exists whether the host has a path
+     *
      */
-    DeviceCatalog(Collection<CdiDevice> described, List<String> problemsOfFiles, Predicate<String> exists) {
+    DeviceCatalog(Collection<CdiDevice> described, List<String> problemsOfFiles, HostFiles host) {
         Map<String, List<String>> refused = new LinkedHashMap<>();
         int bytes = 0;
         for (var device : described) {
@@ -48,12 +47,7 @@ final class DeviceCatalog {
             var problem = bytes > MAX_NAMES_BYTES
                     ? Optional.of("this node has too many devices")
                     : device.problem()
-                            .or(() -> device.common()
-                                    .and(device.own())
-                                    .hostPaths()
-                                    .filter(exists.negate())
-                                    .map(path -> path + " does not exist")
-                                    .findFirst());
+                            .or(() -> device.common().and(device.own()).lack(host));
             problem.ifPresentOrElse(
                     why -> refused.computeIfAbsent(device.file() + ": " + why, _ -> new ArrayList<>())
                             .add(device.name()),

@@ -41,16 +41,17 @@ public record DeviceEdits(List<String> env, List<File> files, List<Mount> mounts
         return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 
-    /** The paths that must exist on the host. A hook of the stage startContainer is a program of the container. */
-    Stream<String> hostPaths() {
+    /** What the host lacks for these edits. A hook of the stage startContainer is a program of the container. */
+    Optional<String> lack(HostFiles host) {
         return Stream.of(
-                        files.stream().map(File::hostPath),
+                        files.stream().map(file -> host.lack(file.hostPath(), HostFiles.Type.DEVICE)),
                         mounts.stream()
                                 .filter(mount -> mount.type().equals("bind"))
-                                .map(Mount::source),
+                                .map(mount -> host.lack(mount.source(), HostFiles.Type.ANY)),
                         hooks.stream()
                                 .filter(hook -> !hook.stage().equals("startContainer"))
-                                .map(Hook::path))
-                .flatMap(paths -> paths);
+                                .map(hook -> host.lack(hook.path(), HostFiles.Type.PROGRAM)))
+                .flatMap(lacks -> lacks.flatMap(Optional::stream))
+                .findFirst();
     }
 }

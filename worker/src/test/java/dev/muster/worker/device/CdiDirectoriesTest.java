@@ -75,10 +75,25 @@ class CdiDirectoriesTest {
                         .env())
                 .containsExactly("DRIVER=1", "ALL=1");
         assertThatThrownBy(() -> files(DeviceRequest.newBuilder().setCount(3)))
-                .hasMessageStartingWith("this node does not have 3 gpu: no CDI file in");
+                .hasMessageStartingWith("this node does not have 3 gpu: its CDI files describe only 2");
         assertThatThrownBy(
                         () -> files(DeviceRequest.newBuilder().setDriver("amd").setCount(-1)))
                 .hasMessageStartingWith("this node does not have amd.com/gpu=all");
+    }
+
+    @Test
+    void aFileThatIsNoDeviceOrNoProgramIsAProblemBeforeAContainerNeedsIt() throws IOException {
+        write("text", "");
+        write("run/a.yaml", """
+                cdiVersion: 0.7.0
+                kind: a.com/gpu
+                devices:
+                - {name: a, containerEdits: {deviceNodes: [{path: %1$s}]}}
+                - {name: b, containerEdits: {hooks: [{hookName: createContainer, path: %1$s}]}}
+                """.formatted(root.resolve("text")));
+
+        assertThat(reservable()).isEmpty();
+        assertThat(String.join(" ", problems())).contains("text is not a device", "text is not executable");
     }
 
     @Test
