@@ -33,7 +33,7 @@ class DeviceKeysTest {
         [{capabilities: [gpu], count: 1}]                                   => reserves 1 */gpu
         [{capabilities: [gpu]}]                                             => shares gpu=all
         [{driver: nvidia, count: all, capabilities: [gpu, compute, utility]}] => shares nvidia.com/gpu=all
-        [{driver: nvidia, device_ids: [0, '3'], capabilities: [gpu]}]       => shares nvidia.com/gpu=0, nvidia.com/gpu=3
+        [{driver: nvidia, device_ids: [0, '3'], capabilities: [gpu]}]       => shares nvidia.com/gpu=0; shares nvidia.com/gpu=3
         [{driver: cdi, device_ids: [a.com/tpu=x], capabilities: [tpu]}]     => shares a.com/tpu=x
         [{driver: a.com/fpga, count: '2'}]                                  => reserves 2 a.com/fpga
         devices: ['a.com/gpu=0:1', {source: a.com/b=c, target: a.com/b=c, permissions: rwm}] => shares a.com/gpu=0:1; shares a.com/b=c
@@ -57,6 +57,15 @@ class DeviceKeysTest {
         """)
     void aRequestThatCannotBeMetIsRefused(String keys, String problem) {
         assertThat(stack(keys).problems()).startsWith("f1.yml:1:").contains(problem);
+    }
+
+    @Test
+    void removingTheGpusKeepsOnlyOtherDevices() {
+        var task = stack("gpus: [{count: 1}], devices: [a.com/gpu=0, a.com/tpu=0]").web().getTask().toBuilder();
+
+        DeviceRequests.removeGpus(task);
+
+        assertThat(meaning(task.build())).isEqualTo("shares a.com/tpu=0");
     }
 
     /** Earlier releases deployed such a file too. */

@@ -78,13 +78,13 @@ class ServiceUpdateTest {
     @Test
     void aCountOfGpusReservesAndOtherDevicesAreShared() {
         daemon.on(ControlCalls.getCluster(), message("cluster { feature_level: 12 }", GetClusterResponse.class));
-        var task = updated("--gpus 2,driver=amd --gpus \"device=0,1\" --device-add a.com/b=c")
+        var task = updated("--gpus 2,driver=amd --gpus \"device=0,1,2\" --device-add a.com/b=c --device-rm gpu=2")
                 .getTask();
         assertThat(task.getResources().getReservations().getGenericList())
                 .containsExactly(DeviceNames.reservation("amd.com/gpu", 2));
         assertThat(task.getContainer().getDeviceRequestsList())
                 .map(DeviceRequests::text)
-                .containsExactly("a.com/b=c", "gpu=0, gpu=1");
+                .containsExactly("gpu=0", "gpu=1", "a.com/b=c");
     }
 
     @Test

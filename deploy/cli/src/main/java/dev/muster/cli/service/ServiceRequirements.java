@@ -6,7 +6,6 @@ import dev.muster.api.Device;
 import dev.muster.api.DeviceRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.SyntaxFailure;
-import dev.muster.api.TaskSpec;
 import dev.muster.api.container.DeviceNames;
 import dev.muster.api.container.DeviceRequests;
 import dev.muster.api.container.DeviceRules;
@@ -96,10 +95,13 @@ final class ServiceRequirements {
     static void change(Arguments flags, ServiceSpec.Builder spec) {
         var container = spec.getTaskBuilder().getContainerBuilder();
         flags.find("privileged").ifPresent(_ -> container.setPrivileged(flags.is("privileged")));
-        changeDevices(flags, container);
         if (flags.has("gpus")) {
-            changeGpus(flags.list("gpus", ServiceRequirements::gpus), spec.getTaskBuilder());
+            DeviceRequests.removeGpus(spec.getTaskBuilder());
+            flags.list("gpus", ServiceRequirements::gpus).stream()
+                    .flatMap(Optional::stream)
+                    .forEach(request -> DeviceRequests.add(request, spec.getTaskBuilder()));
         }
+        changeDevices(flags, container);
         List<Dependency> dependencies = new ArrayList<>(spec.getDependenciesList());
         for (String name : flags.list("depends-on-rm")) {
             remove(
@@ -122,7 +124,7 @@ final class ServiceRequirements {
             remove(
                     "device",
                     text,
-                    requests.remove(DeviceRequests.named(text))
+                    requests.removeIf(request -> DeviceRequests.text(request).equals(text))
                             || devices.removeIf(device -> device.getSource().equals(text)));
         }
         for (String text : flags.list("device-add")) {
@@ -135,24 +137,6 @@ final class ServiceRequirements {
             }
         }
         container.clearDevices().addAllDevices(devices).clearDeviceRequests().addAllDeviceRequests(requests);
-    }
-
-    /** Replaces everything that --gpus can set. The names of --device stay. */
-    private static void changeGpus(List<Optional<DeviceRequest>> values, TaskSpec.Builder task) {
-        var named = task.getContainer().getDeviceRequestsList().stream()
-                .filter(DeviceRequests::isNamed)
-                .toList();
-        task.getContainerBuilder().clearDeviceRequests().addAllDeviceRequests(named);
-        var reserved = task.getResources().getReservations().getGenericList();
-        if (reserved.stream().anyMatch(DeviceNames::isDevice)) {
-            task.getResourcesBuilder()
-                    .getReservationsBuilder()
-                    .clearGeneric()
-                    .addAllGeneric(reserved.stream()
-                            .filter(resource -> !DeviceNames.isDevice(resource))
-                            .toList());
-        }
-        values.stream().flatMap(Optional::stream).forEach(request -> DeviceRequests.add(request, task));
     }
 
     private static void remove(String what, String name, boolean found) {
@@ -178,9 +162,6 @@ final class ServiceRequirements {
                 spec.getTask().getResources().getReservations().getGenericList().stream()
                         .filter(DeviceNames::isDevice)
                         .toList(),
-                resource -> resource.hasNamed()
-                        ? DeviceNames.name(resource).orElseThrow()
-                        : resource.getDiscrete() + " "
-                                + DeviceNames.kind(resource).orElseThrow());
+                DeviceRequests::text);
     }
 }

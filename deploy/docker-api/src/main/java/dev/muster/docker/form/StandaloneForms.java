@@ -49,7 +49,7 @@ public final class StandaloneForms {
             Map.entry("KernelMemoryTCP", "KernelMemoryTCP"),
             Map.entry("MaskedPaths", "MaskedPaths"),
             Map.entry("ReadonlyPaths", "ReadonlyPaths"),
-            Map.entry("Runtime=runc", "--runtime"),
+            Map.entry("Runtime=runc", "--runtime (for GPUs, use --gpus)"),
             Map.entry("StorageOpt", "--storage-opt")));
 
     /** {@code NAME:ADDRESS} in JSON; a line of /etc/hosts with one name in the spec. */

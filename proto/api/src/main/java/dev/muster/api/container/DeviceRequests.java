@@ -80,15 +80,59 @@ public final class DeviceRequests {
                     .addGeneric(DeviceNames.reservation(kind(request), request.getCount()));
             return;
         }
-        var parts = isNamed(request)
-                ? request.getDeviceIdsList().stream().map(DeviceRequests::named)
-                : Stream.of(request.toBuilder().clearCapabilities().build());
+        var whole = request.toBuilder().clearCapabilities().clearDeviceIds().build();
+        var parts = request.getDeviceIdsCount() == 0
+                ? Stream.of(whole)
+                : request.getDeviceIdsList().stream()
+                        .map(id -> whole.toBuilder().addDeviceIds(id).build());
         var container = task.getContainerBuilder();
         for (var part : parts.toList()) {
             if (!container.getDeviceRequestsList().contains(part)) {
                 container.addDeviceRequests(part);
             }
         }
+    }
+
+    /** What {@code --gpus} replaces, as users read it: all requests except the names of other devices than GPUs. */
+    public static List<String> gpus(TaskSpec task) {
+        return Stream.concat(
+                        task.getResources().getReservations().getGenericList().stream()
+                                .filter(DeviceNames::isDevice)
+                                .map(DeviceRequests::text),
+                        task.getContainer().getDeviceRequestsList().stream()
+                                .filter(DeviceRequests::isGpu)
+                                .map(DeviceRequests::text))
+                .toList();
+    }
+
+    /** Removes the {@link #gpus}. */
+    public static void removeGpus(TaskSpec.Builder task) {
+        var others = task.getContainer().getDeviceRequestsList().stream()
+                .filter(request -> !isGpu(request))
+                .toList();
+        task.getContainerBuilder().clearDeviceRequests().addAllDeviceRequests(others);
+        var reserved = task.getResources().getReservations().getGenericList();
+        if (reserved.stream().anyMatch(DeviceNames::isDevice)) {
+            task.getResourcesBuilder()
+                    .getReservationsBuilder()
+                    .clearGeneric()
+                    .addAllGeneric(reserved.stream()
+                            .filter(resource -> !DeviceNames.isDevice(resource))
+                            .toList());
+        }
+    }
+
+    private static boolean isGpu(DeviceRequest request) {
+        return !isNamed(request)
+                || request.getDeviceIdsList().stream()
+                        .allMatch(name -> DeviceNames.matches(DeviceNames.GPU, DeviceNames.kind(name)));
+    }
+
+    /** A reservation of devices, for users. */
+    public static String text(GenericResource reserved) {
+        return reserved.hasNamed()
+                ? DeviceNames.name(reserved).orElseThrow()
+                : reserved.getDiscrete() + " " + DeviceNames.kind(reserved).orElseThrow();
     }
 
     /** Whether a task reserves or shares any such device. */
