@@ -61,6 +61,7 @@ class WholeServiceTest {
         placement-pref.text node.labels.rack deploy.placement.preferences
         replicas-max-per-node 9 deploy.placement.max_replicas; limit-cpu 2 deploy.resources.limits.cpus
         limit-memory 1G deploy.resources.limits.memory; limit-pids 9 deploy.resources.limits.pids
+        gpus 2 deploy.resources.reservations.devices
         reserve-cpu 0.5 deploy.resources.reservations.cpus; reserve-memory 8M deploy.resources.reservations.memory
         healthcheck off healthcheck.test; health-cmd true healthcheck.test; health-interval 7s healthcheck.interval
         health-timeout 7s healthcheck.timeout; health-retries 7 healthcheck.retries
@@ -166,7 +167,7 @@ class WholeServiceTest {
         assertThat(names.removeAll(List.of("id", "version"))).isTrue();
         // LabelFormsTest has these.
         names.removeIf(name -> name.startsWith("muster.") || name.equals("newest-image"));
-        assertThat(names).hasSize(service.equals("full") ? edits.size() : 27);
+        assertThat(names).hasSize(service.equals("full") ? edits.size() : 28);
         for (String name : names) {
             String[] edit = edits.get(name.replaceFirst("\\..*\\.", "."));
             String plan = plan(service, Map.of(name, edit[1].replace('_', ' ')));

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 
 /** Describes what a deploy does to services: which fields change, and what becomes of the tasks. Pure. */
 record ServiceActions(ClusterState state, Differences differences) {
-    /** Muster's own labels, and what hooks run. */
-    private static final Pattern AUTOMATION =
-            Pattern.compile("deploy\\.labels\\.muster\\..*|(pre_start|post_start|pre_stop)\\.\\d+\\.(command|image)");
+    /** Muster's own labels, what hooks run, and devices. */
+    private static final Pattern AUTOMATION = Pattern.compile(
+            "deploy\\.labels\\.muster\\..*|(pre_start|post_start|pre_stop)\\.\\d+\\.(command|image)|(deploy\\.resources\\.reservations\\.)?devices.*");
 
     /** @param after the service as the deploy leaves it */
     StackAction of(StackAction.Action action, Service after) {
@@ -52,7 +52,7 @@ record ServiceActions(ClusterState state, Differences differences) {
                 : differences.between(before.getSpec(), after.getSpec());
     }
 
-    /** What the managers will do for a new service: its routes, schedule, canaries, hooks and backups. */
+    /** What the managers will do for a new service: its routes, schedule, canaries, hooks, backups and devices. */
     private List<FieldChange> automation(ServiceSpec spec) {
         return differences.between(ServiceSpec.getDefaultInstance(), spec).stream()
                 .filter(change -> AUTOMATION.matcher(change.getField()).matches()

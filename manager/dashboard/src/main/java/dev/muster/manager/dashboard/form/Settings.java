@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.form;
 
+import dev.muster.api.DeviceRequest;
 import dev.muster.api.Durations;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Names;
@@ -7,6 +8,7 @@ import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.SyntaxFailure;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.container.DeviceRequests;
 import dev.muster.host.DurationText;
 import dev.muster.stack.grammar.ServiceMode;
 import dev.muster.stack.grammar.ShellWords;
@@ -157,7 +159,36 @@ final class Settings {
                 at(limits + "memory_bytes", Format.BYTES, "limit-memory", "Memory limit", "no limit", "0"),
                 at(reserved + "nano_cpus", Format.CPUS, "reserve-cpu", "Reserved CPUs", "none", "0"),
                 at(reserved + "memory_bytes", Format.BYTES, "reserve-memory", "Reserved memory", "none", "0"),
-                at(limits + "pids", Format.COUNT, "limit-pids", "Process limit", "no limit", "0"));
+                at(limits + "pids", Format.COUNT, "limit-pids", "Process limit", "no limit", "0"),
+                Setting.flag(
+                        Field.text(
+                                "gpus",
+                                "GPUs",
+                                "such as 1 to reserve, or all to share",
+                                Settings::gpus,
+                                Settings::withGpus),
+                        "none"));
+    }
+
+    static String gpus(ServiceSpec spec) {
+        return String.join(", ", DeviceRequests.gpus(spec.getTask())).replaceAll("^(\\d+) gpu$|^gpu=(all)$", "$1$2");
+    }
+
+    private static ServiceSpec withGpus(ServiceSpec before, String text) {
+        String count = text.strip();
+        if (!count.matches("(all|[1-9][0-9]{0,8})?")) {
+            throw new SyntaxFailure("expected a count, or all. For a vendor or for names, use a stack file or --gpus");
+        }
+        var spec = before.toBuilder();
+        DeviceRequests.removeGpus(spec.getTaskBuilder());
+        if (!count.isEmpty()) {
+            DeviceRequests.add(
+                    DeviceRequest.newBuilder()
+                            .setCount(count.equals("all") ? DeviceRequests.ALL : Long.parseLong(count))
+                            .build(),
+                    spec.getTaskBuilder());
+        }
+        return spec.build();
     }
 
     static List<Part> health() {

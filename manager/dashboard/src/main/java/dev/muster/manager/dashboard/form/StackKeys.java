@@ -115,6 +115,8 @@ final class StackKeys {
                     HookTables.steps(spec, hook).stream().map(StackKeys::step).toList());
         }
         put(service, "ports", each(spec.getEndpoint().getPortsList(), StackKeys::port));
+        String gpus = Settings.gpus(spec);
+        put(service, "gpus", gpus.matches("[0-9]+") ? List.of(map("count", Long.valueOf(gpus))) : gpus);
     }
 
     private static Object step(Hook step) {

@@ -41,6 +41,9 @@ public final class StackLines {
                 && !after.getReplicatedJob().equals(before.getReplicatedJob())) {
             lines.comments.add("In a stack file, replicas also sets how many tasks of a job run at once.");
         }
+        if (!Settings.gpus(before).isEmpty() && !Settings.gpus(before).equals(Settings.gpus(after))) {
+            lines.comments.add("Remove any GPUs from devices and from deploy.resources.reservations.devices.");
+        }
         return yaml
                 + lines.comments.stream()
                         .distinct()

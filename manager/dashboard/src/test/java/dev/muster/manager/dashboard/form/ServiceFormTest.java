@@ -179,7 +179,7 @@ class ServiceFormTest {
                 route.new1.host shop.example.com; route.new1.port 8080; route.new1.sticky true
                 pre_start.new1.command migrate '$DB'; pre_start.new1.timeout 30m; pre_stop.new1.command sleep 5
                 publish.new1.published 81; publish.new1.target 81; secret.new1.source key
-                limit-cpu 1; limit-memory 100000001; limit-pids 9; reserve-cpu 0.5; reserve-memory 8M
+                limit-cpu 1; limit-memory 100000001; limit-pids 9; reserve-cpu 0.5; reserve-memory 8M; gpus 2
                 health-cmd ODD; health-retries 2; health-start-period 7s; restart-condition none; restart-max-attempts 3
                 update-parallelism 0; update-order start-first; update-max-failure-ratio 0.1; update-monitor 9s
                 constraint.new1.text node.role==worker; placement-pref.new1.text node.labels.zone

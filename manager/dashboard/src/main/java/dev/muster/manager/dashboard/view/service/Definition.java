@@ -43,13 +43,13 @@ public record Definition(List<Group> groups, List<Port> ports) {
         SECRETS("Secrets", "secrets\\."),
         CONFIGS("Configs", "configs\\."),
         PLACEMENT("Placement", "deploy\\.placement\\."),
-        RESOURCES("Resources", "deploy\\.resources\\."),
+        RESOURCES("Resources", "deploy\\.resources\\.|(?=devices)"),
         RESTART("Restart policy", "deploy\\.restart_policy\\."),
         UPDATE("Update policy", "deploy\\.update_config\\."),
         ROLLBACK("Rollback policy", "deploy\\.rollback_config\\."),
         DEPENDENCIES("Depends on", "depends_on\\."),
         LOGGING("Logging", "logging\\."),
-        SECURITY("Security", "security\\.|(?=cap_|privileged|devices|sysctls|ulimits)"),
+        SECURITY("Security", "security\\.|(?=cap_|privileged|sysctls|ulimits)"),
         LABELS("Labels of the service", "deploy\\.labels\\."),
         CONTAINER_LABELS("Labels of the containers", "labels\\.");
 
