@@ -4,11 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.DecryptFileRequest;
 import dev.muster.api.GetStackKeyRequest;
+import dev.muster.api.ProgramVersion;
+import dev.muster.api.channel.CallFrames;
+import dev.muster.host.SearchPath;
+import dev.muster.host.Tool;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.control.container.ScriptedNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +92,18 @@ class SopsTest {
                 .isEqualTo(ByteString.copyFrom(plain));
     }
 
+    /** The server's address is one of the isolated program's own loopback, which is down. */
+    @Test
+    void aFileThatAlsoNamesAKeyServerOpensWithoutIt() throws IOException {
+        var file = RealSops.encrypt("a.yaml", "a: 1\n", key).replace("\nsops:\n", """
+
+                sops:
+                    hc_vault: [{vault_address: "http://127.0.0.1:8200", engine_path: e, key_name: k, created_at: "2026-01-01T00:00:00Z", enc: "vault:v1:x"}]
+                """);
+
+        assertThat(decrypt("a.yaml", file)).isEqualTo("a: 1\n");
+    }
+
     @Test
     void anotherStacksFileIsRefusedWithTheRightKey() {
         var foreign = RealSops.encrypt("a.txt", "pa55", key("other"));
@@ -123,6 +141,27 @@ class SopsTest {
                 .replaceAll(armor -> Matcher.quoteReplacement(armor.group(1).replace("\n", "\\n")));
 
         assertThat(decrypt("a.ini", file)).isEqualTo("[db]\na = 1\n");
+    }
+
+    @Test
+    void aMissingProgramStopsTheDeployAndItsManagerIsNamed() {
+        var none = new SearchPath("/nonexistent");
+        var report = ProgramVersion.newBuilder()
+                .setProblem(Tool.SOPS.obstacle(none).orElseThrow())
+                .build();
+        cluster.node.set(new ScriptedNode(CallFrames.message(report)));
+        assertThat(cluster.control
+                        .stackKeys()
+                        .get(GetStackKeyRequest.newBuilder().setName("shop").build())
+                        .getWarningsList())
+                .singleElement()
+                .asString()
+                .startsWith("Every manager needs sops. On m1, sops is not installed: copy it from");
+
+        assumeTrue(SearchPath.of(Map.of()).find("sops").isEmpty(), "this machine has sops in a standard directory");
+        var file = RealSops.encrypt("a.txt", "pa55", key);
+        sops = new Sops(Map.of());
+        assertThatThrownBy(() -> decrypt("a.txt", file)).hasMessageContaining("sops is not installed");
     }
 
     @Test
