@@ -14,7 +14,8 @@
         </label>
         <p class="muted">
           @if(file.problem().isEmpty())
-            <i class="mark ${file.source() == Source.NEEDED ? "warn" : file.source() == Source.NONE ? "off" : "ok"}"></i>
+            !{var mark = file.source() == Source.NEEDED ? "warn" : file.source() == Source.NONE ? "off" : "ok";}
+            <i class="mark ${mark}"></i>
             ${file.status("optional")}
           @else
             <i class="mark bad"></i> ${file.problem()}

@@ -86,7 +86,7 @@ class FormCommandTest {
         mount.type volume; mount.source other; mount.target /a,b; mount.access read only
         secret.source two; secret.target other; config.source two; config.target /other; network.name two
         constraint.text node.role != manager; placement-pref.text node.labels.rack; replicas-max-per-node 9
-        limit-cpu 2; limit-memory 1G; limit-pids 9; reserve-cpu 0.5; reserve-memory 8M
+        limit-cpu 2; limit-memory 1G; limit-pids 9; reserve-cpu 0.5; reserve-memory 8M; gpus 2
         healthcheck off; health-cmd test -f "/a b"; health-interval 7s; health-timeout 7s; health-retries 7
         health-start-period 7s; health-start-interval 7s
         restart-condition on-failure; restart-delay 7s; restart-max-attempts 7; restart-window 7s
