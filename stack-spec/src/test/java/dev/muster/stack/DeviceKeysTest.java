@@ -68,7 +68,6 @@ class DeviceKeysTest {
         assertThat(meaning(task.build())).isEqualTo("shares a.com/tpu=0");
     }
 
-    /** Earlier releases deployed such a file too. */
     @Test
     void aDeviceThatIsNeitherPathNorNameIsIgnoredWithAWarning() {
         assertThat(stack("devices: [gpu=0]").parsed().warnings())

@@ -233,7 +233,7 @@ record NodeFilter(
                 false,
                 "devices kept for a restart on 1 node",
                 "devices kept for a restart on %d nodes",
-                (_, _) -> "a task of another service has had them, and is being replaced");
+                (_, _) -> "they belong to a task of another service that is restarting");
     }
 
     /** A node of an older release describes no devices. */

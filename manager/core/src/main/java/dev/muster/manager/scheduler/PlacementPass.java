@@ -67,7 +67,7 @@ final class PlacementPass {
         return reasons.nextReview();
     }
 
-    /** No event may follow when kept devices become free. */
+    /** If so, the scheduler must look again: no event tells it when kept devices become free. */
     boolean hasWithheldDevices() {
         return candidates.haveWithheldDevices();
     }

@@ -77,7 +77,7 @@ public final class Sops {
                 + " to .sops.yaml, and run `sops updatekeys` on the file");
     }
 
-    /** Earlier releases decrypted nothing, so a stack may have a secret that its containers open with a key of their own. */
+    /** A secret that is stored encrypted stays so: its containers may decrypt it with a key of their own. */
     private static boolean decryptsItself(ClusterState state, DecryptFileRequest request) {
         return state.secretNamed(request.getSecret())
                 .map(Secret::getSpec)

@@ -44,7 +44,7 @@ public final class FreeResources {
         generic.take(held.stream().flatMap(this::possible).toList());
     }
 
-    /** If a new CDI file has dropped a whole sort of names, such as UUIDs, the held device may be any of its kind. */
+    /** If the CDI file has only indexes and the task holds a UUID, or the reverse, the held device may be any of its kind. */
     private Stream<GenericResource> possible(GenericResource held) {
         var sort = DeviceNames.name(held).map(FreeResources::sortOf);
         boolean renamed = sort.isPresent()
