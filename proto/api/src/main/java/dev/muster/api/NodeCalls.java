@@ -90,6 +90,16 @@ public final class NodeCalls {
         return call("RestoreUpload", ADMIN, OBJECT, RestoreUploadRequest.parser(), RestoreResponse.parser());
     }
 
+    /** Reads the Docker Swarm of which this host is a manager, and changes nothing. */
+    public static Call<PlanMigrationRequest, PlanMigrationResponse> planMigration() {
+        return call("PlanMigration", ADMIN, OBJECT, PlanMigrationRequest.parser(), PlanMigrationResponse.parser());
+    }
+
+    /** Has the leader move groups of that swarm's services to this cluster. */
+    public static Call<RunMigrationRequest, MigrationsResponse> runMigration() {
+        return call("RunMigration", ADMIN, OBJECT, RunMigrationRequest.parser(), MigrationsResponse.parser());
+    }
+
     public static Call<NodeInfoRequest, NodeInfoResponse> nodeInfo() {
         return call("NodeInfo", VIEWER, OBJECT, NodeInfoRequest.parser(), NodeInfoResponse.parser());
     }

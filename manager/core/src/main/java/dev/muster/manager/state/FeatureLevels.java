@@ -44,6 +44,7 @@ public final class FeatureLevels {
         var container = object.getService().getSpec().getTask().getContainer();
         var routes = object.getCluster().getSpec().getRoutes();
         return object.hasDeploy()
+                || object.hasMigration()
                 || object.getCluster().getFloatingAddressesCount() > 0
                 || object.getCluster().getStackKeySeedsCount() > 0
                 || object.getNetwork().getMtu() > 0

@@ -132,6 +132,7 @@ final class ReferenceRules {
                     KIND_FOLLOWED_STACK,
                     KIND_DEPLOY,
                     KIND_SHARED_NAME,
+                    KIND_MIGRATION,
                     KIND_UNSPECIFIED,
                     UNRECOGNIZED -> {}
         }

@@ -61,6 +61,7 @@ public final class StateBounds {
             Kind.KIND_FOLLOWED_STACK,
             Kind.KIND_SHARED_IMAGE,
             Kind.KIND_SHARED_NAME,
+            Kind.KIND_MIGRATION,
             Kind.KIND_STACK);
 
     private StateBounds() {}

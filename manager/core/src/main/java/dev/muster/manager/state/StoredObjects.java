@@ -13,6 +13,7 @@ import dev.muster.api.FollowedStack;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Kind;
 import dev.muster.api.Meta;
+import dev.muster.api.Migration;
 import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
@@ -59,6 +60,7 @@ public final class StoredObjects {
             case DEPLOY -> stored.getDeploy();
             case SHARED_IMAGE -> stored.getSharedImage();
             case SHARED_NAME -> stored.getSharedName();
+            case MIGRATION -> stored.getMigration();
             case OBJECT_NOT_SET -> throw new IllegalArgumentException("a stored object of an unknown kind");
         };
     }
@@ -88,6 +90,7 @@ public final class StoredObjects {
             case DeployRecord deploy -> stored.setDeploy(deploy).build();
             case SharedImage image -> stored.setSharedImage(image).build();
             case SharedName name -> stored.setSharedName(name).build();
+            case Migration migration -> stored.setMigration(migration).build();
             default -> throw notStored(object);
         };
     }
@@ -115,6 +118,7 @@ public final class StoredObjects {
             case DeployRecord deploy -> new ObjectKey(Kind.KIND_DEPLOY, deploy.getId());
             case SharedImage image -> new ObjectKey(Kind.KIND_SHARED_IMAGE, image.getId());
             case SharedName name -> new ObjectKey(Kind.KIND_SHARED_NAME, name.getId());
+            case Migration migration -> new ObjectKey(Kind.KIND_MIGRATION, migration.getId());
             default -> throw notStored(object);
         };
     }
@@ -147,6 +151,7 @@ public final class StoredObjects {
             case DeployRecord deploy -> deploy.getMeta();
             case SharedImage image -> image.getMeta();
             case SharedName name -> name.getMeta();
+            case Migration migration -> migration.getMeta();
             default -> throw notStored(object);
         };
     }
@@ -176,6 +181,7 @@ public final class StoredObjects {
             case DeployRecord deploy -> deploy.toBuilder().setMeta(meta).build();
             case SharedImage image -> image.toBuilder().setMeta(meta).build();
             case SharedName name -> name.toBuilder().setMeta(meta).build();
+            case Migration migration -> migration.toBuilder().setMeta(meta).build();
             default -> throw notStored(object);
         };
     }

@@ -5,12 +5,17 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.muster.api.AddressCheck;
 import dev.muster.api.ContainerRequest;
+import dev.muster.api.DelayClientsRequest;
+import dev.muster.api.DockerHost;
+import dev.muster.api.DockerHostRequest;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.FloatingAddress;
+import dev.muster.api.HandOverRequest;
 import dev.muster.api.ListVolumesRequest;
 import dev.muster.api.ListVolumesResponse;
+import dev.muster.api.MountSecretsRequest;
 import dev.muster.api.NodeContents;
 import dev.muster.api.NodeContentsRequest;
 import dev.muster.api.PortProbeSpec;
@@ -18,10 +23,15 @@ import dev.muster.api.PortReport;
 import dev.muster.api.ProgramVersion;
 import dev.muster.api.PruneNodeRequest;
 import dev.muster.api.PruneNodeResponse;
+import dev.muster.api.PullRequest;
 import dev.muster.api.RelayInput;
 import dev.muster.api.RelayOutput;
 import dev.muster.api.RemoveVolumeRequest;
 import dev.muster.api.RemoveVolumeResponse;
+import dev.muster.api.SecretSpec;
+import dev.muster.api.SwarmOrder;
+import dev.muster.api.SwarmReport;
+import dev.muster.api.SwarmSecretRequest;
 import dev.muster.api.TaskFile;
 import dev.muster.api.TaskFileRequest;
 import dev.muster.api.TaskHealth;
@@ -73,4 +83,29 @@ public record NodeCall<Q extends MessageLite, I extends MessageLite, O extends M
     /** Tells whether a manager can decrypt files. Its problem is a sentence with the remedy. */
     public static final NodeCall<Empty, Empty, ProgramVersion> CHECK_SOPS =
             new NodeCall<>("CheckSops", Empty.parser(), Empty.parser(), ProgramVersion.parser());
+
+    /** This and the following calls of a migration fail with UNAVAILABLE if a repetition may help. */
+    public static final NodeCall<DockerHostRequest, Empty, DockerHost> INSPECT_DOCKER =
+            new NodeCall<>("InspectDocker", DockerHostRequest.parser(), Empty.parser(), DockerHost.parser());
+
+    /** For a manager of the swarm. */
+    public static final NodeCall<SwarmOrder, Empty, SwarmReport> ORDER_SWARM =
+            new NodeCall<>("OrderSwarm", SwarmOrder.parser(), Empty.parser(), SwarmReport.parser());
+
+    /** For a manager of the swarm. The request's node may be another one. */
+    public static final NodeCall<MountSecretsRequest, Empty, Empty> MOUNT_SWARM_SECRETS =
+            new NodeCall<>("MountSwarmSecrets", MountSecretsRequest.parser(), Empty.parser(), Empty.parser());
+
+    /** Reads the data of a secret from that task, on its node. */
+    public static final NodeCall<SwarmSecretRequest, Empty, SecretSpec> READ_SWARM_SECRET =
+            new NodeCall<>("ReadSwarmSecret", SwarmSecretRequest.parser(), Empty.parser(), SecretSpec.parser());
+
+    public static final NodeCall<PullRequest, Empty, Empty> PULL =
+            new NodeCall<>("Pull", PullRequest.parser(), Empty.parser(), Empty.parser());
+
+    public static final NodeCall<HandOverRequest, Empty, Empty> HAND_OVER_VOLUMES =
+            new NodeCall<>("HandOverVolumes", HandOverRequest.parser(), Empty.parser(), Empty.parser());
+
+    public static final NodeCall<DelayClientsRequest, Empty, Empty> DELAY_CLIENTS =
+            new NodeCall<>("DelayClients", DelayClientsRequest.parser(), Empty.parser(), Empty.parser());
 }

@@ -262,6 +262,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
                 .setEndpoint(spec.getEndpoint())
                 .addAllRoutePorts(RouteLabels.ports(spec))
                 .setImageVolumesInside(service.getImageVolumesInside())
+                .setFromSwarm(service.getFromSwarm())
                 .build();
     }
 
