@@ -23,7 +23,7 @@ wanted=(
 )
 wanted_by_package=(maven:mvn git:git curl:curl binutils:strip binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip
     binutils-x86-64-linux-gnu:x86_64-linux-gnu-strip debian-archive-keyring:/usr/share/doc/debian-archive-keyring)
-wanted_by_tests=(docker.io:docker patchelf:patchelf busybox-static:busybox apparmor:apparmor_parser shellcheck:shellcheck iputils-ping:ping zsh:zsh
+wanted_by_tests=(docker.io:dockerd patchelf:patchelf busybox-static:busybox apparmor:apparmor_parser shellcheck:shellcheck iputils-ping:ping zsh:zsh
     binutils:strip lintian:lintian openssh-server:sshd sudo:sudo python3:python3 python3-docker:/usr/lib/python3/dist-packages/docker black:black
     mypy:mypy pylint:pylint nodejs:node npm:npm chromium:chromium prometheus:promtool prometheus-node-exporter:prometheus-node-exporter
     rsyslog:rsyslogd rsyslog-openssl:/usr/share/doc/rsyslog-openssl systemd:journalctl iptables:iptables dnsperf:dnsperf
