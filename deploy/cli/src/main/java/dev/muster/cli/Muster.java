@@ -20,6 +20,7 @@ import dev.muster.cli.context.DaemonChoice;
 import dev.muster.cli.host.NodeAdd;
 import dev.muster.cli.host.NodeUpgrade;
 import dev.muster.cli.image.ImageCommands;
+import dev.muster.cli.migrate.MigrateCommands;
 import dev.muster.cli.network.NetworkCommands;
 import dev.muster.cli.node.NodeCommands;
 import dev.muster.cli.object.PayloadCommands;
@@ -72,6 +73,7 @@ public final class Muster {
         add(groups, "container", "Manage containers", ContainerCommands::commands);
         add(groups, "context", "Manage contexts (named daemons)", ContextCommands::commands);
         add(groups, "image", "Manage local and shared images", () -> withBuild(ImageCommands.commands()));
+        add(groups, "migrate", "Move services from Docker Swarm, and back", MigrateCommands::commands);
         add(groups, "network", "Manage networks", NetworkCommands::commands);
         add(groups, "node", "Manage nodes", Muster::nodeCommands);
         add(groups, "registry", "Manage the cluster's registry logins and trust rules", RegistryCommands::commands);

@@ -90,6 +90,7 @@ class FlagEffectsTest {
         Client(Path parent) throws IOException {
             directory = Files.createTempDirectory(parent, "client");
             SampleCluster.answer(daemon);
+            MigrateCommandsTest.answer(daemon);
             Files.writeString(directory.resolve("root.pem"), SampleCluster.ROOT);
             Files.writeString(directory.resolve("other.pem"), "-----BEGIN other-----\n");
             Files.writeString(directory.resolve("vars"), "B=1\n");

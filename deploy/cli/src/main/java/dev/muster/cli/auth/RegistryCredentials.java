@@ -2,6 +2,7 @@ package dev.muster.cli.auth;
 
 import dev.muster.api.ImageReference;
 import dev.muster.api.RegistryNames;
+import dev.muster.api.SetRegistryLoginRequest;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.json.Json;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The registry credentials in DOCKER_AUTH_CONFIG, or else in docker's config.json: {@code auths}, and the helper programs that {@code credHelpers} and
- * {@code credsStore} name. They are never printed or stored.
+ * {@code credsStore} name. They are never printed.
  */
 public final class RegistryCredentials {
 
@@ -70,6 +71,22 @@ public final class RegistryCredentials {
         }
         byte[] json = Json.compact(auth).getBytes(StandardCharsets.UTF_8);
         return Base64.getUrlEncoder().encodeToString(json);
+    }
+
+    /**
+     * The user's password for a registry, as a login for the cluster. Tokens and the passwords of a cloud's helper are
+     * left out, because they expire.
+     */
+    public Optional<SetRegistryLoginRequest> login(String registry) {
+        String key = registry.equals(ImageReference.DOCKER_HUB) ? DOCKER_HUB_KEY : registry;
+        return ofAuths(ofVariable, key)
+                .or(() -> config.section("credHelpers").containsKey(key) ? Optional.empty() : find(key))
+                .filter(auth -> auth.containsKey("password"))
+                .map(auth -> SetRegistryLoginRequest.newBuilder()
+                        .setName(registry)
+                        .setUsername(text(auth.get("username")))
+                        .setPassword(text(auth.get("password")))
+                        .build());
     }
 
     private Optional<Map<String, Object>> find(String registry) {

@@ -17,6 +17,9 @@ public final class Examples {
         muster image share --input app.tar.gz
         muster image share --input - app:1
         muster image unshare app:1
+        muster migrate back shop
+        muster migrate run docs
+        muster migrate run --timeout 15m --secret db_password=./password.txt shop
         muster network create --driver overlay --attachable back
         muster node add root@10.0.0.12 root@10.0.0.13 --role manager
         muster node add --package ./packages --label zone=b --advertise-addr 10.0.0.0/24 admin@web-1 admin@web-2:2222

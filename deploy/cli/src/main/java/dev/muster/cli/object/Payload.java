@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 
 /** The content of a secret or config, read from a file or from standard input. */
-final class Payload {
+public final class Payload {
 
     /**
      * Larger than the limits for a secret (500 KB) and a config (1000 KB), so the cluster reports which limit was
@@ -20,7 +20,7 @@ final class Payload {
 
     private Payload() {}
 
-    static ByteString read(String file, Console console) {
+    public static ByteString read(String file, Console console) {
         boolean standard = file.equals("-");
         String name = standard ? "STDIN" : file;
         byte[] bytes;

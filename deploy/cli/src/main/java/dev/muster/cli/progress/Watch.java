@@ -5,16 +5,21 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Polls an operation in the cluster and shows its progress until it ends. Runs on the calling thread. */
-final class Watch {
+public final class Watch {
     private static final Duration POLL = Duration.ofMillis(200);
 
     /** Longer than managers need to elect a leader, and longer than a daemon needs to restart. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** The exit code that shells use for Ctrl-C. */
+    private static final int INTERRUPTED = 130;
 
     private final Invocation invocation;
     private final boolean quiet;
@@ -24,6 +29,20 @@ final class Watch {
     Watch(Invocation invocation, boolean quiet) {
         this.invocation = invocation;
         this.quiet = quiet;
+    }
+
+    /**
+     * Waits for an operation that has begun, and whose progress {@code ended} prints itself.
+     *
+     * @param command the command that shows further progress after Ctrl-C
+     */
+    public static void until(Invocation invocation, String command, BooleanSupplier ended) {
+        var watch = new Watch(invocation, true);
+        watch.seen = true;
+        Optional<View.End> done = Optional.of(new View.End.Done(""));
+        try (var _ = new InterruptMessage(invocation, false, command, INTERRUPTED)) {
+            watch.until(() -> new View(List.of(), false, done.filter(_ -> ended.getAsBoolean())));
+        }
     }
 
     /** Returns when the operation ends; throws if it ends in a failure. */

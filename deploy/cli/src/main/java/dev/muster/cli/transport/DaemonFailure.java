@@ -10,8 +10,8 @@ public final class DaemonFailure extends RuntimeException {
      * docker's clients. Only quoted text is certain to be a command, and not part of the user's input.
      */
     private static final Pattern DOCKER = Pattern.compile("(?<=[\"'`])docker"
-            + " (?=(address|backup|builder|buildx|client|config|container|context|image|info|network|node|registry|route|"
-            + "secret|service|stack|swarm|system|user|version|volume)[ \"'`])");
+            + " (?=(address|backup|builder|buildx|client|config|container|context|image|info|migrate|network|node|registry|"
+            + "route|secret|service|stack|swarm|system|user|version|volume)[ \"'`])");
 
     private final String code;
     private final String daemonMessage;

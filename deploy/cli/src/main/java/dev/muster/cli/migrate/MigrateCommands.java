@@ -1,0 +1,214 @@
+package dev.muster.cli.migrate;
+
+import com.google.protobuf.ByteString;
+import dev.muster.api.FinishMigrationRequest;
+import dev.muster.api.Migration;
+import dev.muster.api.MigrationCalls;
+import dev.muster.api.MigrationsResponse;
+import dev.muster.api.NodeCalls;
+import dev.muster.api.PlanMigrationRequest;
+import dev.muster.api.PlanMigrationResponse;
+import dev.muster.api.ReturnMigrationRequest;
+import dev.muster.api.ShownText;
+import dev.muster.cli.command.Command;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.ExitCodes;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.console.Question;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.object.Payload;
+import dev.muster.cli.output.RelativeTime;
+import dev.muster.cli.output.Table;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The commands of {@code muster migrate}. */
+public final class MigrateCommands {
+    private MigrateCommands() {}
+
+    public static List<Command> commands() {
+        return List.of(
+                Command.withExitCode(
+                                "plan",
+                                "[OPTIONS]",
+                                "Show how this host's Docker Swarm would move, and change nothing",
+                                () -> withSecret(new Flags()),
+                                MigrateCommands::plan)
+                        .exits(ExitCodes.of(1).with(1, "Something is blocked, or an error occurred")),
+                Command.withExitCode(
+                                "run",
+                                "[OPTIONS] [GROUP...]",
+                                "Move groups of services from Docker Swarm to this cluster",
+                                () -> withSecret(moveFlags()).sort(),
+                                MigrateRun::run)
+                        .exits(ExitCodes.of(1).with(1, "A group has not moved, or an error occurred")),
+                Command.of(
+                        "back",
+                        "[OPTIONS] [GROUP...]",
+                        "Return groups to Docker Swarm, with their newest data",
+                        () -> moveFlags()
+                                .bool(
+                                        "discard-changes",
+                                        "Also return services that were changed in Muster, without those changes")
+                                .sort(),
+                        MigrateCommands::back),
+                Command.of(
+                        "finish",
+                        "[OPTIONS]",
+                        "Remove the moved services from Docker Swarm. This cannot be undone",
+                        () -> withYes(
+                                new Flags()
+                                        .bool(
+                                                "force",
+                                                "Only forget the migration, even in the middle of a step, and leave Docker as it is")),
+                        MigrateCommands::finish),
+                Command.withExitCode("status", "", "Show the step of each group", Flags::none, MigrateCommands::status)
+                        .exits(ExitCodes.of(1).with(1, "A group has a failure or a warning, or an error occurred")));
+    }
+
+    private static Flags moveFlags() {
+        return withYes(new Flags()
+                .bool("detach", 'd', "Do not wait for the move")
+                .duration("timeout", "5m", "How long each step may wait"));
+    }
+
+    private static Flags withYes(Flags flags) {
+        return flags.bool("yes", 'y', "Do not ask for confirmation");
+    }
+
+    private static Flags withSecret(Flags flags) {
+        return flags.list("secret", "The value of a secret that cannot be read from the swarm: NAME=FILE");
+    }
+
+    /** The values of {@code --secret}, by name. */
+    static Map<String, ByteString> secrets(Invocation invocation) {
+        Map<String, ByteString> secrets = new TreeMap<>();
+        for (String given : invocation.list("secret")) {
+            String[] parts = given.split("=", 2);
+            if (parts.length < 2 || parts[0].isEmpty() || parts[1].isEmpty()) {
+                throw new CommandFailure("invalid --secret: expected NAME=FILE");
+            }
+            secrets.put(parts[0], Payload.read(parts[1], invocation.console()));
+        }
+        return secrets;
+    }
+
+    static PlanMigrationResponse plan(Invocation invocation, Set<String> secrets) {
+        return invocation.call(
+                NodeCalls.planMigration(),
+                PlanMigrationRequest.newBuilder().addAllGivenSecrets(secrets).build());
+    }
+
+    static void confirm(Invocation invocation, String question) {
+        if (!invocation.is("yes") && !Question.ask(invocation.console(), question + " [y/N] ")) {
+            throw new CommandFailure("cancelled: nothing has changed. To skip the question, use --yes");
+        }
+    }
+
+    /** Prints lines with text from the swarm, which its users have written. */
+    static void print(Invocation invocation, List<String> lines) {
+        lines.forEach(line -> invocation.print(ShownText.line(line)));
+        invocation.console().out().flush();
+    }
+
+    private static int plan(Invocation invocation) {
+        var plan = plan(invocation, secrets(invocation).keySet());
+        print(invocation, PlanText.of(plan, plan.getGroupsList()));
+        return plan.getBlockersCount() > 0 || plan.getGroupsList().stream().anyMatch(PlanText::isBlocked) ? 1 : 0;
+    }
+
+    private static void back(Invocation invocation) {
+        var request = ReturnMigrationRequest.newBuilder()
+                .addAllGroups(invocation.operands())
+                .setDiscardChanges(invocation.is("discard-changes"));
+        invocation.arguments().findDuration("timeout").ifPresent(request::setTimeout);
+        var planned =
+                invocation.call(MigrationCalls.back(), request.setDryRun(true).build());
+        if (planned.getMigrationsCount() == 0) {
+            print(invocation, planned.getNotesList());
+            invocation.print("Nothing has to go back to the swarm.");
+            return;
+        }
+        var table = new Table().row(List.of("GROUP", "SERVICES", "VOLUMES", "SWITCH"));
+        for (Migration group : planned.getMigrationsList()) {
+            table.row(List.of(
+                    ShownText.line(group.getId()),
+                    String.valueOf(group.getServicesCount()),
+                    String.valueOf(group.getVolumesCount()),
+                    group.getStep() == Migration.Step.RETURNED
+                            ? "none: only its stopped services in Muster are removed"
+                            : group.getPause() ? "with a pause" : "without a pause"));
+        }
+        invocation.console().out().print(table.render());
+        print(invocation, planned.getNotesList());
+        confirm(invocation, "Return these groups to Docker Swarm?");
+        // Only those that the user has seen.
+        request.clearGroups().addAllGroups(names(planned));
+        var started =
+                invocation.call(MigrationCalls.back(), request.setDryRun(false).build());
+        if (Steps.follow(invocation, names(started), Migration.Step.RETURNED)) {
+            invocation.print("The services run in Docker Swarm again. Deploy them with docker from now on.");
+        }
+    }
+
+    private static List<String> names(MigrationsResponse response) {
+        return response.getMigrationsList().stream().map(Migration::getId).toList();
+    }
+
+    private static void finish(Invocation invocation) {
+        boolean force = invocation.is("force");
+        var request = FinishMigrationRequest.newBuilder().setForce(force);
+        var planned =
+                invocation.call(MigrationCalls.finish(), request.setDryRun(true).build());
+        if (planned.getMigrationsCount() == 0) {
+            print(invocation, planned.getNotesList());
+            invocation.print("There is no migration to finish.");
+            return;
+        }
+        for (Migration group : planned.getMigrationsList()) {
+            String services = group.getServicesList().stream()
+                    .map(service -> service.getSpec().getAnnotations().getName())
+                    .collect(Collectors.joining(", "));
+            print(
+                    invocation,
+                    List.of(group.getId() + ": "
+                            + (!force && group.getStep() == Migration.Step.MOVED
+                                    ? "removes from Docker Swarm: " + services
+                                    : "is only forgotten, and nothing is removed from Docker Swarm ("
+                                            + Steps.words(group.getStep()) + ")")));
+        }
+        print(invocation, planned.getNotesList());
+        invocation.print("This cannot be undone: `muster migrate back` will no longer work.");
+        confirm(invocation, "Finish the migration?");
+        var done = invocation.call(
+                MigrationCalls.finish(), request.setDryRun(false).build());
+        print(
+                invocation,
+                done.getNotesList().stream()
+                        .filter(note -> !planned.getNotesList().contains(note))
+                        .toList());
+        invocation.print("The migration is finished. When Docker runs nothing that you need, replace it on each host:\n"
+                + "  docker swarm leave --force\n  apt install ./muster-docker_*.deb");
+    }
+
+    private static int status(Invocation invocation) {
+        List<Migration> groups = Steps.list(invocation);
+        var table = new Table().row(List.of("GROUP", "STEP", "SINCE", "DETAILS"));
+        for (Migration group : groups) {
+            table.row(List.of(
+                    ShownText.line(group.getId()),
+                    Steps.words(group.getStep()),
+                    RelativeTime.ago(group.getSince(), invocation.now()),
+                    ShownText.line(Steps.details(group))));
+        }
+        invocation.console().out().print(table.render());
+        return groups.stream()
+                        .allMatch(group -> group.getFailure().isEmpty()
+                                && group.getWarning().isEmpty())
+                ? 0
+                : 1;
+    }
+}

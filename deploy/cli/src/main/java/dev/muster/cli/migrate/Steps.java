@@ -1,0 +1,118 @@
+package dev.muster.cli.migrate;
+
+import dev.muster.api.ListMigrationsRequest;
+import dev.muster.api.Migration;
+import dev.muster.api.Migration.Step;
+import dev.muster.api.MigrationCalls;
+import dev.muster.api.ShownText;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.progress.Watch;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says in words where a group is, and watches groups until they have arrived. */
+final class Steps {
+    private Steps() {}
+
+    static String words(Step step) {
+        return switch (step) {
+            case QUEUED -> "waiting for its turn";
+            case COPYING -> "copying services and secrets";
+            case PREPARING -> "preparing images and volumes";
+            case STOPPING_SWARM -> "stopping in the swarm";
+            case MOVING_VOLUMES -> "moving volumes";
+            case STARTING -> "starting in Muster";
+            case DRAINING_SWARM -> "finishing requests in the swarm";
+            case MOVED -> "moved to Muster";
+            case PREPARING_RETURN -> "preparing to go back";
+            case STOPPING -> "stopping in Muster";
+            case RETURNING_VOLUMES -> "moving volumes back";
+            case STARTING_SWARM -> "starting in the swarm";
+            case DRAINING -> "finishing requests in Muster";
+            case RETURNED -> "in the swarm";
+            case UNRECOGNIZED -> "unknown";
+        };
+    }
+
+    /** What the group waits for, and what is wrong with it; empty if there is nothing to say. */
+    static String details(Migration group) {
+        return Stream.of(
+                        Map.entry("waiting: ", group.getWaiting()),
+                        Map.entry("failed: ", group.getFailure()),
+                        Map.entry("warning: ", group.getWarning()))
+                .filter(detail -> !detail.getValue().isEmpty())
+                .map(detail -> detail.getKey() + detail.getValue())
+                .collect(Collectors.joining("; "));
+    }
+
+    static List<Migration> list(Invocation invocation) {
+        return invocation
+                .call(MigrationCalls.list(), ListMigrationsRequest.getDefaultInstance())
+                .getMigrationsList();
+    }
+
+    /**
+     * Prints the steps of the groups until none is on its way, and fails unless all have reached the goal.
+     *
+     * @return false if the user does not want to wait
+     */
+    static boolean follow(Invocation invocation, List<String> names, Step goal) {
+        if (invocation.is("detach")) {
+            invocation.print("The move continues in the background. Use `muster migrate status` to check progress.");
+            return false;
+        }
+        Set<String> printed = new HashSet<>();
+        Map<String, Migration> groups = new TreeMap<>();
+        Watch.until(invocation, "muster migrate status", () -> {
+            var all = list(invocation);
+            for (String name : names) {
+                Migration group = all.stream()
+                        .filter(one -> one.getId().equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> new CommandFailure(ShownText.line(name)
+                                + ": somebody has ended the migration with `muster migrate finish`"));
+                groups.put(name, group);
+                String step = name + ": " + words(group.getStep());
+                for (String line : List.of(
+                        step, group.getWaiting().isEmpty() ? step : step + ", waiting: " + group.getWaiting())) {
+                    if (printed.add(line)) {
+                        MigrateCommands.print(invocation, List.of(line));
+                    }
+                }
+            }
+            return groups.values().stream().allMatch(Steps::hasArrived);
+        });
+        CommandFailure.throwIfAny(groups.values().stream()
+                .filter(group -> group.getStep() != goal || !group.getFailure().isEmpty())
+                .map(Steps::failure)
+                .toList());
+        return true;
+    }
+
+    private static boolean hasArrived(Migration group) {
+        return group.getStep() == Step.RETURNED
+                || (group.getStep() == Step.MOVED
+                        && !(group.getBackRequested() && group.getFailure().isEmpty()));
+    }
+
+    private static String failure(Migration group) {
+        String text = ShownText.line(group.getId()
+                + (group.getStep() == Step.MOVED ? " is in Muster: " : " is in the swarm: ")
+                + (group.getFailure().isEmpty() ? "another command has moved it there" : group.getFailure()));
+        boolean hasCopies = group.getStep() == Step.RETURNED
+                && !group.getFailure().isEmpty()
+                && group.getServicesList().stream()
+                        .anyMatch(service -> !service.getServiceId().isEmpty());
+        return hasCopies
+                ? text + "\nIts services stay in Muster, stopped, so that you can read `muster service logs SERVICE`."
+                        + " `muster migrate run` tries again, and `muster migrate back " + ShownText.line(group.getId())
+                        + "` removes them."
+                : text;
+    }
+}
