@@ -91,8 +91,18 @@ allow_logins() {
     done
 }
 
+# This machine has Docker for the tests of migrations, and a new server has none. The tests still need its client.
+remove_docker() {
+    if ! dpkg-query --show --showformat '${db:Status-Status}' docker.io 2>/dev/null | grep -qx installed; then return; fi
+    if [ -f /usr/bin/docker ] && [ ! -e /usr/local/bin/docker ]; then cp /usr/bin/docker /usr/local/bin/; fi
+    rm -f /etc/init.d/docker
+    dpkg --purge --force-depends --force-unsafe-io --no-triggers docker.io
+    groupdel --force docker
+}
+
 # Runs in the host's root, so it changes none of this machine's files.
 first_boot() {
+    remove_docker
     choose_services
     allow_logins
     rm -rf /etc/{hostname,hosts,resolv.conf,machine-id,fstab} /etc/apt/sources.list{,.d/*}
