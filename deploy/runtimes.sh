@@ -1,7 +1,7 @@
 #!/bin/bash
 # Fetches the programs that Muster runs from another Debian release, to test with them: containerd, runc, crun, HAProxy, keepalived,
-# restic, rsync, buildah with netavark, and lego. Nothing is installed: they go into a separate folder, with their libraries, and
-# the system's programs stay as they are.
+# restic, rsync, buildah with netavark, lego, and Docker's daemon. Nothing is installed: they go into a separate folder, with their
+# libraries, and the system's programs stay as they are.
 #   runtimes.sh RELEASE    trixie, sid, ...; whatever versions the release has now
 # Prints the folder with the programs, to put at the start of PATH. It stays in $MUSTER_RUNTIMES, default
 # /var/cache/muster-runtimes, and is fetched once: remove it for newer versions.
@@ -13,8 +13,8 @@ deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 # shellcheck source=lib/mirror.sh
 . "$deploy/lib/mirror.sh"
 
-packages=(containerd runc crun haproxy keepalived restic rsync buildah netavark lego)
-programs=("${packages[@]}" containerd-shim-runc-v2 ctr)
+packages=(containerd runc crun haproxy keepalived restic rsync buildah netavark lego docker.io)
+programs=("${packages[@]/docker.io/dockerd}" containerd-shim-runc-v2 ctr docker-proxy)
 
 # Downloads the packages with all their dependencies, as if nothing were installed.
 download() {
@@ -33,7 +33,7 @@ unpack() {
     loader=$(find "$root" -name 'ld-linux-*.so.*' -print -quit)
     libraries=$(find "$root" -name 'libc.so.6' -printf '%h\n' -quit)
     for program in "${programs[@]}"; do
-        file=$(find "$root/usr/bin" "$root/usr/sbin" "$root/usr/lib/podman" -name "$program" -print -quit)
+        file=$(find "$root/usr/bin" "$root/usr/sbin" "$root/usr/lib/podman" "$root/usr/libexec" -name "$program" -print -quit)
         [ -n "$file" ] || die "the packages of $release have no $program"
         if patchelf --print-interpreter "$file" >/dev/null 2>&1; then
             patchelf --set-interpreter "$loader" --force-rpath --set-rpath "$libraries" "$file"
@@ -56,7 +56,7 @@ works() {
     local program flag
     for program in "${packages[@]}"; do
         case $program in haproxy) flag=-v ;; restic) flag=version ;; *) flag=--version ;; esac
-        "$target/bin/$program" "$flag" >"$work/log" 2>&1 || die "$program of $release does not run here: $(tail -3 "$work/log")"
+        "$target/bin/${program/docker.io/dockerd}" "$flag" >"$work/log" 2>&1 || die "$program of $release does not run here: $(tail -3 "$work/log")"
         basename "$work/debs/$program"_*.deb .deb
     done >"$target/versions"
 }
