@@ -1,7 +1,7 @@
 #!/bin/bash
 # Runs a cluster on one machine, to try, test and measure Muster. The hosts are namespaces; one more host, 'outside',
 # stands for the rest of the network. Several clusters can run at the same time.
-#   cluster.sh up --dir DIR [--managers N] [--workers M] [--bare | --empty | --no-swarm] [--no-images] [--vpn MTU]
+#   cluster.sh up --dir DIR [--managers N] [--workers M] [--bare | --empty | --no-swarm] [--no-images] [--vpn MTU] [--docker]
 #                              start it (default: 1 manager, 2 workers); returns when every node is ready
 #                              --bare: hosts and outside only   --no-swarm: musterd on each host, no swarm
 #                              --empty: hosts like new servers, each with its own files, systemd and sshd, and without
@@ -10,6 +10,9 @@
 #                              --no-images: leave the registry empty
 #                              --vpn: the nodes and the outside reach each other over wireguard-go, at 100.64.0.0/24 on
 #                              links wg0 with this MTU. The last worker is behind NAT
+#                              --docker: each node also runs a real dockerd, at its /var/run/docker.sock, and these form a Docker
+#                              Swarm with the same roles, also with --bare or --no-swarm. Muster uses the ports 2477 and 4889.
+#                              Docker's data and log are in DIR/hosts/node-I/docker. Its virtual addresses and its mesh need IPVS
 #   cluster.sh down --dir DIR  stop it and remove everything that it created; DIR too, unless it has other files
 #   cluster.sh start I         start host I if it is off, and musterd on it if that is not running
 #   cluster.sh stop I          send SIGTERM to musterd and wait until it exits; containers keep running
@@ -26,6 +29,7 @@
 #                              choose it. Its certificates last SECONDS (90 days), and their root is DIR/outside/acme-root.crt.
 #                              Inside the cluster, every name below routes.test has the addresses of all nodes
 #   cluster.sh exec I CMD...   run CMD on host I (or 'outside'), with MUSTER_HOST, DOCKER_HOST and DOCKER_CONFIG set
+#   cluster.sh docker I ARGS...   run 'docker ARGS' against the real Docker of host I; in 'exec', that command reaches Muster
 #   cluster.sh env             addresses and sockets as shell variables
 # All commands take --dir DIR (default: $MUSTER_CLUSTER_DIR). Node i has DIR/node-i/muster.sock, docker.sock and log.
 # Node 1 is the first manager, and managers come before workers. If DIR/musterd.options exists, its first line adds
@@ -39,7 +43,7 @@ set -euo pipefail
 export PATH=${MUSTER_PROGRAMS:+$MUSTER_PROGRAMS:}/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH:/opt/muster-tests/go-sops/bin
 deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 lib=$deploy/lib
-for part in say jdk cgroups hosts disks underlay vpn outside acme swarm empty; do
+for part in say jdk cgroups hosts disks underlay vpn outside acme swarm dockerd empty; do
     # shellcheck source=/dev/null
     . "$lib/$part.sh"
 done
@@ -108,6 +112,7 @@ power_on() {
     underlay_plug "$1"
     if [ -n "$vpn" ]; then vpn_up "$1"; fi
     if [ -n "$empty" ]; then systemd_await "$1"; fi
+    if [ -n "$docker" ]; then dockerd_spawn "$1"; fi
 }
 
 power_off() {
@@ -123,10 +128,11 @@ record_cluster() {
     local number
     mkdir -p "$dir"
     if [ -s "$dir/cluster.env" ]; then
-        local m=$managers w=$workers e=$empty v=$vpn
+        local m=$managers w=$workers e=$empty v=$vpn d=$docker
         load_cluster
         if [ "$e" != "$empty" ]; then die "$dir has a cluster that was started ${empty:+with}${e:+without} --empty; 'down' it first"; fi
         if [ -n "$v" ] && [ "$v" != "$vpn" ]; then die "$dir has a cluster that was started without --vpn $v; 'down' it first"; fi
+        if [ -n "$d" ] && [ -z "$docker" ]; then die "$dir has a cluster that was started without --docker; 'down' it first"; fi
         if [ -n "$shape_given" ] && [ "$m/$w" != "$managers/$workers" ]; then
             die "$dir has a cluster of $managers managers and $workers workers; 'down' it first for another shape"
         fi
@@ -134,8 +140,8 @@ record_cluster() {
     fi
     number=$(take_subnet)
     net=10.99.$number
-    printf 'net=%s\nmanagers=%d\nworkers=%d\npackage=%s\nempty=%s\nvpn=%s\n' "$net" "$managers" "$workers" "$package" "$empty" "$vpn" \
-        >"$dir/cluster.env.new"
+    printf 'net=%s\nmanagers=%d\nworkers=%d\npackage=%s\nempty=%s\nvpn=%s\ndocker=%s\n' \
+        "$net" "$managers" "$workers" "$package" "$empty" "$vpn" "$docker" >"$dir/cluster.env.new"
     mv "$dir/cluster.env.new" "$dir/cluster.env"
 }
 
@@ -146,6 +152,7 @@ up() {
     use_package "$package"
     if [ "$until" != bare ]; then need_daemon; fi
     if [ -n "$empty" ]; then need_empty_hosts; fi
+    if [ -n "$docker" ] && ! command -v dockerd >/dev/null; then die "--docker needs dockerd: 'deploy/host-setup.sh --tests' installs it"; fi
     record_cluster
     if [ -n "$empty" ]; then make_ssh_keys; fi
     step "outside: CA, registry, web server, DNS server"
@@ -158,9 +165,16 @@ up() {
         SECONDS=$SECONDS "$deploy/../integration-tests/images/build.sh" "$(image_cache)"
         push_images "$(image_cache)"
     fi
+    if [ "$until" != bare ]; then
+        step "musterd on each host"
+        all_nodes daemon_spawn_if_down
+    fi
+    if [ -n "$docker" ]; then
+        step "Docker Swarm: $(dockerd --version)"
+        all_nodes dockerd_await
+        form_docker_swarm
+    fi
     if [ "$until" = bare ]; then return; fi
-    step "musterd on each host"
-    all_nodes daemon_spawn_if_down
     all_nodes daemon_await
     if [ "$until" = daemons ]; then return; fi
     step "swarm: $managers managers, $workers workers"
@@ -209,6 +223,7 @@ start() {
     find_jdk
     if ! daemon_answers "$1"; then daemon_spawn "$1"; fi
     daemon_await "$1"
+    if [ -n "$docker" ]; then dockerd_await "$1"; fi
 }
 
 stop() {
@@ -302,7 +317,7 @@ EOF
 case ${1:---help} in -h | --help) usage ;; esac
 command=$1
 shift
-dir=${MUSTER_CLUSTER_DIR:-} managers=1 workers=2 shape_given='' until=swarm images=yes empty='' vpn='' arguments=()
+dir=${MUSTER_CLUSTER_DIR:-} managers=1 workers=2 shape_given='' until=swarm images=yes empty='' vpn='' docker='' arguments=()
 package=${MUSTER_PACKAGE:+$(realpath "$MUSTER_PACKAGE")}
 while [ $# -gt 0 ]; do
     case $1 in
@@ -313,6 +328,7 @@ while [ $# -gt 0 ]; do
     --bare) until=bare ;;
     --empty) until=bare empty=yes ;;
     --no-swarm) until=daemons ;;
+    --docker) docker=yes ;;
     --no-images) images=no ;;
     --vpn) vpn=${2:?--vpn needs an MTU}; shift ;;
     --) shift; arguments+=("$@"); break ;;
@@ -320,7 +336,7 @@ while [ $# -gt 0 ]; do
     *)
         arguments+=("$1")
         # What follows the host's name is the command to run there, including its options.
-        if [ "$command" = exec ] && [ "${#arguments[@]}" -ge 2 ]; then shift; arguments+=("$@"); break; fi
+        if [[ $command == exec || $command == docker ]] && [ "${#arguments[@]}" -ge 2 ]; then shift; arguments+=("$@"); break; fi
         ;;
     esac
     shift
@@ -334,16 +350,21 @@ if [ -n "$vpn" ]; then
     if ! [[ $vpn =~ ^[1-9][0-9]{2,3}$ ]] || ((vpn < 576 || vpn > 1440)); then die "--vpn needs an MTU from 576 to 1440, not '$vpn'"; fi
     [ -z "$empty" ] || die "--empty does not go with --vpn"
 fi
+if [ -n "$docker" ] && [ -n "$empty$vpn" ]; then die "--docker goes with neither --empty nor --vpn"; fi
 check_dir
 
 case $command in
 up) up ;;
 down) down ;;
-start | stop | kill | poweroff | disk | pause | resume | partition | mute | deafen)
+start | stop | kill | poweroff | disk | pause | resume | partition | mute | deafen | docker)
     load_cluster
     need_node "${arguments[0]:-}"
     case $command in
     kill) kill_daemon "${arguments[0]}" ;;
+    docker)
+        [ -n "$docker" ] || die "$dir has a cluster that was started without --docker"
+        docker_on "${arguments[@]}"
+        ;;
     poweroff) power_off "${arguments[0]}" ;;
     disk) disk_add "${arguments[0]}" "${arguments[1]:-}" "${arguments[2]:-}" ;;
     partition) cut_host underlay_cut "${arguments[@]}" ;;

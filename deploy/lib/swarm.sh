@@ -33,7 +33,7 @@ daemon_spawn() {
     if [ -e "$dir/musterd.options" ]; then read -ra more <"$dir/musterd.options" || true; fi
     host_spawn "node-$i" "$(daemon_pidfile "$i")" "$dir/node-$i/log" \
         "$musterd" --data-dir "$dir/node-$i" --socket "$dir/node-$i/muster.sock" --cgroup-parent "/$(host_cgroup "node-$i")" \
-        --registry-hosts "$dir/certs.d" --metrics-addr 0.0.0.0:9323 "${more[@]}"
+        --registry-hosts "$dir/certs.d" --metrics-addr 0.0.0.0:9323 ${docker:+--open-firewall} "${more[@]}"
 }
 
 daemon_await() {
@@ -51,12 +51,13 @@ muster_on() {
 in_swarm() { [[ $(docker_api "$1" /info) == *'"LocalNodeState":"active"'* ]]; }
 
 join_swarm() {
-    local i=$1 role=$2 token
+    local i=$1 role=$2 token port=2377
+    if [ -n "$docker" ]; then port=2477; fi
     if in_swarm "$i"; then return; fi
     token=$(muster_on 1 swarm join-token -q "$role")
     # On a busy machine the command may give up waiting, while the daemon continues to join.
     muster_on "$i" swarm join --token "$token" --advertise-addr "$(node_address "$i")" ${vpn:+--listen-addr wg0} \
-        "$(node_address 1):2377" >&2 ||
+        ${docker:+--listen-addr "0.0.0.0:$port"} "$(node_address 1):$port" >&2 ||
         wait_until 60 in_swarm "$i" || die "node-$i could not join, see $dir/node-$i/log"
 }
 
@@ -67,8 +68,8 @@ nodes_are_ready() {
 form_swarm() {
     local i joins=()
     if ! in_swarm 1; then
-        muster_on 1 swarm init --advertise-addr "$(node_address 1)" ${vpn:+--listen-addr wg0} >&2 ||
-            die "swarm init failed, see $dir/node-1/log"
+        muster_on 1 swarm init --advertise-addr "$(node_address 1)" ${vpn:+--listen-addr wg0} \
+            ${docker:+--listen-addr 0.0.0.0:2477 --data-path-port 4889} >&2 || die "swarm init failed, see $dir/node-1/log"
     fi
     # Managers one after the other: the group changes one member at a time.
     for i in $(seq 2 "$managers"); do join_swarm "$i" manager; done
