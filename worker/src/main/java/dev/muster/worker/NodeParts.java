@@ -1,15 +1,20 @@
 package dev.muster.worker;
 
 import dev.muster.api.Architectures;
+import dev.muster.api.ProgramVersion;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.api.channel.NodeCall;
 import dev.muster.host.AtomicFiles;
+import dev.muster.host.SearchPath;
+import dev.muster.host.Tool;
 import dev.muster.net.Overlay;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.sandbox.SandboxResolver;
 import dev.muster.worker.address.FloatingAddresses;
 import dev.muster.worker.agent.Agent;
 import dev.muster.worker.agent.NetworkFactory;
+import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.StandaloneParts;
 import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.device.CdiDirectories;
@@ -22,6 +27,7 @@ import dev.muster.worker.journal.Journal;
 import dev.muster.worker.journal.Records;
 import dev.muster.worker.log.Deliveries;
 import dev.muster.worker.log.LogSpool;
+import dev.muster.worker.migration.HostDocker;
 import dev.muster.worker.mount.UserNamespace;
 import dev.muster.worker.route.RouteProxy;
 import dev.muster.worker.runtime.containerd.ContainerdDaemon;
@@ -29,6 +35,7 @@ import dev.muster.worker.runtime.containerd.ContainerdRuntime;
 import dev.muster.worker.runtime.containerd.KeptContainers;
 import dev.muster.worker.runtime.containerd.OciRuntime;
 import dev.muster.worker.secret.SecretMounts;
+import dev.muster.worker.storage.LocalCopies;
 import dev.muster.worker.task.CpuGate;
 import dev.muster.worker.task.NodeFacts;
 import dev.muster.worker.task.NodeServices;
@@ -106,6 +113,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs, CdiD
                 Journal.open(config.journalDir()),
                 new CpuGate(host.cpus(), sources.nanoTime()),
                 config.resolvConf(),
+                config.socket(),
                 clock,
                 sources.nanoTime(),
                 new StartTimes(meters),
@@ -132,6 +140,27 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs, CdiD
                 Architectures.ofThisMachine(),
                 sources.clock(),
                 sources.secureRandom());
+    }
+
+    static HostDocker docker(WorkerConfig config, Containers containers) {
+        var copies = new LocalCopies(containers, config.runDir().resolve("migration"));
+        return new HostDocker(HostDocker.SOCKET, containers.node(), copies, config.delayTable());
+    }
+
+    /** Adds the calls about the other programs of this host. */
+    static void answerAboutHost(Agent agent, HostDocker docker) {
+        agent.answer(
+                NodeCall.CHECK_SOPS,
+                _ -> ProgramVersion.newBuilder()
+                        .setProblem(Tool.SOPS.obstacle(SearchPath.ofProcess()).orElse(""))
+                        .build());
+        agent.answerCancellable(NodeCall.INSPECT_DOCKER, docker::inspect);
+        agent.answerCancellable(NodeCall.ORDER_SWARM, docker::order);
+        agent.answerCancellable(NodeCall.MOUNT_SWARM_SECRETS, docker::mountSecrets);
+        agent.answerCancellable(NodeCall.READ_SWARM_SECRET, docker::readSecret);
+        agent.answerCancellable(NodeCall.PULL, docker::pull);
+        agent.answerCancellable(NodeCall.HAND_OVER_VOLUMES, docker::handOver);
+        agent.answerCancellable(NodeCall.DELAY_CLIENTS, docker::delayClients);
     }
 
     static NetworkFactory networks(WorkerConfig config, SandboxResolver resolver, TimeAndRandomness sources) {

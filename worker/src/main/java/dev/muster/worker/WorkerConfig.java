@@ -8,6 +8,7 @@ import dev.muster.net.Overlay;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.host.DataPath;
 import dev.muster.net.host.EgressSubnet;
+import dev.muster.net.lb.DelayTable;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.sandbox.SandboxResolver;
 import dev.muster.worker.address.AddressHost;
@@ -28,6 +29,7 @@ import java.util.Set;
  * @param dataDir for data that survives reboots: containerd's root, logs, volumes, the journal
  * @param runDir for data that need not survive reboots: sockets, secrets, network namespaces; must be short, because
  *     socket paths are limited
+ * @param socket where the daemon serves its API
  * @param containerd the socket of an external containerd; empty: a private one is started
  * @param ociRuntime name or path of the program that creates containers' processes; empty: crun where it works,
  *     otherwise runc
@@ -41,6 +43,7 @@ import java.util.Set;
 public record WorkerConfig(
         Path dataDir,
         Path runDir,
+        Path socket,
         Optional<Path> containerd,
         Optional<String> ociRuntime,
         Optional<String> cgroupParent,
@@ -113,7 +116,15 @@ public record WorkerConfig(
                 host.hostname(),
                 overlayPrefix,
                 SearchPath.ofProcess(),
-                () -> hostNetns.map(NetworkNamespace::open).orElseGet(NetworkNamespace::ofThisProcess));
+                this::openHostNetns);
+    }
+
+    DelayTable delayTable() {
+        return new DelayTable(this::openHostNetns, overlayPrefix + "-delay");
+    }
+
+    private NetworkNamespace openHostNetns() {
+        return hostNetns.map(NetworkNamespace::open).orElseGet(NetworkNamespace::ofThisProcess);
     }
 
     /**

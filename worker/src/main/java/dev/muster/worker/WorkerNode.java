@@ -8,13 +8,10 @@ import dev.muster.api.NodeContents;
 import dev.muster.api.NodeContentsRequest;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.Peer;
-import dev.muster.api.ProgramVersion;
 import dev.muster.api.PruneNodeRequest;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.channel.NodeCall;
-import dev.muster.host.SearchPath;
-import dev.muster.host.Tool;
 import dev.muster.http.Handler;
 import dev.muster.net.sandbox.SandboxResolver;
 import dev.muster.pki.TlsContexts;
@@ -34,6 +31,7 @@ import dev.muster.worker.image.local.UserImages;
 import dev.muster.worker.metrics.ContainerMetrics;
 import dev.muster.worker.metrics.DeviceMetrics;
 import dev.muster.worker.metrics.WrittenBytes;
+import dev.muster.worker.migration.HostDocker;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
 import dev.muster.worker.runtime.containerd.ContainerdDaemon;
@@ -76,6 +74,7 @@ public final class WorkerNode implements AutoCloseable {
     private final UserNetworks userNetworks;
     private final Containers containers;
     private final NodeStorage storage;
+    private final HostDocker docker;
     private final Handler containerApi;
     private final ImageHousekeeping housekeeping;
 
@@ -121,6 +120,7 @@ public final class WorkerNode implements AutoCloseable {
         this.containerApi = api.apply(containers);
         this.storage = new NodeStorage(containers, config.runDir());
         storage.transfers().serve(images.cache());
+        this.docker = NodeParts.docker(config, containers);
         services.proxy().watch(standalones::hostPorts);
         this.agent = newAgent();
         Supplier<String> nodeId =
@@ -180,11 +180,7 @@ public final class WorkerNode implements AutoCloseable {
                 sources.random().split());
         made.answer(NodeCall.CONTENTS, this::contents);
         made.answer(NodeCall.PRUNE, this::prune);
-        made.answer(
-                NodeCall.CHECK_SOPS,
-                _ -> ProgramVersion.newBuilder()
-                        .setProblem(Tool.SOPS.obstacle(SearchPath.ofProcess()).orElse(""))
-                        .build());
+        NodeParts.answerAboutHost(made, docker);
         return made;
     }
 
@@ -301,6 +297,11 @@ public final class WorkerNode implements AutoCloseable {
 
     public NodeVolumes volumes() {
         return new NodeVolumes(services.volumes(), containers::volumeUsers);
+    }
+
+    /** The Docker that runs beside this node, if there is one. */
+    public HostDocker docker() {
+        return docker;
     }
 
     public TransferServer transfers() {

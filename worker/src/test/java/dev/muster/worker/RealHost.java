@@ -98,6 +98,7 @@ final class RealHost implements AutoCloseable {
         return new WorkerConfig(
                 home.resolve("data"),
                 home.resolve("run"),
+                home.resolve("run/muster.sock"),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of("/" + name),

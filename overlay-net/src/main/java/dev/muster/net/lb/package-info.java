@@ -7,7 +7,8 @@
  * the host's (routing mesh, host ports, egress), and {@link dev.muster.net.lb.SandboxTable} in a container's (DNS,
  * replies of the mesh). {@link dev.muster.net.lb.WrittenTable} tracks a table's content: it writes changes as elements of
  * maps, in one transaction, and a whole table only when its current content is unknown.
- * {@link dev.muster.net.lb.PortProbeTable} exists only during a port check.
+ * {@link dev.muster.net.lb.PortProbeTable} exists only during a port check, and
+ * {@link dev.muster.net.lb.DelayTable} only during the pause of a migration.
  * {@link dev.muster.net.lb.Nftables} is the only class that calls libnftables.
  */
 @NullMarked

@@ -114,6 +114,12 @@ public final class Agent implements AutoCloseable {
         calls.addUnary(call, handler);
     }
 
+    /** Like {@link #answer}. The handler is interrupted when the call is cancelled. */
+    public <Q extends MessageLite, R extends MessageLite> void answerCancellable(
+            NodeCall<Q, Empty, R> call, Function<Q, R> handler) {
+        calls.addCancellable(call, handler);
+    }
+
     /** Forwards every task status to the managers. */
     private final class Listener implements TaskListener {
         @Override

@@ -15,8 +15,10 @@ import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,6 +38,7 @@ final class CallServer implements NodeChannel {
     }
 
     private final Map<String, CallHandler<ByteString, CallFrame, CallFrame>> handlers = new HashMap<>();
+    private final Set<String> cancellable = new HashSet<>();
     private final Map<String, Conversation<CallFrame, CallFrame>> running = new ConcurrentHashMap<>();
 
     <Q extends MessageLite, I extends MessageLite, O extends MessageLite> void add(
@@ -49,6 +52,13 @@ final class CallServer implements NodeChannel {
     /** Adds a call with one response. */
     <Q extends MessageLite, O extends MessageLite> void addUnary(NodeCall<Q, Empty, O> call, Function<Q, O> handler) {
         add(call, (request, caller) -> caller.send(handler.apply(request)));
+    }
+
+    /** Adds a call with one response, whose handler is interrupted when the caller cancels it or has gone. */
+    <Q extends MessageLite, O extends MessageLite> void addCancellable(
+            NodeCall<Q, Empty, O> call, Function<Q, O> handler) {
+        addUnary(call, handler);
+        cancellable.add(call.name());
     }
 
     /**
@@ -92,6 +102,38 @@ final class CallServer implements NodeChannel {
     }
 
     private void serve(CallStart start, Conversation<CallFrame, CallFrame> caller) throws IOException {
+        if (!cancellable.contains(start.getCall())) {
+            if (answer(start, caller)) {
+                awaitEnd(caller);
+            }
+            return;
+        }
+        var work = Thread.ofVirtual().name("call-" + start.getCall()).start(() -> answerOrClose(start, caller));
+        try {
+            awaitEnd(caller);
+            work.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            work.interrupt();
+        }
+    }
+
+    private void answerOrClose(CallStart start, Conversation<CallFrame, CallFrame> caller) {
+        boolean answered = false;
+        try {
+            answered = answer(start, caller);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "a call was aborted: {0}", e.getMessage());
+        } finally {
+            if (!answered) {
+                caller.close();
+            }
+        }
+    }
+
+    /** False if it was interrupted. */
+    private boolean answer(CallStart start, Conversation<CallFrame, CallFrame> caller) throws IOException {
         try {
             var handler = handlers.get(start.getCall());
             if (handler == null) {
@@ -105,10 +147,14 @@ final class CallServer implements NodeChannel {
             caller.send(CallFrames.failure(e.code(), e.text()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return;
+            return false;
         }
         caller.end();
-        // Sent messages are delivered only if the conversation stays open until the caller ends it.
+        return true;
+    }
+
+    /** Sent messages are delivered only if the conversation stays open until the caller ends it. */
+    private static void awaitEnd(Conversation<CallFrame, CallFrame> caller) throws IOException {
         while (caller.next().isPresent()) {
             LOG.log(System.Logger.Level.TRACE, "a call has ended: its input is dropped");
         }

@@ -43,7 +43,7 @@ public record Disk(Path directory, String hostname) {
     }
 
     /** The space that a tree takes; 0 if it is missing. Files may vanish meanwhile, so errors are ignored. */
-    static long bytes(Path tree) throws InterruptedException {
+    public static long bytes(Path tree) throws InterruptedException {
         var total = new AtomicLong();
         var _ = new Program("du", "-sB1", tree.toString())
                 .background(true)
@@ -93,7 +93,7 @@ public record Disk(Path directory, String hostname) {
     }
 
     /** Unlike Java, rm has no limit on the length of paths. */
-    static void delete(Path tree) throws InterruptedException {
+    public static void delete(Path tree) throws InterruptedException {
         if (Files.exists(tree, LinkOption.NOFOLLOW_LINKS)) {
             new Program("rm", "-rf", "--one-file-system", tree.toString())
                     .background(true)

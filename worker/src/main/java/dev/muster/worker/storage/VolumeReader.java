@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -79,26 +80,46 @@ final class VolumeReader {
             if (!volume.onThisDisk()) {
                 throw new WorkFailure("volume " + name + " is mounted from elsewhere: copy its data there");
             }
-            var content = Files.readAttributes(volume.mountpoint(), BasicFileAttributes.class);
-            var directory = Disk.bootId() + " " + content.fileKey() + " " + content.creationTime();
-            var known = watched.get(name);
-            if (known == null || !known.directory().equals(directory)) {
-                known = new Watched(directory, new MovedDirectories(volume.mountpoint(), now));
-                watched.put(name, known);
-            }
+            var options = Files.readAllBytes(layout.volume(name).resolve(StorageLayout.OPTIONS));
             pass.putVolumes(
                     name,
-                    TransferPass.Source.newBuilder()
-                            .setOrigin(directory + " " + known.moved().first())
-                            .setOptions(ByteString.copyFrom(
-                                    Files.readAllBytes(layout.volume(name).resolve(StorageLayout.OPTIONS))))
-                            .setBytes(last ? 0 : Disk.bytes(volume.mountpoint()))
+                    describe(name, now, last)
+                            .setOptions(ByteString.copyFrom(options))
                             .build());
         }
+        return synced(pass, last);
+    }
+
+    /** Like {@link #begin}, for a volume that another engine may own. */
+    TransferPass beginForeign(String name, boolean last) throws IOException, InterruptedException {
+        var now = node.clock().instant();
+        return synced(
+                TransferPass.newBuilder()
+                        .setAt(Timestamps.of(now))
+                        .putVolumes(name, describe(name, now, last).build()),
+                last);
+    }
+
+    private TransferPass synced(TransferPass.Builder pass, boolean last) throws InterruptedException {
         if (!last) {
             disk.sync();
         }
         return pass.build();
+    }
+
+    private TransferPass.Source.Builder describe(String name, Instant now, boolean last)
+            throws IOException, InterruptedException {
+        var path = layout.volume(name).resolve(StorageLayout.CONTENT);
+        var content = Files.readAttributes(path, BasicFileAttributes.class);
+        var directory = Disk.bootId() + " " + content.fileKey() + " " + content.creationTime();
+        var known = watched.get(name);
+        if (known == null || !known.directory().equals(directory)) {
+            known = new Watched(directory, new MovedDirectories(path, now));
+            watched.put(name, known);
+        }
+        return TransferPass.Source.newBuilder()
+                .setOrigin(directory + " " + known.moved().first())
+                .setBytes(last ? 0 : Disk.bytes(path));
     }
 
     /**

@@ -23,6 +23,7 @@ import java.util.function.LongSupplier;
  * @param allowsPrivileged whether the operator lets containers be privileged or use host devices
  * @param users the namespace of the containers' users; empty: they are those of the host
  * @param resolvConf the host's file, for tasks in the host's network
+ * @param socket where the daemon serves its API
  * @param nanoClock monotonic
  * @param startTimes records how long tasks take to start
  */
@@ -45,6 +46,7 @@ public record NodeServices(
         Journal journal,
         CpuGate gate,
         Path resolvConf,
+        Path socket,
         InstantSource clock,
         LongSupplier nanoClock,
         StartTimes startTimes,

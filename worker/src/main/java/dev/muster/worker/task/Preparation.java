@@ -212,6 +212,9 @@ final class Preparation {
                 assigned.revision()
                         .filter(ServiceRevision::getImageVolumesInside)
                         .isPresent());
+        if (assigned.revision().filter(ServiceRevision::getFromSwarm).isPresent()) {
+            effective = TaskMounts.withOwnSocket(effective, node.socket());
+        }
         var all = new ArrayList<>(new TaskMounts(node).resolve(taskId, ClusterMounts.others(effective), handle));
         all.addAll(ClusterMounts.resolve(node.csi(), assigned, effective));
         mounts = all;

@@ -55,6 +55,17 @@ record TaskMounts(NodeServices node) {
         return all.build();
     }
 
+    /** Mounts the daemon's socket in the place of Docker's, which may still exist on the host. Pure. */
+    static ContainerSpec withOwnSocket(ContainerSpec spec, Path socket) {
+        var changed = spec.toBuilder();
+        for (var mount : changed.getMountsBuilderList()) {
+            if (mount.getType() == Mount.Type.BIND && mount.getSource().matches("(/+var)?/+run/+docker[.]sock")) {
+                mount.setSource(socket.toString());
+            }
+        }
+        return changed.build();
+    }
+
     /** The paths at which {@link #withImageVolumes} has hidden a part of a named volume. Pure. */
     static List<String> hiddenByImage(ContainerSpec written, ContainerSpec effective) {
         return effective.getMountsList().stream()

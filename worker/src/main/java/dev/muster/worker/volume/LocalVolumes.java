@@ -277,6 +277,16 @@ public final class LocalVolumes {
         }
     }
 
+    /** Removes a volume although ended tasks may still name it. The caller has made sure that no container uses it. */
+    public void discard(String name) {
+        try (var _ = lock(name)) {
+            inspect(name).ifPresent(volume -> {
+                mounts.unmount(volume);
+                delete(root.resolve(name));
+            });
+        }
+    }
+
     private static void missing(String name, boolean allowed) {
         if (!allowed) {
             throw new VolumeFailure(VolumeFailure.Kind.NOT_FOUND, "get " + name + ": no such volume");

@@ -5,16 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.muster.host.DurationText;
-import dev.muster.worker.mount.BlockingCalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -116,11 +109,8 @@ record VolumePlugin(String name, SocketAddress address, Duration timeout) {
 
     /** Without a request it only connects. */
     private String exchange(String what, byte[] request) {
-        try (var channel = address instanceof UnixDomainSocketAddress
-                ? SocketChannel.open(StandardProtocolFamily.UNIX)
-                : SocketChannel.open()) {
-            return BlockingCalls.call("plugin-" + name, timeout, () -> exchange(channel, request), _ -> {})
-                    .orElseThrow(() -> new IOException("it does not respond within " + DurationText.exact(timeout)));
+        try {
+            return SocketRequests.send(address, request, timeout, MAX_ANSWER_BYTES);
         } catch (IOException e) {
             throw failure(VolumeFailure.Kind.IO, what, String.valueOf(e.getMessage()));
         } catch (UncheckedIOException | UnresolvedAddressException e) {
@@ -128,22 +118,6 @@ record VolumePlugin(String name, SocketAddress address, Duration timeout) {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw failure(VolumeFailure.Kind.IO, what, "the call was interrupted");
-        }
-    }
-
-    private String exchange(SocketChannel channel, byte[] request) {
-        try {
-            channel.connect(
-                    address instanceof InetSocketAddress host
-                            ? new InetSocketAddress(host.getHostString(), host.getPort())
-                            : address);
-            if (request.length == 0) {
-                return "";
-            }
-            Channels.newOutputStream(channel).write(request);
-            return new String(Channels.newInputStream(channel).readNBytes(MAX_ANSWER_BYTES), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e.getMessage(), e);
         }
     }
 

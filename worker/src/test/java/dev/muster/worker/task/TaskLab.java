@@ -104,6 +104,7 @@ public final class TaskLab implements AutoCloseable {
                 journal,
                 new CpuGate(2, System::nanoTime),
                 Path.of("/etc/resolv.conf"),
+                directory.resolve("muster.sock"),
                 InstantSource.system(),
                 System::nanoTime,
                 new StartTimes(new SimpleMeterRegistry()),

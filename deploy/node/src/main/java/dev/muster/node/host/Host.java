@@ -85,6 +85,7 @@ public final class Host implements AutoCloseable {
         return new WorkerConfig(
                 options.dataDir.toAbsolutePath(),
                 options.runDir.toAbsolutePath(),
+                options.socketPath().toAbsolutePath(),
                 Optional.ofNullable(options.containerd),
                 Optional.ofNullable(options.ociRuntime),
                 Optional.of(options.cgroupParent),

@@ -1,0 +1,115 @@
+package dev.muster.worker.migration;
+
+import dev.muster.api.DockerHost;
+import dev.muster.api.DockerHostRequest;
+import dev.muster.api.DockerVolume;
+import dev.muster.api.container.MountRules;
+import dev.muster.worker.storage.Disk;
+import dev.muster.worker.volume.LocalVolumes;
+import dev.muster.worker.volume.Volume;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Describes the host's Docker, and changes nothing. Thread-safe. */
+record DockerInspection(DockerEngine docker, LocalVolumes volumes, InstantSource clock) {
+    private static final Duration MEASURE_WITHIN = Duration.ofSeconds(3);
+    private static final int MEASURED_AT_ONCE = 4;
+
+    DockerHost read(DockerHostRequest request) throws IOException, InterruptedException {
+        var info = docker.get("/info");
+        var host = DockerHost.newBuilder().setNodeId(info.at("/Swarm/NodeID").asText());
+        var state = info.at("/Swarm/LocalNodeState").asText();
+        var security = info.path("SecurityOptions").toString();
+        if (state.equals("pending") && host.getNodeId().isEmpty()) {
+            throw docker.unavailable("is still connecting to its swarm");
+        } else if (state.equals("locked")) {
+            host.setProblem("is locked: run 'docker swarm unlock' there");
+        } else if (security.contains("name=rootless")) {
+            host.setProblem("is rootless");
+        } else if (security.contains("name=userns")) {
+            host.setProblem("uses userns-remap");
+        }
+        var containers = DockerContainer.all(docker);
+        var active =
+                containers.stream().filter(one -> one.active(clock.instant())).toList();
+        var running = active.stream().map(DockerContainer::serviceId).collect(Collectors.toSet());
+        host.addAllActiveServices(
+                request.getServicesList().stream().filter(running::contains).toList());
+        var contents = new LinkedHashMap<DockerVolume.Builder, Path>();
+        for (var name : request.getVolumesList()) {
+            var volume = host.addVolumesBuilder().setName(name);
+            containers.stream()
+                    .filter(one -> one.serviceId().isEmpty() && one.uses(name))
+                    .forEach(one -> volume.addContainers(one.name()));
+            describe(volume).ifPresent(content -> contents.put(volume, content));
+        }
+        if (request.getMeasure()) {
+            measure(contents);
+            for (var container : active) {
+                if (request.getServicesList().contains(container.serviceId())) {
+                    addAnonymous(container, host);
+                }
+            }
+        }
+        return host.build();
+    }
+
+    /** Returns the directory of its content, if Docker has that on this disk. */
+    private Optional<Path> describe(DockerVolume.Builder volume) throws IOException {
+        var name = volume.getName();
+        volume.setMusterHasFiles(
+                volumes.inspect(name).filter(Volume::onThisDisk).isPresent()
+                        && new VolumeDirectory(volumes.root().resolve(name)).hasFiles());
+        var found = DockerVolumeEntry.find(docker, name);
+        found.ifPresent(one -> volume.setExists(true)
+                .setDriver(one.driver())
+                .setMounted(MountRules.isLocal(one.driver()) && !one.onThisDisk()));
+        if (found.isEmpty() || !found.get().onThisDisk()) {
+            return Optional.empty();
+        }
+        var directory = found.get().directory();
+        volume.setEmptied(!directory.hasContent())
+                .setHasFiles(directory.hasFiles())
+                .setNeedsCopy(directory.needsCopyTo(volumes.root()));
+        return Optional.of(directory.content());
+    }
+
+    private static void measure(Map<DockerVolume.Builder, Path> contents) throws InterruptedException {
+        try (var threads = Executors.newFixedThreadPool(
+                MEASURED_AT_ONCE, Thread.ofVirtual().factory())) {
+            var counts = contents.values().stream()
+                    .<Callable<Long>>map(content -> () -> Disk.bytes(content))
+                    .toList();
+            var sizes = threads.invokeAll(counts, MEASURE_WITHIN.toMillis(), TimeUnit.MILLISECONDS)
+                    .iterator();
+            for (var volume : contents.keySet()) {
+                var size = sizes.next();
+                if (size.state() == Future.State.SUCCESS) {
+                    volume.setBytes(size.resultNow());
+                }
+            }
+        }
+    }
+
+    private static void addAnonymous(DockerContainer container, DockerHost.Builder host) throws IOException {
+        for (var mount : container.volumes()) {
+            var directory = Path.of(mount.path("Source").asText()).getParent();
+            if (mount.path("Name").asText().matches("[0-9a-f]{64}")
+                    && directory != null
+                    && new VolumeDirectory(directory).hasFiles()) {
+                host.putAnonymousVolumes(
+                        container.serviceId(), mount.path("Destination").asText());
+            }
+        }
+    }
+}
