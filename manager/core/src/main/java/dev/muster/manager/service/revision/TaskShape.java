@@ -19,6 +19,7 @@ import dev.muster.api.TmpfsOptions;
 import dev.muster.api.VolumeOptions;
 import dev.muster.api.label.VolumeLabels;
 import java.time.Duration;
+import java.util.Comparator;
 
 /**
  * A task's spec as far as it makes a difference to a task that runs: an explicit default equals an omitted one, and the
@@ -75,6 +76,15 @@ final class TaskShape {
         if (spec.getPull().equals(PullOptions.getDefaultInstance())) {
             shape.clearPull();
         }
+        // Docker's client puts two files of one secret or config into a random order.
+        shape.clearSecrets()
+                .addAllSecrets(spec.getSecretsList().stream()
+                        .sorted(Comparator.comparing(one -> one.getFile().getName()))
+                        .toList());
+        shape.clearConfigs()
+                .addAllConfigs(spec.getConfigsList().stream()
+                        .sorted(Comparator.comparing(one -> one.getFile().getName()))
+                        .toList());
         for (int i = 0; i < spec.getMountsCount(); i++) {
             shape.setMounts(i, mount(spec.getMounts(i)));
         }

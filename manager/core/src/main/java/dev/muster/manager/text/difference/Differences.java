@@ -1,8 +1,11 @@
 package dev.muster.manager.text.difference;
 
 import com.google.protobuf.Message;
+import dev.muster.api.Driver;
 import dev.muster.api.FieldChange;
 import dev.muster.api.ImageBuilds;
+import dev.muster.api.Ipam;
+import dev.muster.api.NetworkSpec;
 import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.text.difference.SpecFields.Value;
@@ -94,7 +97,26 @@ public record Differences(UnaryOperator<String> networkNames, boolean showsConfi
 
     private Map<String, Value> values(Message spec) {
         return new SpecFields(networkNames, showsConfidential)
-                .of(spec instanceof ServiceSpec service ? complete(service) : spec);
+                .of(
+                        switch (spec) {
+                            case ServiceSpec service -> complete(service);
+                            case NetworkSpec network -> withoutDefaultIpam(network);
+                            default -> spec;
+                        });
+    }
+
+    /** A network that came from a swarm does not tell whether its stack file has named the default driver. */
+    private static NetworkSpec withoutDefaultIpam(NetworkSpec spec) {
+        var plain = spec.toBuilder();
+        if (spec.getIpam()
+                .getDriver()
+                .equals(Driver.newBuilder().setName("default").build())) {
+            plain.getIpamBuilder().clearDriver();
+        }
+        if (plain.getIpam().equals(Ipam.getDefaultInstance())) {
+            plain.clearIpam();
+        }
+        return plain.build();
     }
 
     /** The spec with defaults filled in, so that writing a default explicitly is not a difference. */
