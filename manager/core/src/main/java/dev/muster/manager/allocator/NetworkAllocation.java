@@ -69,6 +69,7 @@ final class NetworkAllocation {
             vnis.add(network.getVni());
             Ipv6Subnet.parse(network.getSubnet6()).ifPresent(subnets6::add);
             network.getIpam().getConfigsList().stream()
+                    .filter(_ -> network.getVni() != 0)
                     .map(config -> Subnet.parse(config.getSubnet()))
                     .flatMap(Optional::stream)
                     .forEach(subnets::take);
@@ -118,7 +119,11 @@ final class NetworkAllocation {
 
     private void allocate(Network network) {
         var configs = new ArrayList<IpamConfig>();
-        var named = network.getSpec().getIpam().getConfigsList().stream()
+        // A network that comes from Docker Swarm brings the subnets that it had there.
+        var asked = network.getIpam().getConfigsCount() > 0
+                ? network.getIpam()
+                : network.getSpec().getIpam();
+        var named = asked.getConfigsList().stream()
                 .filter(config -> !DualStack.isIpv6(config))
                 .toList();
         var wanted = named.isEmpty() ? List.of(IpamConfig.getDefaultInstance()) : named;

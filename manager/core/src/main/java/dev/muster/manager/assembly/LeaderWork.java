@@ -1,5 +1,6 @@
 package dev.muster.manager.assembly;
 
+import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerSuperseded;
@@ -16,6 +17,9 @@ import dev.muster.manager.consensus.membership.ManagerProbe;
 import dev.muster.manager.consensus.membership.MembershipUpdater;
 import dev.muster.manager.control.git.Git;
 import dev.muster.manager.control.loop.Follower;
+import dev.muster.manager.control.loop.Migrator;
+import dev.muster.manager.control.migration.MigrationSteps;
+import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.image.loop.ImageReconciler;
 import dev.muster.manager.image.loop.LoginRenewer;
@@ -54,6 +58,7 @@ record LeaderWork(
         DataKeys dataKeys,
         DispatcherEndpoint dispatcher,
         LogBroker logs,
+        NodeChannel nodes,
         TaskWatch tasks,
         UsageStore usages,
         HealthCache health,
@@ -104,6 +109,8 @@ record LeaderWork(
         var clock = context.sources().clock();
         var git = new Git(context.outbound().environment(), clock);
         var webhook = new SlackWebhook(context.outbound(), Duration.ofSeconds(10));
+        var transactions = new Transactions(
+                term.proposer(), term.states(), context.images().signatures(), clock);
         return List.of(
                 new LoginRenewer(
                         term.states(),
@@ -118,6 +125,14 @@ record LeaderWork(
                         new Sops(context.outbound().environment()),
                         clock,
                         context.sources().secureRandom()),
+                new Migrator(
+                        new MigrationSteps(
+                                transactions,
+                                nodes,
+                                logs::read,
+                                clock,
+                                context.sources().secureRandom()),
+                        transactions),
                 new Notifier(term.states(), term.proposer(), health, webhook::post, clock));
     }
 }

@@ -132,8 +132,12 @@ public final class ManagerNode implements AutoCloseable {
                 clock, sources.nanoTime(), sources.random().split(), otherLeader, reads::read, usages::report);
         this.usage = new ClusterUsage(usages, new UsageLink(link), clock, sources.nanoTime());
         this.health = new HealthCache(usage::latest, clock);
+        var legacy = new LegacyExecEndpoint(logs::announce, states, sources.nanoTime(), sources.secureRandom());
+        var calls =
+                new ChannelEndpoint(dispatcher::isCurrent, legacy, states, sources.nanoTime(), sources.secureRandom());
+        var nodes = new CallRouter(link::channel, calls);
         var work = new LeaderWork(
-                config, tls, context, members, dataKeys, dispatcher, logs, tasks, usages, health, firstTerm);
+                config, tls, context, members, dataKeys, dispatcher, logs, nodes, tasks, usages, health, firstTerm);
         this.terms = new LeaderTerms(states, clock, sources.random().split(), work::begin);
         this.metrics = new ManagerMetrics(
                 raft, states, terms, tasks, new ServiceMetrics(), health, dispatcher::sessions, clock);
@@ -146,10 +150,7 @@ public final class ManagerNode implements AutoCloseable {
         var directory = config.directory();
         this.saved = new SavedStates(directory, states::current, this::backup, directory.toFile()::getUsableSpace);
         this.lockWatch = new LockWatch(keys, saved, states, context.identitySeal());
-        var legacy = new LegacyExecEndpoint(logs::announce, states, sources.nanoTime(), sources.secureRandom());
-        var calls =
-                new ChannelEndpoint(dispatcher::isCurrent, legacy, states, sources.nanoTime(), sources.secureRandom());
-        var nodes = new CallRouter(link::channel, calls);
+
         this.images = ManagerFactory.imageStore(config, tls, context, proposer, states);
         this.control = control(ManagerFactory.throughLeader(new LeaderLogs(link), logs), nodes);
         var writer = new Writer(proposer, states, clock);

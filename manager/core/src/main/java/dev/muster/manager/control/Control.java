@@ -19,6 +19,8 @@ import dev.muster.manager.control.image.ImageCatalog;
 import dev.muster.manager.control.image.ImageShares;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.Logs;
+import dev.muster.manager.control.migration.MigrationPlans;
+import dev.muster.manager.control.migration.MigrationRequests;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.node.Clusters;
 import dev.muster.manager.control.node.Deliveries;
@@ -98,6 +100,8 @@ public record Control(
         Stacks stacks,
         Following following,
         StackKeys stackKeys,
+        MigrationPlans migrationPlans,
+        MigrationRequests migrations,
         Logs logs,
         Execs execs,
         ContainerCalls containers,
@@ -135,7 +139,8 @@ public record Control(
             RandomGenerator random,
             SecureRandom secureRandom) {
         var transactions = new Transactions(proposer, states, images.signatures(), clock);
-        var pins = new ImagePins(new SharedResolver(new LoginResolver(images, states, proposer, clock), states, clock));
+        var resolver = new SharedResolver(new LoginResolver(images, states, proposer, clock), states, clock);
+        var pins = new ImagePins(resolver);
         var users = new Users(transactions, new Passwords(secureRandom), clock, random, secureRandom);
         var recent = new RecentLookups(clock);
         var sops = new Sops(environment);
@@ -166,6 +171,8 @@ public record Control(
                 stacks,
                 new Following(transactions, stacks, new Git(environment, clock), sops, secureRandom),
                 new StackKeys(transactions, sops, new SopsChecks(nodes), secureRandom),
+                new MigrationPlans(transactions, nodes, resolver, random),
+                new MigrationRequests(transactions, nodes, random),
                 new Logs(transactions, logs),
                 new Execs(transactions, nodes),
                 new ContainerCalls(transactions, nodes),

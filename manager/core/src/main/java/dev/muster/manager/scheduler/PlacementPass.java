@@ -91,12 +91,16 @@ final class PlacementPass {
         admit(new TaskGroup(group.revision(), resuming.getOrDefault(true, List.of())));
     }
 
+    /** The first tasks of a migrated service come with nodes, and those that replace them do not. */
     private void admit(TaskGroup group) {
-        if (group.comesWithNodes()) {
-            confirm(group);
-        } else {
-            choose(group);
-        }
+        var withNode = group.tasks().stream()
+                .collect(Collectors.partitioningBy(task -> !task.getNodeId().isEmpty()));
+        Optional.ofNullable(withNode.get(true))
+                .filter(tasks -> !tasks.isEmpty())
+                .ifPresent(tasks -> confirm(new TaskGroup(group.revision(), tasks)));
+        Optional.ofNullable(withNode.get(false))
+                .filter(tasks -> !tasks.isEmpty())
+                .ifPresent(tasks -> choose(new TaskGroup(group.revision(), tasks)));
     }
 
     /** Whether one of these nodes could take a task of the group. */

@@ -23,11 +23,6 @@ record TaskGroup(ServiceRevision revision, List<Task> tasks) {
         return revision.getServiceId();
     }
 
-    /** Whether its tasks were each created for a specific node, and only need to be admitted there. */
-    boolean comesWithNodes() {
-        return !tasks.isEmpty() && !tasks.getFirst().getNodeId().isEmpty();
-    }
-
     /** The networks that its tasks have addresses in; the addresses are taken from one of the tasks. */
     List<NetworkAttachment> networks() {
         return tasks.isEmpty() ? List.of() : tasks.getFirst().getNetworksList();

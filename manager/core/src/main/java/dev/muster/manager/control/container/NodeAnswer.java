@@ -15,11 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Waits for the one response of a call to a node. */
-final class NodeAnswer {
+public final class NodeAnswer {
     private NodeAnswer() {}
 
     /** Empty if the node ends the call without a response. Throws {@link ControlFailure} if the call fails. */
-    static <R> Optional<R> await(String node, Conversation<Empty, R> conversation, Duration timeout) {
+    public static <R> Optional<R> await(String node, Conversation<Empty, R> conversation, Duration timeout) {
         var heard = new CompletableFuture<Optional<R>>();
         // The thread ends with the conversation.
         Thread.ofVirtual().name("node-answer").start(() -> {

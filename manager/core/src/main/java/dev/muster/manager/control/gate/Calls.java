@@ -16,6 +16,7 @@ import dev.muster.api.FollowStackResponse;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.HealthCalls;
 import dev.muster.api.ImageCalls;
+import dev.muster.api.MigrationCalls;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RouteCalls;
@@ -154,6 +155,9 @@ public record Calls(Control control, HttpCaller caller) {
         on(StackKeyCalls.rotate(), (control, _) -> control.stackKeys().rotate());
         on(StackKeyCalls.retire(), (control, q) -> control.stackKeys().retire(q));
         on(StackKeyCalls.decrypt(), (control, q) -> control.stackKeys().decrypt(q));
+        on(MigrationCalls.list(), (control, _) -> control.migrations().list());
+        on(MigrationCalls.back(), (control, q) -> control.migrations().back(q));
+        on(MigrationCalls.finish(), (control, q) -> control.migrations().finish(q));
         on(ControlCalls.createClient(), (control, q) -> control.clients().create(q));
         on(ControlCalls.listClients(), (control, q) -> control.clients().list(q));
         on(ControlCalls.removeClient(), (control, q) -> control.clients().remove(q));

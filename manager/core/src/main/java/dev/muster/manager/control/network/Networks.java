@@ -93,7 +93,9 @@ public final class Networks {
                 .ifPresent(vni -> {
                     throw ControlFailure.precondition("another network has the VXLAN identifier " + vni);
                 });
-        requireNoOverlap(state, spec);
+        overlap(state, spec.getIpam()).ifPresent(overlap -> {
+            throw ControlFailure.precondition(overlap);
+        });
         DualStack.named(spec)
                 .flatMap(subnet -> Ipv6Subnets.conflict(state, subnet))
                 .ifPresent(conflict -> {
@@ -140,21 +142,17 @@ public final class Networks {
                 .flatMap(config -> HostNetworks.conflict(state, config.getSubnet()).stream());
     }
 
-    private static void requireNoOverlap(ClusterState state, NetworkSpec spec) {
-        for (var config : spec.getIpam().getConfigsList()) {
-            var wanted = Subnet.parse(config.getSubnet());
-            if (wanted.isEmpty()) {
-                continue;
-            }
-            for (var network : state.networks().values()) {
-                overlap(network.getIpam(), wanted.get())
-                        .or(() -> overlap(network.getSpec().getIpam(), wanted.get()))
-                        .ifPresent(taken -> {
-                            throw ControlFailure.precondition("subnet " + wanted.get() + " overlaps with " + taken
-                                    + " of network " + Names.of(network));
-                        });
-            }
-        }
+    /** Says which of the subnets overlaps with one of a network. */
+    public static Optional<String> overlap(ClusterState state, Ipam ipam) {
+        return ipam.getConfigsList().stream()
+                .flatMap(config -> Subnet.parse(config.getSubnet()).stream())
+                .flatMap(wanted -> state.networks().values().stream()
+                        .flatMap(network -> overlap(network.getIpam(), wanted)
+                                .or(() -> overlap(network.getSpec().getIpam(), wanted))
+                                .map(taken -> "subnet " + wanted + " overlaps with " + taken + " of network "
+                                        + Names.of(network))
+                                .stream()))
+                .findFirst();
     }
 
     private static Optional<Subnet> overlap(Ipam ipam, Subnet wanted) {

@@ -32,7 +32,7 @@ public record Payload(Message object) {
     }
 
     /** Refuses an invalid spec of a secret or config. */
-    static void check(Message spec) {
+    public static void check(Message spec) {
         ControlFailure.check(() -> {
             if (spec instanceof SecretSpec secret) {
                 PayloadCheck.secret(secret);

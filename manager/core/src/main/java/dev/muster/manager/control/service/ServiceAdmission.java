@@ -44,7 +44,7 @@ public record ServiceAdmission(
     }
 
     /** Checks against the existing services and networks. */
-    static ServiceAdmission beside(ClusterState state) {
+    public static ServiceAdmission beside(ClusterState state) {
         return new ServiceAdmission(
                 state,
                 state.services().values(),
@@ -60,6 +60,15 @@ public record ServiceAdmission(
      * @param stored the current service; empty if it is new
      */
     public void require(ServiceSpec spec, Optional<Service> stored) {
+        requireExceptListeners(spec, stored);
+        PublishedPorts.requireNoListener(
+                state,
+                spec.getEndpoint(),
+                stored.orElse(Service.getDefaultInstance()).getSpec().getEndpoint());
+    }
+
+    /** Likewise, but the service may publish ports on which processes of the hosts listen. */
+    public void requireExceptListeners(ServiceSpec spec, Optional<Service> stored) {
         var before = stored.map(Service::getSpec).orElse(ServiceSpec.getDefaultInstance());
         if (!runsTheSame(spec, before)) {
             NodeRules.check(spec, references);
@@ -88,7 +97,7 @@ public record ServiceAdmission(
         PublishedPorts.requireFree(
                 spec.getEndpoint(), stored.map(Service::getId).orElse(""), services);
         PublishedPorts.requireNotOwn(state, spec.getEndpoint(), before.getEndpoint());
-        PublishedPorts.requireNoListener(state, spec.getEndpoint(), before.getEndpoint());
+
         if (!ingress && Networks.needsIngress(spec) && !Networks.needsIngress(before)) {
             throw ControlFailure.precondition("service needs ingress network, but no ingress network is present:"
                     + " create one with 'network create --driver overlay --ingress NAME', or publish in host mode");

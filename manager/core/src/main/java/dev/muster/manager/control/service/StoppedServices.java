@@ -42,6 +42,10 @@ public final class StoppedServices {
 
     static Service start(Service service, ChangeSetBuilder changes) {
         requireStoppable(service);
+        if (service.hasStopped() && service.getPortsHeld()) {
+            throw ControlFailure.precondition("service " + Names.of(service)
+                    + " still runs in Docker Swarm, and its migration starts it: muster migrate status");
+        }
         if (!service.hasStopped()) {
             return service;
         }

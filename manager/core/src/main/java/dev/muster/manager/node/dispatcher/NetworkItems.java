@@ -172,7 +172,7 @@ final class NetworkItems {
                 item.setVirtualIp(NetworkUse.bare(address.getAddress()));
             }
         }
-        if (isIngress(state, networkId)) {
+        if (isIngress(state, networkId) && !service.get().getPortsHeld()) {
             for (var port : service.get().getEndpoint().getPortsList()) {
                 if (PortAddresses.isIngress(port)) {
                     var _ = port.getHostIp().isEmpty() ? item.addPorts(port) : item.addAddressedPorts(port);

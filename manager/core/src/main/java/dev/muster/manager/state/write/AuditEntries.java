@@ -13,6 +13,7 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
+import dev.muster.api.Migration;
 import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
@@ -115,6 +116,7 @@ final class AuditEntries {
             case FollowedStack stack -> stack.getId();
             case DeployRecord deploy -> deploy.getId();
             case Volume volume -> volume.getId();
+            case Migration migration -> migration.getId();
             case ClusterVolume volume -> volume.getId();
             case StorageOperation operation ->
                 StorageOperations.title(

@@ -1,0 +1,82 @@
+package dev.muster.manager.control.loop;
+
+import dev.muster.api.Migration;
+import dev.muster.manager.control.migration.MigrationSteps;
+import dev.muster.manager.control.migration.Migrations;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.loop.LeaderJob;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.rpc.RpcFailure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Moves the groups of a migration, one at a time, on the leader. Also watches the swarm for those that have moved. */
+public record Migrator(MigrationSteps steps, Transactions transactions) implements LeaderJob {
+    /** Each wait of a step adds up to this much to a pause. */
+    private static final Duration RETRY = Duration.ofMillis(100);
+
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(10);
+
+    /** Also keeps a step from beginning before the last call of the previous one has ended. */
+    private static final Lane STEPS = new Lane("steps", 1);
+
+    private static final Lane WATCHES = new Lane("watches", 1);
+
+    private record Key(String group, Migration.Step step) {}
+
+    @Override
+    public String name() {
+        return "migration";
+    }
+
+    @Override
+    public boolean watchesState() {
+        return true;
+    }
+
+    @Override
+    public List<Work> plan(ClusterState state, Instant now, Runs runs) {
+        var current = MigrationSteps.current(state);
+        var key = current.map(migration -> new Key(migration.getId(), migration.getStep()));
+        // A pull or a copy may take hours, and nothing depends on its end.
+        runs.interrupt(work -> work.key() instanceof Key running
+                && !key.equals(Optional.of(running))
+                && (running.step() == Migration.Step.PREPARING || running.step() == Migration.Step.PREPARING_RETURN));
+        var work = new ArrayList<Work>();
+        current.ifPresent(migration ->
+                work.add(new Work(key.orElseThrow(), STEPS, Instant.EPOCH, Duration.ZERO, () -> take(migration))));
+        var moved = Migrations.all(state).stream()
+                .filter(one -> one.getStep() == Migration.Step.MOVED)
+                .toList();
+        var interval = WATCH_INTERVAL.plusSeconds(moved.size());
+        moved.forEach(migration ->
+                work.add(new Work(migration.getId(), WATCHES, Instant.EPOCH, interval, () -> watch(migration))));
+        return work;
+    }
+
+    private void take(Migration first) {
+        try {
+            var next = Optional.of(first);
+            while (next.isPresent() && !Thread.currentThread().isInterrupted()) {
+                steps.attempt(next.get());
+                transactions.await(state -> MigrationSteps.again(state, first).isEmpty(), RETRY);
+                next = MigrationSteps.again(transactions.afterwards(), first);
+            }
+            steps.cleanUp(first);
+        } catch (RpcFailure _) {
+            // The result was not stored, so the step is still due.
+            transactions.await(_ -> false, WATCH_INTERVAL.dividedBy(10));
+        }
+    }
+
+    private void watch(Migration migration) {
+        try {
+            steps.watch(migration);
+        } catch (RpcFailure _) {
+            // A swarm that does not answer starts no services either.
+        }
+    }
+}

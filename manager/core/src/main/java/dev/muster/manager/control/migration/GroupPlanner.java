@@ -1,0 +1,262 @@
+package dev.muster.manager.control.migration;
+
+import com.google.protobuf.ByteString;
+import dev.muster.api.Digests;
+import dev.muster.api.DockerHost;
+import dev.muster.api.GroupPlan;
+import dev.muster.api.MigratedService;
+import dev.muster.api.Migration;
+import dev.muster.api.MigrationHost;
+import dev.muster.api.Names;
+import dev.muster.api.Node;
+import dev.muster.api.PortAddresses;
+import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.TaskTimes;
+import dev.muster.api.UpdateConfig;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.service.placement.Constraints;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterReducer;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.write.Writer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** Plans the move of one group: its steps' inputs, its cost, and what blocks it. Pure. One thread, used once. */
+final class GroupPlanner {
+    static final String BY_HAND = ". Move its stack by hand, as the manual's page on Docker Swarm says";
+
+    /** @param migration to store, if nothing blocks the group */
+    record Planned(GroupPlan plan, Migration migration, SwarmObjects objects) {}
+
+    private final TwoClusters clusters;
+    private final Map<MigrationHost, DockerHost> dockers;
+    private final Set<String> givenSecrets;
+    private final RandomGenerator random;
+    private final GroupPlan.Builder plan = GroupPlan.newBuilder();
+    private final Migration.Builder migration = Migration.newBuilder();
+    /** The cluster with the objects that the move has added so far. */
+    private ClusterState draft;
+
+    /** @param dockers of the hosts that have answered */
+    GroupPlanner(
+            TwoClusters clusters,
+            Map<MigrationHost, DockerHost> dockers,
+            Set<String> givenSecrets,
+            RandomGenerator random) {
+        this.clusters = clusters;
+        this.dockers = dockers;
+        this.givenSecrets = givenSecrets;
+        this.random = random;
+        this.draft = clusters.state();
+    }
+
+    /** @param tasks the swarm's, by service */
+    Planned plan(String name, List<Service> services, Map<String, List<Task>> tasks) {
+        plan.setName(name);
+        var objects = SwarmObjects.of(clusters.swarm(), services);
+        boolean complete = tryObjects(objects).isEmpty();
+        for (var service : services) {
+            var migrated = migrated(service, tasks.getOrDefault(service.getId(), List.of()));
+            migration.addServices(migrated);
+            plan.addServices(shown(migrated.getSpec()));
+            pauseReason(migrated).ifPresent(reason -> plan.addPauseReasons(Names.of(service) + " " + reason));
+            if (clusters.swarm().containsRefusals(service.getId())) {
+                plan.addBlockers("service " + Names.of(service) + ": "
+                        + clusters.swarm().getRefusalsOrThrow(service.getId()) + BY_HAND);
+            } else if (complete) {
+                attempt((state, changes) -> {
+                            StackCheck.within(
+                                    "service " + Names.of(service),
+                                    () -> new MigratedServices(state, changes, random).create(migrated));
+                            return service;
+                        })
+                        .ifPresent(plan::addBlockers);
+                requireHosts(migrated);
+            }
+        }
+        migration
+                .setId(name)
+                .setPause(plan.getPauseReasonsCount() > 0)
+                .addAllHosts(clusters.hosts().values())
+                .addAllSecrets(objects.toRead(givenSecrets));
+        services.forEach(service -> requireKnownTasks(service, tasks.getOrDefault(service.getId(), List.of())));
+        new VolumePlanner(dockers, plan, migration).addAll();
+        var agreed = Migration.newBuilder().setPause(migration.getPause()).addAllVolumes(migration.getVolumesList());
+        migration.getServicesList().forEach(one -> agreed.addServicesBuilder().setStoredSpec(one.getStoredSpec()));
+        return new Planned(
+                plan.setPlanId(Digests.of(agreed.build().toByteArray(), "sha256"))
+                        .build(),
+                migration.build(),
+                objects);
+    }
+
+    /** Adds the objects to the draft, and returns why some cannot be copied. */
+    List<String> tryObjects(SwarmObjects objects) {
+        attempt((_, changes) -> {
+            clusters.changedNodes().forEach(changes::update);
+            return changes;
+        });
+        objects.networks().stream()
+                .filter(network -> SwarmObjects.getsNewSubnet(draft, network))
+                .forEach(network -> plan.addNotes(
+                        "network " + Names.of(network) + " gets another subnet, because Muster uses its present one"));
+        // The values are not known yet. Those that the cluster has are compared later.
+        var values = new HashMap<String, ByteString>();
+        Stream.concat(
+                        givenSecrets.stream(),
+                        objects.toRead(givenSecrets).stream().map(Names::of))
+                .filter(name -> draft.secretNamed(name).isEmpty())
+                .forEach(name -> values.put(name, ByteString.copyFromUtf8("unknown")));
+        var refusals = new ArrayList<String>();
+        objects.copies(values, random).forEach(copy -> attempt(copy).ifPresent(refusals::add));
+        plan.addAllBlockers(refusals);
+        return refusals;
+    }
+
+    /** Applies a change to the draft, or returns why it is refused. */
+    private Optional<String> attempt(Writer.Decision<?> change) {
+        var changes = new ChangeSetBuilder(Instant.EPOCH, "PlanMigration");
+        try {
+            change.decide(draft, changes);
+        } catch (ControlFailure refusal) {
+            return Optional.of(refusal.text());
+        }
+        draft = ClusterReducer.apply(draft, changes.build()).state();
+        return Optional.empty();
+    }
+
+    private MigratedService migrated(Service service, List<Task> all) {
+        var spec = clusters.translated(service.getSpec());
+        var name = Names.of(service);
+        var tasks = lastTasks(service, all);
+        boolean active = tasks.stream().anyMatch(TaskStates::active);
+        var migrated = MigratedService.newBuilder()
+                .setSwarmId(service.getId())
+                .setStoredSpec(clusters.swarm().getStoredSpecsOrDefault(service.getId(), ""))
+                .setSpec(spec)
+                .addAllPorts(service.getEndpoint().getPortsList())
+                .setEnded(!active
+                        && (Replicas.isJob(spec)
+                                || (!tasks.isEmpty() && tasks.stream().allMatch(SlotTasks::endedByItself))));
+        tasks.forEach(task -> migrated.addTasks(task.toBuilder().setNodeId(clusters.nodeId(task.getNodeId()))));
+        if (active && Replicas.isJob(spec)) {
+            plan.addBlockers("job " + name + " is running. Wait until it has ended");
+        } else if (tasks.stream().anyMatch(task -> TaskStates.active(task) && !TaskStates.runs(task))) {
+            plan.addNotes(
+                    "not all tasks of " + name + " run in the swarm, so the switch does not wait for all of them");
+        }
+        if (!spec.getTask().getPlacement().equals(service.getSpec().getTask().getPlacement())) {
+            plan.addNotes("the node.id constraint of " + name
+                    + " gets Muster's id. Change its stack file too, for example to node.hostname");
+        }
+        if (spec.getTask().getContainer().getMountsList().stream()
+                .anyMatch(mount -> mount.getSource().endsWith("/run/docker.sock"))) {
+            plan.addNotes(name + " mounts Docker's socket, and gets Muster's instead");
+        }
+        dockers.values().stream()
+                .flatMap(docker ->
+                        Stream.ofNullable(docker.getAnonymousVolumesMap().get(service.getId())))
+                .findFirst()
+                .ifPresent(path -> plan.addNotes(name + " loses its files in " + path
+                        + ", as at each restart in the swarm: that volume has no name"));
+        return migrated.build();
+    }
+
+    static boolean hasStarted(Task task) {
+        return SlotTasks.hasStarted(task) && !task.getNodeId().isEmpty();
+    }
+
+    /** For each slot the task that runs, or else the latest. */
+    private static List<Task> lastTasks(Service service, List<Task> tasks) {
+        boolean global = Replicas.isGlobal(service.getSpec());
+        var bySlot = new TreeMap<String, Task>();
+        tasks.stream()
+                .filter(task -> task.getDesiredState() != TaskState.TASK_REMOVE)
+                .filter(task -> task.getJobIteration() == service.getJobStatus().getIteration())
+                .forEach(task -> bySlot.merge(
+                        global ? task.getNodeId() : Long.toString(task.getSlot()),
+                        task,
+                        BinaryOperator.maxBy(
+                                Comparator.comparing(TaskStates::runs).thenComparing(TaskTimes::created))));
+        return List.copyOf(bySlot.values());
+    }
+
+    static ServiceSpec shown(ServiceSpec spec) {
+        var shown = spec.toBuilder();
+        shown.getTaskBuilder().getContainerBuilder().clearEnv();
+        return shown.build();
+    }
+
+    /** Why the service may not run in both clusters for a moment. */
+    private static Optional<String> pauseReason(MigratedService service) {
+        var spec = service.getSpec();
+        if (SwarmGroups.hasData(spec)) {
+            return Optional.of(SwarmGroups.volumes(spec).findAny().isPresent() ? "has a volume" : "has a bind mount");
+        }
+        if (spec.getEndpoint().getPortsList().stream().anyMatch(PortAddresses::isOnHost)
+                || PredefinedNetwork.of(spec).contains(PredefinedNetwork.HOST)) {
+            return Optional.of("has ports on its host");
+        }
+        long tasks = service.getTasksList().stream().filter(TaskStates::active).count();
+        return Optional.of("has one task, and is not updated start-first")
+                .filter(_ -> tasks == 1 && spec.getUpdate().getOrder() != UpdateConfig.Order.START_FIRST);
+    }
+
+    /** Tasks stay on their hosts, so these must suit them here too. */
+    private void requireHosts(MigratedService service) {
+        var name = Names.of(service.getSpec());
+        var constraints = Constraints.of(
+                        service.getSpec().getTask().getPlacement().getConstraintsList())
+                .all();
+        for (var id : Migrations.nodeIds(service.getTasksList().stream().filter(TaskStates::active))) {
+            var node = draft.node(id).orElseThrow();
+            var where = name + " runs on " + node.getDescription().getHostname();
+            if (!NodeEligibility.takesTasks(node)) {
+                plan.addBlockers(where + ", which is paused or drained. Make that node active in both clusters");
+            }
+            constraints.stream()
+                    .filter(constraint -> !constraint.matches(node))
+                    .forEach(unmet -> plan.addBlockers(
+                            where + ", which does not meet " + unmet + " in Muster. Give it that role or label"));
+        }
+    }
+
+    /** A host that cannot be asked may still run the service, or have its data. */
+    private void requireKnownTasks(Service service, List<Task> tasks) {
+        var last = SwarmGroups.isSingle(service.getSpec()) && SwarmGroups.hasData(service.getSpec())
+                ? lastTasks(service, tasks)
+                : List.<Task>of();
+        var down = clusters.swarm().getNodesList().stream()
+                .filter(node -> !TwoClusters.isReady(node))
+                .map(Node::getId)
+                .toList();
+        Migrations.nodeIds(tasks.stream()
+                        .filter(task -> migration.getPause() && (TaskStates.holds(task) || last.contains(task))))
+                .stream()
+                .filter(down::contains)
+                .forEach(
+                        id -> plan.addBlockers(
+                                Names.of(service) + " ran on " + clusters.hostname(id)
+                                        + ", which is down in the swarm. Start that host, or run `docker node rm` if it is gone for good"));
+    }
+}

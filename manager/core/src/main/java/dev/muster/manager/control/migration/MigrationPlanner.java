@@ -1,0 +1,148 @@
+package dev.muster.manager.control.migration;
+
+import dev.muster.api.Availability;
+import dev.muster.api.DockerHost;
+import dev.muster.api.DockerHostRequest;
+import dev.muster.api.GroupPlan;
+import dev.muster.api.MigratedService;
+import dev.muster.api.Migration;
+import dev.muster.api.MigrationHost;
+import dev.muster.api.Names;
+import dev.muster.api.NetworkFeatures;
+import dev.muster.api.PlanMigrationResponse;
+import dev.muster.api.Service;
+import dev.muster.api.SwarmSnapshot;
+import dev.muster.api.Task;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+
+/**
+ * Plans the move of a whole swarm. Pure.
+ *
+ * @param dockers of the hosts that have answered
+ */
+record MigrationPlanner(
+        TwoClusters clusters,
+        Map<MigrationHost, DockerHost> dockers,
+        Set<String> givenSecrets,
+        RandomGenerator random) {
+    /** @param groups those that are in the swarm, by name */
+    record Plan(PlanMigrationResponse response, Map<String, GroupPlanner.Planned> groups) {}
+
+    /** What the plan needs to know of each host's Docker. */
+    static DockerHostRequest request(SwarmSnapshot swarm) {
+        return DockerHostRequest.newBuilder()
+                .setMeasure(true)
+                .addAllServices(
+                        swarm.getServicesList().stream().map(Service::getId).toList())
+                .addAllVolumes(swarm.getServicesList().stream()
+                        .flatMap(service -> SwarmGroups.volumes(service.getSpec()))
+                        .filter(name -> !name.contains("{{"))
+                        .distinct()
+                        .toList())
+                .build();
+    }
+
+    Plan plan() {
+        var swarm = clusters.swarm();
+        var response = PlanMigrationResponse.newBuilder();
+        hosts(response);
+        var tasks = swarm.getTasksList().stream().collect(Collectors.groupingBy(Task::getServiceId));
+        var planned = new TreeMap<String, GroupPlanner.Planned>();
+        SwarmGroups.of(swarm.getServicesList()).forEach((name, services) -> {
+            var begun = begun(name, services);
+            if (begun.isEmpty()) {
+                var group = planner().plan(name, services, tasks);
+                planned.put(name, group);
+                response.addGroups(group.plan());
+            } else {
+                begun.forEach(migration -> response.addGroups(gone(migration)));
+                var moved = begun.stream()
+                        .flatMap(migration -> migration.getServicesList().stream())
+                        .map(MigratedService::getSwarmId)
+                        .collect(Collectors.toSet());
+                services.stream()
+                        .filter(service -> !moved.contains(service.getId()))
+                        .forEach(service -> response.addNotes(
+                                "service " + Names.of(service) + " was created in the swarm after its group "
+                                        + begun.getFirst().getId()
+                                        + " had left. Deploy it with muster, and remove it with docker"));
+            }
+        });
+        planner()
+                .tryObjects(SwarmObjects.unused(swarm))
+                .forEach(reason -> response.addNotes("not copied, and not in use: " + reason));
+        givenSecrets.stream()
+                .filter(name -> swarm.getSecretsList().stream()
+                        .noneMatch(secret -> Names.of(secret).equals(name)))
+                .forEach(name -> response.addBlockers("the swarm has no secret " + name + ". Check --secret"));
+        if (swarm.getNetworksList().stream()
+                        .anyMatch(one -> one.getSpec().getIngress() && NetworkFeatures.encrypted(one.getSpec()))
+                && clusters.state()
+                        .selections()
+                        .ingress()
+                        .filter(own -> NetworkFeatures.encrypted(own.getSpec()))
+                        .isEmpty()) {
+            response.addNotes(
+                    "the swarm's ingress network is encrypted, and Muster's is not. To keep that, create Muster's again first");
+        }
+        return new Plan(response.build(), planned);
+    }
+
+    private GroupPlanner planner() {
+        return new GroupPlanner(clusters, dockers, givenSecrets, random);
+    }
+
+    private List<Migration> begun(String name, List<Service> services) {
+        var ids = services.stream().map(Service::getId).collect(Collectors.toSet());
+        return Migrations.all(clusters.state()).stream()
+                .filter(migration -> migration.getStep() != Migration.Step.RETURNED)
+                .filter(migration -> migration.getId().equals(name)
+                        || migration.getServicesList().stream().anyMatch(service -> ids.contains(service.getSwarmId())))
+                .toList();
+    }
+
+    private static GroupPlan gone(Migration migration) {
+        var plan = GroupPlan.newBuilder().setName(migration.getId()).setStep(migration.getStep());
+        migration.getServicesList().forEach(service -> plan.addServices(GroupPlanner.shown(service.getSpec())));
+        migration.getVolumesList().forEach(volume -> plan.addVolumesBuilder().setName(volume.getName()));
+        return plan.build();
+    }
+
+    /** Each host that is up serves the swarm's published ports, so each must be in both clusters. */
+    private void hosts(PlanMigrationResponse.Builder response) {
+        var names = new HashSet<String>();
+        for (var node : clusters.swarm().getNodesList().stream()
+                .filter(TwoClusters::isReady)
+                .toList()) {
+            var name = node.getDescription().getHostname();
+            if (!names.add(name)) {
+                response.addBlockers("two nodes of the swarm are called " + name + ". Give each host its own name");
+            } else if (clusters.state().nodesCalled(name).isEmpty()) {
+                response.addMissingHostsBuilder()
+                        .setHostname(name)
+                        .setAddress(node.getStatus().getAddress());
+                response.addBlockers(name + " is not a node of this cluster. Add it");
+            } else if (!clusters.hosts().containsKey(node.getId())) {
+                response.addBlockers("node " + name + " is down in Muster. Start musterd there");
+            }
+        }
+        dockers.forEach((host, docker) -> {
+            if (!docker.getProblem().isEmpty()) {
+                response.addBlockers(host.getHostname() + ": " + docker.getProblem());
+            } else if (!docker.getNodeId().equals(host.getSwarmNodeId())) {
+                response.addBlockers(
+                        "Muster's node " + host.getHostname() + " is another host than the swarm's node of that name");
+            }
+        });
+        clusters.changedNodes().stream()
+                .filter(node -> node.getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN)
+                .forEach(node -> response.addNotes(
+                        "node " + node.getDescription().getHostname() + " is drained, as in the swarm"));
+    }
+}

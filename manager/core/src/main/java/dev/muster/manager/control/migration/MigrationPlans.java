@@ -1,0 +1,227 @@
+package dev.muster.manager.control.migration;
+
+import dev.muster.api.DockerHost;
+import dev.muster.api.DockerHostRequest;
+import dev.muster.api.FeatureLevel;
+import dev.muster.api.GroupPlan;
+import dev.muster.api.Migration;
+import dev.muster.api.MigrationHost;
+import dev.muster.api.MigrationsResponse;
+import dev.muster.api.Names;
+import dev.muster.api.PlanMigrationRequest;
+import dev.muster.api.PlanMigrationResponse;
+import dev.muster.api.RunMigrationRequest;
+import dev.muster.api.Secret;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.SwarmSnapshot;
+import dev.muster.api.Timestamps;
+import dev.muster.api.channel.NodeCall;
+import dev.muster.api.channel.NodeChannel;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.rpc.RpcFailure;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Plans the move of a swarm with what its hosts and registries say, and begins it. Any thread. */
+public record MigrationPlans(
+        Transactions transactions, NodeChannel nodes, ImageResolver images, RandomGenerator random) {
+    /**
+     * The plan on a host that is in no cluster.
+     *
+     * @param docker inspects this host's Docker
+     */
+    public static PlanMigrationResponse alone(
+            SwarmSnapshot swarm,
+            PlanMigrationRequest request,
+            Function<DockerHostRequest, DockerHost> docker,
+            RandomGenerator random) {
+        var clusters = TwoClusters.assumed(swarm);
+        var dockers = Stream.ofNullable(clusters.hosts().get(swarm.getNodeId()))
+                .collect(Collectors.toMap(host -> host, _ -> docker.apply(MigrationPlanner.request(swarm))));
+        var response = new MigrationPlanner(clusters, dockers, Set.copyOf(request.getGivenSecretsList()), random)
+                .plan().response().toBuilder();
+        for (var group : response.getGroupsBuilderList()) {
+            // Other hosts may have more.
+            group.getVolumesBuilderList().stream()
+                    .filter(_ -> clusters.hosts().size() > 1)
+                    .forEach(GroupPlan.Volume.Builder::clearBytes);
+            imagesOf(group.getServicesList())
+                    .forEach(image -> group.addImagesBuilder().setName(image).setPullable(true));
+        }
+        swarm.getNodesList().stream()
+                .filter(node -> TwoClusters.isReady(node) && !node.getId().equals(swarm.getNodeId()))
+                .forEach(node -> response.addMissingHostsBuilder()
+                        .setHostname(node.getDescription().getHostname())
+                        .setAddress(node.getStatus().getAddress()));
+        return response.build();
+    }
+
+    public PlanMigrationResponse plan(SwarmSnapshot swarm, PlanMigrationRequest request) {
+        var response = plan(TwoClusters.of(transactions.read(), swarm), Set.copyOf(request.getGivenSecretsList()))
+                .response()
+                .toBuilder();
+        var waiting = response.getGroupsBuilderList().stream()
+                .filter(group -> !group.hasStep())
+                .toList();
+        var found = Parallel.map(
+                imagesOf(waiting.stream()
+                        .flatMap(group -> group.getServicesList().stream())
+                        .toList()),
+                this::find);
+        for (var group : waiting) {
+            for (var image : imagesOf(group.getServicesList())) {
+                var problem = problem(Objects.requireNonNull(found.get(image)));
+                group.addImagesBuilder()
+                        .setName(image)
+                        .setPullable(problem.isEmpty())
+                        .setProblem(problem.orElse(""));
+            }
+        }
+        return response.setHasCluster(true).build();
+    }
+
+    private MigrationPlanner.Plan plan(TwoClusters clusters, Set<String> givenSecrets) {
+        ControlFailure.requireLevel(clusters.state(), FeatureLevel.V0_2_0, "a migration");
+        var hosts = new SwarmHosts(
+                nodes,
+                clusters.state(),
+                clusters.hosts().values().stream()
+                        .sorted(Comparator.comparing(MigrationHost::getHostname))
+                        .toList());
+        var request = MigrationPlanner.request(clusters.swarm());
+        var dockers = hosts.each(host -> {
+            try {
+                return hosts.ask(host, NodeCall.INSPECT_DOCKER, request, SwarmHosts.QUICK);
+            } catch (RpcFailure e) {
+                return DockerHost.newBuilder()
+                        .setProblem(e.text().replaceFirst("^" + Pattern.quote(host.getHostname() + ": "), ""))
+                        .build();
+            }
+        });
+        return new MigrationPlanner(clusters, dockers, givenSecrets, random).plan();
+    }
+
+    /** Copies what needs no task of the swarm, and queues the groups. */
+    public MigrationsResponse run(SwarmSnapshot swarm, RunMigrationRequest request) {
+        var given = request.getSecretsMap();
+        var plan = plan(TwoClusters.of(transactions.read(), swarm), given.keySet());
+        var groups = new TreeSet<>(request.getPlanIdsMap().keySet())
+                .stream().map(name -> agreed(plan, name, request)).toList();
+        var found = Parallel.map(
+                imagesOf(groups.stream()
+                        .flatMap(group -> group.plan().getServicesList().stream())
+                        .toList()),
+                this::find);
+        var queued = groups.stream()
+                .map(group -> pinned(group.migration(), found).setTimeout(request.getTimeout()))
+                .toList();
+        transactions.commit("RunMigration", (state, changes) -> {
+            TwoClusters.of(state, swarm).changedNodes().forEach(changes::update);
+            return changes;
+        });
+        groups.forEach(group ->
+                group.objects().copies(given, random).forEach(copy -> transactions.commit("RunMigration", copy)));
+        var unused = SwarmObjects.unused(swarm);
+        var notes = new ArrayList<String>();
+        for (var copy : unused.copies(given, random)) {
+            try {
+                transactions.commit("RunMigration", copy);
+            } catch (ControlFailure e) {
+                notes.add("not copied, and not in use: " + e.text());
+            }
+        }
+        return transactions.commit(
+                "RunMigration",
+                (state, changes) ->
+                        Migrations.shown(queue(state, changes, queued, unused.toRead(given.keySet())), notes));
+    }
+
+    private static List<Migration> queue(
+            ClusterState state, ChangeSetBuilder changes, List<Migration.Builder> groups, List<Secret> unused) {
+        var queued = new ArrayList<Migration>();
+        for (var group : groups) {
+            var migration = group.clone().setSince(Timestamps.of(changes.at()));
+            unused.stream()
+                    .filter(secret -> queued.isEmpty()
+                            && state.secretNamed(Names.of(secret)).isEmpty())
+                    .forEach(migration::addSecrets);
+            Migrations.named(state, group.getId()).ifPresent(earlier -> {
+                if (earlier.getStep() != Migration.Step.RETURNED) {
+                    throw ControlFailure.precondition("group " + earlier.getId() + " is already being moved");
+                }
+                migration.setMeta(earlier.getMeta());
+            });
+            queued.add(migration.build());
+            changes.createOrUpdate(queued.getLast());
+        }
+        return queued;
+    }
+
+    private static GroupPlanner.Planned agreed(MigrationPlanner.Plan plan, String name, RunMigrationRequest request) {
+        var group = plan.groups().get(name);
+        if (group == null || !group.plan().getPlanId().equals(request.getPlanIdsOrThrow(name))) {
+            throw ControlFailure.precondition("group " + name + " has changed since the plan. Run the command again");
+        }
+        Stream.concat(plan.response().getBlockersList().stream(), group.plan().getBlockersList().stream())
+                .findFirst()
+                .ifPresent(blocker -> {
+                    throw ControlFailure.precondition("group " + name + " is blocked: " + blocker);
+                });
+        return group;
+    }
+
+    private static Set<String> imagesOf(List<ServiceSpec> specs) {
+        return specs.stream()
+                .map(spec -> spec.getTask().getContainer().getImage())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** A shared image has a digest of its own, so it is found by its tag. */
+    private ImageResolver.Resolution find(String image) {
+        var found = images.resolve(image, "");
+        return found instanceof ImageResolver.Resolved
+                ? found
+                : images.shared(image.replaceFirst("@.*", ""))
+                        .<ImageResolver.Resolution>map(ImageResolver.Shared::resolved)
+                        .orElse(found);
+    }
+
+    private static Optional<String> problem(ImageResolver.Resolution resolution) {
+        return switch (resolution) {
+            case ImageResolver.Resolved _ -> Optional.empty();
+            case ImageResolver.Missing(var reason) -> Optional.of(reason);
+            case ImageResolver.Refused(var reason) -> Optional.of(reason);
+            case ImageResolver.Unresolved(var reason) -> Optional.of(reason);
+        };
+    }
+
+    /** Pins the images as a deploy does, so that the next deploy finds nothing to change. */
+    private static Migration.Builder pinned(Migration migration, Map<String, ImageResolver.Resolution> found) {
+        var pinned = migration.toBuilder();
+        for (var service : pinned.getServicesBuilderList()) {
+            var container = service.getSpecBuilder().getTaskBuilder().getContainerBuilder();
+            var resolution = Objects.requireNonNull(found.get(container.getImage()));
+            if (!(resolution instanceof ImageResolver.Resolved resolved)) {
+                throw ControlFailure.precondition("the nodes cannot get the image " + container.getImage() + ": "
+                        + problem(resolution).orElseThrow() + ". Run `muster registry login` or `muster image share`");
+            }
+            container.setImage(resolved.pinned());
+        }
+        return pinned;
+    }
+}

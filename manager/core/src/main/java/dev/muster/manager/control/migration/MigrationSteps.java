@@ -1,0 +1,331 @@
+package dev.muster.manager.control.migration;
+
+import com.google.protobuf.Timestamp;
+import dev.muster.api.ClusterLogin;
+import dev.muster.api.ContainerSpec;
+import dev.muster.api.HandOverRequest.Direction;
+import dev.muster.api.MigratedService;
+import dev.muster.api.Migration;
+import dev.muster.api.Migration.Step;
+import dev.muster.api.MigrationHost;
+import dev.muster.api.Names;
+import dev.muster.api.PullRequest;
+import dev.muster.api.Timestamps;
+import dev.muster.api.channel.NodeCall;
+import dev.muster.api.channel.NodeChannel;
+import dev.muster.host.DurationText;
+import dev.muster.manager.control.log.LogSource;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.route.RouteAdmission;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import dev.muster.manager.text.Words;
+import dev.muster.rpc.RpcCode;
+import dev.muster.rpc.RpcFailure;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+
+/**
+ * Takes the steps of migrations, on the leader. Each step can be repeated, and the next one begins only when it is
+ * stored, so a new leader continues where the old one has stopped. One thread at a time, except for {@link #watch}.
+ */
+public final class MigrationSteps {
+    /** Time for the requests that the old tasks still have. */
+    private static final Duration DRAIN = Duration.ofSeconds(30);
+
+    private static final Set<RpcCode> TEMPORARY =
+            Set.of(RpcCode.UNAVAILABLE, RpcCode.DEADLINE_EXCEEDED, RpcCode.ABORTED);
+
+    private static final Set<Step> PAUSED =
+            Set.of(Step.STOPPING_SWARM, Step.MOVING_VOLUMES, Step.STARTING, Step.STOPPING, Step.RETURNING_VOLUMES);
+
+    private final Transactions transactions;
+    private final NodeChannel nodes;
+    private final LogSource logs;
+    private final InstantSource clock;
+    private final RandomGenerator random;
+    private final ClientDelay delay = new ClientDelay();
+    /** The host whose task of the swarm has the secrets of the step that began at this time. */
+    private Map<Timestamp, MigrationHost> mounted = Map.of();
+
+    public MigrationSteps(
+            Transactions transactions, NodeChannel nodes, LogSource logs, InstantSource clock, RandomGenerator random) {
+        this.transactions = transactions;
+        this.nodes = nodes;
+        this.logs = logs;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /** The group whose turn it is: one that has begun, or else the first that waits. */
+    public static Optional<Migration> current(ClusterState state) {
+        return Migrations.all(state).stream()
+                .filter(Migrations::isUnderWay)
+                .min(Comparator.comparing((Migration one) ->
+                                one.getStep() == Step.QUEUED || one.getStep() == Step.PREPARING_RETURN)
+                        .thenComparing(one -> !one.getPause() || !PAUSED.contains(one.getStep())));
+    }
+
+    /** The group as it is now, if this step is still the one to take. */
+    public static Optional<Migration> again(ClusterState state, Migration migration) {
+        return current(state).filter(stored -> isSameStep(stored, migration));
+    }
+
+    private static boolean isSameStep(Migration one, Migration other) {
+        return one.getId().equals(other.getId())
+                && one.getStep() == other.getStep()
+                && one.getSince().equals(other.getSince());
+    }
+
+    /** Tries the group's step once, and stores the result: the next step, what it waits for, or the way back. */
+    public void attempt(Migration migration) {
+        var state = transactions.afterwards();
+        var hosts = new SwarmHosts(nodes, state, migration.getHostsList());
+        try {
+            if (migration.getPause() && PAUSED.contains(migration.getStep())) {
+                delay.only(migration.getServicesList(), hosts, clock.instant());
+            }
+            perform(migration, hosts);
+        } catch (RpcFailure failure) {
+            if (!Thread.currentThread().isInterrupted()) {
+                failed(migration, hosts, failure);
+            }
+        }
+    }
+
+    private void perform(Migration migration, SwarmHosts hosts) {
+        var state = hosts.state();
+        var swarm = new SwarmServices(hosts, migration);
+        var volumes = new MigratedVolumes(hosts, migration);
+        switch (migration.getStep()) {
+            case COPYING -> {
+                copySecrets(migration, hosts);
+                createServices(migration);
+            }
+            case PREPARING -> {
+                pull(migration, hosts);
+                volumes.move(Direction.TO_MUSTER, true);
+                swarm.inspect();
+                swarm.requireAsPlanned();
+            }
+            case STOPPING_SWARM -> swarm.stop(false);
+            case MOVING_VOLUMES -> volumes.move(Direction.TO_MUSTER, false);
+            case STARTING -> {
+                new GroupReadiness(state, migration, clock.instant()).await();
+                delay.only(List.of(), hosts, clock.instant());
+            }
+            case DRAINING_SWARM -> {
+                drain(migration);
+                new GroupReadiness(state, migration, clock.instant()).await();
+                swarm.inspect();
+            }
+            case PREPARING_RETURN -> {
+                swarm.stop(true);
+                var placed = new MigratedVolumes(hosts, new WayBack(state, migration).placed());
+                placed.move(Direction.TO_DOCKER, true);
+                placed.requireRoomInDocker();
+                new WayBack(transactions.afterwards(), migration).requirePossible();
+            }
+            case STOPPING -> awaitRemoval(state, migration);
+            case RETURNING_VOLUMES ->
+                volumes.move(migration.getStarted() ? Direction.TO_DOCKER : Direction.UNDO, false);
+            case STARTING_SWARM -> {
+                var missing = swarm.start();
+                if (migration.getPause() && isLate(migration) && !missing.isEmpty()) {
+                    giveUp(migration, hosts, missing);
+                    return;
+                }
+                delay.only(migration.getPause() ? missing : List.of(), hosts, clock.instant());
+                SwarmServices.await("start", missing.stream());
+            }
+            case DRAINING -> drain(migration);
+            case QUEUED, MOVED, RETURNED, UNRECOGNIZED -> {}
+        }
+        change(migration, (stored, services) -> StepOrder.begin(StepOrder.next(stored), stored, services));
+    }
+
+    private void copySecrets(Migration migration, SwarmHosts hosts) {
+        if (migration.getSecretsCount() > 0) {
+            var secrets = new MigratedSecrets(transactions, hosts, migration, random);
+            var host = Objects.requireNonNullElseGet(mounted.get(migration.getSince()), secrets::mount);
+            mounted = Map.of(migration.getSince(), host);
+            secrets.copy(host);
+            mounted = Map.of();
+            secrets.unmount();
+        }
+    }
+
+    /** One change for each, so that each is checked against those before it. */
+    private void createServices(Migration migration) {
+        for (int i = 0; i < migration.getServicesCount(); i++) {
+            int index = i;
+            StackCheck.within(
+                    "service " + Names.of(migration.getServices(i).getSpec()),
+                    () -> change(migration, (stored, services) -> {
+                        var service = stored.getServices(index);
+                        if (service.getServiceId().isEmpty()) {
+                            new RouteAdmission(services.state(), List.of(), Set.of(), clock.instant())
+                                    .require(List.of(service.getSpec()));
+                            services.changes()
+                                    .update(stored.toBuilder()
+                                            .setServices(index, services.create(service))
+                                            .build());
+                        }
+                    }));
+        }
+    }
+
+    private static void pull(Migration migration, SwarmHosts hosts) {
+        hosts.each(host -> Migrations.live(migration).stream()
+                .filter(service ->
+                        Migrations.nodeIds(service.getTasksList().stream()).contains(host.getNodeId()))
+                .map(service -> service.getSpec().getTask().getContainer().getImage())
+                .distinct()
+                .map(image -> hosts.ask(
+                        host,
+                        NodeCall.PULL,
+                        PullRequest.newBuilder()
+                                .setContainer(ContainerSpec.newBuilder().setImage(image))
+                                .setLogin(hosts.state()
+                                        .loginFor(image)
+                                        .map(ClusterLogin::getAuth)
+                                        .orElse(""))
+                                .build(),
+                        SwarmHosts.LONG))
+                .toList());
+    }
+
+    private void drain(Migration migration) {
+        if (clock.instant().isBefore(Timestamps.instant(migration.getSince()).plus(DRAIN))) {
+            throw ControlFailure.unavailable(
+                    "the old tasks get " + DurationText.exact(DRAIN) + " to finish their requests");
+        }
+    }
+
+    /** A service is deleted when its nodes have reported the end of all its tasks. */
+    private static void awaitRemoval(ClusterState state, Migration migration) {
+        var services = migration.getServicesList().stream()
+                .flatMap(one -> state.service(one.getServiceId()).stream())
+                .toList();
+        if (!services.isEmpty()) {
+            var down = Migrations.nodeIds(
+                            services.stream().flatMap(service -> state.tasksByService(service.getId()).stream()))
+                    .stream()
+                    .filter(id -> NodeEligibility.unreachable(state.node(id)))
+                    .map(id -> "; node " + NodeName.of(state, id) + " is down")
+                    .collect(Collectors.joining());
+            throw ControlFailure.unavailable("Muster has yet to stop "
+                    + Words.few(services.stream().map(Names::of).toList()) + down);
+        }
+    }
+
+    /** The data is in Docker again, so there is nothing left to undo. */
+    private void giveUp(Migration migration, SwarmHosts hosts, List<MigratedService> missing) {
+        delay.only(List.of(), hosts, clock.instant());
+        var text = "the swarm has not started "
+                + Words.few(missing.stream()
+                        .map(service -> Names.of(service.getSpec()))
+                        .toList())
+                + ": see `docker service ps`. A service with data keeps a node.id constraint for the host of that data";
+        change(migration, (stored, services) -> StepOrder.begin(Step.RETURNED, withFailure(stored, text), services));
+    }
+
+    private boolean isLate(Migration migration) {
+        boolean drains = migration.getStep() == Step.DRAINING_SWARM;
+        return clock.instant()
+                .isAfter(Timestamps.instant(migration.getSince())
+                        .plus(Migrations.timeout(migration))
+                        .plus(drains ? DRAIN : Duration.ZERO));
+    }
+
+    private void failed(Migration migration, SwarmHosts hosts, RpcFailure failure) {
+        var undoing = StepOrder.undoing(migration);
+        boolean temporary = TEMPORARY.contains(failure.code());
+        if (undoing.isEmpty() || (temporary && !isLate(migration))) {
+            if (!failure.text().equals(migration.getWaiting())) {
+                change(
+                        migration,
+                        (stored, services) -> services.changes()
+                                .update(stored.toBuilder()
+                                        .setWaiting(failure.text())
+                                        .build()));
+            }
+            return;
+        }
+        var text = (temporary ? "after " + DurationText.exact(Migrations.timeout(migration)) + ", " : "")
+                + failure.text()
+                + (migration.getStep() == Step.STARTING
+                        ? new GroupReadiness(hosts.state(), migration, clock.instant()).lastOutput(logs)
+                        : "");
+        change(migration, (stored, services) -> {
+            StepOrder.begin(undoing.get(), withFailure(stored, text), services);
+            // The cause may be common to all groups, and each would pay for it with a pause.
+            Migrations.all(services.state()).stream()
+                    .filter(other -> other.getStep() == Step.QUEUED
+                            && !other.getId().equals(stored.getId())
+                            && !StepOrder.isReturning(stored))
+                    .forEach(other -> StepOrder.begin(
+                            Step.RETURNED,
+                            withFailure(other, "not begun, because " + stored.getId() + " has failed"),
+                            services));
+        });
+    }
+
+    private static Migration withFailure(Migration migration, String text) {
+        return migration.toBuilder()
+                .setFailure(migration.getFailure().isEmpty() ? text : migration.getFailure() + "\nThen " + text)
+                .build();
+    }
+
+    /** Does nothing if a user has sent the group elsewhere meanwhile. */
+    private void change(Migration migration, BiConsumer<Migration, MigratedServices> change) {
+        transactions.commit("Migrate", (state, changes) -> {
+            Migrations.named(state, migration.getId())
+                    .filter(stored -> isSameStep(stored, migration))
+                    .ifPresent(stored -> change.accept(stored, new MigratedServices(state, changes, random)));
+            return changes;
+        });
+    }
+
+    /** Notes which services of a moved group run in the swarm again. Any thread. */
+    public void watch(Migration migration) {
+        var hosts = new SwarmHosts(nodes, transactions.afterwards(), migration.getHostsList());
+        var names = new SwarmServices(hosts, migration)
+                .active().stream().map(service -> Names.of(service.getSpec())).toList();
+        var warning = names.isEmpty()
+                ? ""
+                : "the swarm runs " + Words.few(names)
+                        + " again, apart from the data in Muster. Deploy with muster, and stop it with `docker service scale`";
+        if (!warning.equals(migration.getWarning())) {
+            change(
+                    migration,
+                    (stored, services) -> services.changes()
+                            .update(stored.toBuilder().setWarning(warning).build()));
+        }
+    }
+
+    /** Removes the swarm's task with the secrets, if a step has left it. */
+    public void cleanUp(Migration migration) {
+        if (!mounted.isEmpty()) {
+            mounted = Map.of();
+            new MigratedSecrets(
+                            transactions,
+                            new SwarmHosts(nodes, transactions.afterwards(), migration.getHostsList()),
+                            migration,
+                            random)
+                    .unmount();
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package dev.muster.manager.control.migration;
+
+import dev.muster.api.Durations;
+import dev.muster.api.Kind;
+import dev.muster.api.MigratedService;
+import dev.muster.api.Migration;
+import dev.muster.api.MigrationsResponse;
+import dev.muster.api.Names;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ObjectKey;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Queries about migrations. Pure. */
+public final class Migrations {
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
+
+    private Migrations() {}
+
+    /** By name. */
+    public static List<Migration> all(ClusterState state) {
+        return state.objects(Kind.KIND_MIGRATION).values().stream()
+                .map(Migration.class::cast)
+                .toList();
+    }
+
+    public static Optional<Migration> named(ClusterState state, String group) {
+        return state.object(new ObjectKey(Kind.KIND_MIGRATION, group)).map(Migration.class::cast);
+    }
+
+    /** Whether the leader has steps to take. */
+    public static boolean isUnderWay(Migration migration) {
+        return migration.getStep() != Migration.Step.MOVED && migration.getStep() != Migration.Step.RETURNED;
+    }
+
+    static Duration timeout(Migration migration) {
+        return Durations.positive(migration.getTimeout(), DEFAULT_TIMEOUT);
+    }
+
+    /** This cluster's service, unless it is removed or not created yet. */
+    static Optional<Service> service(ClusterState state, MigratedService migrated) {
+        return state.service(migrated.getServiceId()).filter(service -> !service.getPendingDelete());
+    }
+
+    /** The services that the switch stops and starts in the swarm. */
+    static List<MigratedService> live(Migration migration) {
+        return migration.getServicesList().stream()
+                .filter(service -> !service.getEnded())
+                .toList();
+    }
+
+    /** How many tasks have to run before the service is ready: as many as in the swarm. */
+    static long expected(MigratedService service) {
+        return service.getTasksList().stream().filter(TaskStates::runs).count();
+    }
+
+    static List<String> nodeIds(Stream<Task> tasks) {
+        return tasks.map(Task::getNodeId)
+                .filter(id -> !id.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The migrations without specs, which may hold passwords. */
+    static MigrationsResponse shown(Collection<Migration> migrations, Collection<String> notes) {
+        var response =
+                MigrationsResponse.newBuilder().addAllMigrations(migrations).addAllNotes(notes);
+        for (var migration : response.getMigrationsBuilderList()) {
+            for (var service : migration.getServicesBuilderList()) {
+                var name = Names.of(service.getSpec());
+                service.clearStoredSpec()
+                        .clearTasks()
+                        .clearSpec()
+                        .getSpecBuilder()
+                        .getAnnotationsBuilder()
+                        .setName(name);
+            }
+        }
+        return response.build();
+    }
+}

@@ -1,0 +1,122 @@
+package dev.muster.manager.control.migration;
+
+import com.google.protobuf.Empty;
+import com.google.protobuf.MessageLite;
+import dev.muster.api.MigratedService;
+import dev.muster.api.MigrationHost;
+import dev.muster.api.SwarmOrder;
+import dev.muster.api.SwarmReport;
+import dev.muster.api.channel.NodeCall;
+import dev.muster.api.channel.NodeChannel;
+import dev.muster.manager.control.container.NodeAnswer;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.rpc.RpcFailure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Makes a migration's calls to nodes. Failures are {@link RpcFailure}s that name the host. Any thread. */
+record SwarmHosts(NodeChannel channel, ClusterState state, List<MigrationHost> hosts) {
+    static final Duration QUICK = Duration.ofSeconds(30);
+
+    /** For pulls and copies, which the node ends when they make no progress. */
+    static final Duration LONG = Duration.ofDays(1);
+
+    /** Leaves out removed nodes, so that a lost host cannot hold a migration up for ever. */
+    SwarmHosts {
+        hosts = hosts.stream()
+                .filter(host -> state.node(host.getNodeId()).isPresent())
+                .toList();
+    }
+
+    SwarmHosts only(Predicate<String> nodeIds) {
+        return new SwarmHosts(
+                channel,
+                state,
+                hosts.stream().filter(host -> nodeIds.test(host.getNodeId())).toList());
+    }
+
+    boolean isReady(String nodeId) {
+        return state.node(nodeId).filter(TwoClusters::isReady).isPresent();
+    }
+
+    <Q extends MessageLite, R extends MessageLite> R ask(
+            MigrationHost host, NodeCall<Q, Empty, R> call, Q request, Duration timeout) {
+        var name = host.getHostname();
+        if (NodeEligibility.unreachable(state.node(host.getNodeId()))) {
+            throw ControlFailure.unavailable("node " + name + " is down");
+        }
+        try (var conversation = channel.open(host.getNodeId(), call, request)) {
+            return NodeAnswer.await(name, conversation, timeout)
+                    .orElseThrow(() -> ControlFailure.unavailable("node " + name + " has not answered"));
+        } catch (RpcFailure e) {
+            throw new ControlFailure(e.code(), e.text().startsWith("node " + name) ? e.text() : name + ": " + e.text());
+        }
+    }
+
+    /** Works on all hosts at the same time, and waits for all, even if some fail. */
+    <R> Map<MigrationHost, R> each(Function<MigrationHost, R> work) {
+        return Parallel.map(hosts, work);
+    }
+
+    /** Asks the first manager of the swarm that can answer. */
+    <Q extends MessageLite, R extends MessageLite> R askManager(NodeCall<Q, Empty, R> call, Q request) {
+        var failures = new ArrayList<RpcFailure>();
+        // Roles may have changed since the plan.
+        var byRole = Comparator.comparing((MigrationHost host) -> !host.getSwarmManager())
+                .thenComparing(host -> !isReady(host.getNodeId()));
+        for (var host : hosts.stream().sorted(byRole).toList()) {
+            try {
+                return ask(host, call, request, QUICK);
+            } catch (RpcFailure e) {
+                failures.add(e);
+            }
+        }
+        throw failures.isEmpty()
+                ? ControlFailure.unavailable("no host of the swarm is a node of this cluster")
+                : failures.getFirst();
+    }
+
+    /** Gives services of the swarm a form, and returns their reports in the same order. */
+    Map<MigratedService, SwarmReport.Entry> order(
+            SwarmOrder.Form form, List<MigratedService> services, boolean overwrite) {
+        var order = SwarmOrder.newBuilder().setForm(form).setOverwrite(overwrite);
+        services.forEach(service -> order.addServicesBuilder()
+                .setId(service.getSwarmId())
+                .setStoredSpec(service.getStoredSpec())
+                .addAllConstraints(constraints(service.getReturnToList())));
+        var reports = new LinkedHashMap<MigratedService, SwarmReport.Entry>();
+        if (!services.isEmpty()) {
+            var entries = askManager(NodeCall.ORDER_SWARM, order.build()).getServicesList();
+            IntStream.range(0, services.size()).forEach(i -> reports.put(services.get(i), entries.get(i)));
+        }
+        return reports;
+    }
+
+    /** Constraints can name one node, or exclude several. */
+    private List<String> constraints(List<String> nodeIds) {
+        var chosen = only(nodeIds::contains).hosts;
+        return chosen.size() == 1
+                ? List.of("node.id==" + chosen.getFirst().getSwarmNodeId())
+                : only(id -> !nodeIds.contains(id)).hosts.stream()
+                        .map(host -> "node.id!=" + host.getSwarmNodeId())
+                        .toList();
+    }
+
+    /** This cluster's id for a node of the swarm; empty if it is none of the hosts. */
+    String nodeId(String swarmNodeId) {
+        return hosts.stream()
+                .filter(host -> host.getSwarmNodeId().equals(swarmNodeId))
+                .map(MigrationHost::getNodeId)
+                .findFirst()
+                .orElse("");
+    }
+}

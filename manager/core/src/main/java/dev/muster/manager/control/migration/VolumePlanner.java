@@ -1,0 +1,113 @@
+package dev.muster.manager.control.migration;
+
+import dev.muster.api.DockerHost;
+import dev.muster.api.DockerVolume;
+import dev.muster.api.GroupPlan;
+import dev.muster.api.MigratedService;
+import dev.muster.api.MigratedVolume;
+import dev.muster.api.Migration;
+import dev.muster.api.MigrationHost;
+import dev.muster.api.Mount;
+import dev.muster.api.Names;
+import dev.muster.api.TaskStates;
+import dev.muster.api.container.DockerDirectory;
+import dev.muster.manager.text.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Decides on which hosts a group's volumes move, and adds them to its plan and its migration. Pure.
+ *
+ * @param migration has its services
+ */
+record VolumePlanner(Map<MigrationHost, DockerHost> dockers, GroupPlan.Builder plan, Migration.Builder migration) {
+    void addAll() {
+        var users = new TreeMap<String, List<MigratedService>>();
+        for (var service : migration.getServicesList()) {
+            for (var mount : service.getSpec().getTask().getContainer().getMountsList()) {
+                if (mount.getType() == Mount.Type.CLUSTER
+                        || !isLocal(mount.getVolume().getDriver().getName())) {
+                    block(Names.of(service.getSpec()) + " uses a volume plugin");
+                } else if (mount.getType() == Mount.Type.VOLUME
+                        && mount.getSource().contains("{{")) {
+                    block(Names.of(service.getSpec()) + " has placeholders in the volume name " + mount.getSource());
+                } else if (mount.getType() == Mount.Type.VOLUME
+                        && !mount.getSource().isEmpty()) {
+                    users.computeIfAbsent(mount.getSource(), _ -> new ArrayList<>())
+                            .add(service);
+                } else if (mount.getType() == Mount.Type.BIND) {
+                    DockerDirectory.warning(mount.getSource())
+                            .ifPresent(text -> plan.addNotes(Names.of(service.getSpec()) + ": " + text));
+                }
+            }
+        }
+        users.forEach(this::add);
+    }
+
+    private static boolean isLocal(String driver) {
+        return driver.isEmpty() || driver.equals("local");
+    }
+
+    private void block(String reason) {
+        plan.addBlockers(reason + GroupPlanner.BY_HAND);
+    }
+
+    private void add(String name, List<MigratedService> users) {
+        users.stream()
+                .filter(user -> SwarmGroups.isSingle(user.getSpec())
+                        && user.getTasksList().stream()
+                                .anyMatch(task -> TaskStates.active(task) && !GroupPlanner.hasStarted(task)))
+                .forEach(user -> plan.addBlockers(Names.of(user.getSpec())
+                        + " does not run in the swarm, so it is not known which host has the newest data of " + name
+                        + ". Wait until it runs, or scale it to 0"));
+        var homes = Migrations.nodeIds(users.stream().flatMap(user -> user.getTasksList().stream()));
+        // A swarm leaves old volumes on each host on which a task once ran.
+        boolean single = users.stream()
+                .allMatch(user -> SwarmGroups.isSingle(user.getSpec())
+                        && user.getTasksList().stream().anyMatch(GroupPlanner::hasStarted));
+        var moved = MigratedVolume.newBuilder().setName(name);
+        var shown = GroupPlan.Volume.newBuilder().setName(name);
+        var found = new ArrayList<DockerVolume>();
+        var stale = new ArrayList<String>();
+        dockers.forEach((host, docker) -> docker.getVolumesList().stream()
+                .filter(volume -> volume.getName().equals(name) && volume.getExists())
+                .forEach(volume -> {
+                    boolean home = homes.contains(host.getNodeId());
+                    if (home || volume.getMounted() || (!single && !volume.getEmptied())) {
+                        check(volume, host.getHostname());
+                        found.add(volume);
+                        moved.addNodeIds(host.getNodeId());
+                        shown.addHosts(host.getHostname());
+                    } else if (volume.getHasFiles()) {
+                        stale.add(host.getHostname());
+                    }
+                }));
+        var onDisk = found.stream().filter(volume -> !volume.getMounted()).toList();
+        if (!found.isEmpty() && onDisk.stream().allMatch(DockerVolume::hasBytes)) {
+            shown.setBytes(onDisk.stream().mapToLong(DockerVolume::getBytes).sum());
+        }
+        if (!stale.isEmpty()) {
+            plan.addNotes("volume " + name + " also has files on " + Words.few(stale)
+                    + ", where it is not in use. They stay in Docker");
+        }
+        plan.addVolumes(shown.setNeedsCopy(onDisk.stream().anyMatch(DockerVolume::getNeedsCopy)));
+        migration.addVolumes(moved.setSingle(single && onDisk.size() == 1 && found.size() == 1));
+    }
+
+    private void check(DockerVolume volume, String host) {
+        var which = "volume " + volume.getName() + " on " + host;
+        if (!isLocal(volume.getDriver())) {
+            block(which + " has the driver " + volume.getDriver());
+        } else if (volume.getContainersCount() > 0) {
+            plan.addBlockers(which + " is used by the container " + Words.few(volume.getContainersList())
+                    + ". Remove that container");
+        } else if (volume.getEmptied()) {
+            plan.addBlockers(which + " has no directory _data in Docker. Put its data back");
+        } else if (volume.getMusterHasFiles() && !volume.getMounted()) {
+            plan.addBlockers(which + " has files in Muster too. If you do not need those, run `muster volume rm "
+                    + volume.getName() + "` there");
+        }
+    }
+}

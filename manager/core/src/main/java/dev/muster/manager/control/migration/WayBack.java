@@ -1,0 +1,164 @@
+package dev.muster.manager.control.migration;
+
+import dev.muster.api.Kind;
+import dev.muster.api.MigratedService;
+import dev.muster.api.Migration;
+import dev.muster.api.MigrationHost;
+import dev.muster.api.Names;
+import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Volume;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.service.revision.Dirtiness;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.NodeName;
+import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.storage.Operations;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Where a group's data is in this cluster, and what its return would leave behind. Pure. */
+record WayBack(ClusterState state, Migration migration) {
+    /** The migration with the nodes on which its volumes return, and on which the swarm has to start its services. */
+    Migration placed() {
+        var placed = migration.toBuilder();
+        for (var service : placed.getServicesBuilderList()) {
+            if (SwarmGroups.hasData(service.getSpec()) && Replicas.isReplicated(service.getSpec())) {
+                service.clearReturnTo().addAllReturnTo(nodes(service.build()));
+            }
+        }
+        for (var volume : placed.getVolumesBuilderList()) {
+            // Nodes report new volumes late. One that has no such volume does nothing.
+            var nodes = new TreeSet<>(volume.getNodeIdsList());
+            nodes.addAll(state.nodesWithVolume(volume.getName()));
+            placed.getServicesList().stream()
+                    .filter(service -> SwarmGroups.volumes(service.getSpec()).anyMatch(volume.getName()::equals))
+                    .forEach(service -> nodes.addAll(nodes(service)));
+            volume.clearNodeIds().addAllNodeIds(nodes);
+        }
+        return placed.build();
+    }
+
+    /** The nodes of its tasks; if it has none, the homes of its volumes, or else the nodes that it came from. */
+    private List<String> nodes(MigratedService service) {
+        var homes = SwarmGroups.volumes(service.getSpec())
+                .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
+                .map(Volume::getHome)
+                .filter(home -> !home.isEmpty() && migration.getStarted())
+                .distinct()
+                .toList();
+        var tasks = Migrations.nodeIds(
+                state.tasksByService(service.getServiceId()).stream().filter(TaskStates::active));
+        return !tasks.isEmpty()
+                ? tasks
+                : !homes.isEmpty() ? homes : Migrations.nodeIds(service.getTasksList().stream());
+    }
+
+    /** Refuses a return that would lose data, or would not last. */
+    void requirePossible() {
+        var hosts =
+                migration.getHostsList().stream().map(MigrationHost::getNodeId).toList();
+        var placed = placed();
+        for (var volume : placed.getVolumesList()) {
+            var name = volume.getName();
+            if (Operations.active(state).stream()
+                    .flatMap(Operations::volumeIds)
+                    .anyMatch(id -> id.split("@", 2)[0].equals(name))) {
+                throw ControlFailure.precondition(
+                        "volume " + name + " is being backed up, moved or restored. Try again when that is done");
+            }
+            others(state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, name)).values())
+                    .findFirst()
+                    .ifPresent(other -> {
+                        throw ControlFailure.precondition("service " + other + " uses the volume " + name
+                                + ", and the swarm does not have it. Remove it first");
+                    });
+        }
+        Stream.concat(
+                        placed.getVolumesList().stream().flatMap(volume -> volume.getNodeIdsList().stream()),
+                        placed.getServicesList().stream().flatMap(service -> service.getReturnToList().stream()))
+                .filter(id -> state.node(id).isPresent() && !hosts.contains(id))
+                .findFirst()
+                .ifPresent(id -> {
+                    throw ControlFailure.precondition(
+                            "it has data on " + NodeName.of(state, id) + ", which is not in the swarm."
+                                    + " Move it back first: muster node update --availability drain --move-volumes "
+                                    + NodeName.of(state, id));
+                });
+        stacks().stream()
+                .filter(stack -> FollowedStacks.named(state, stack).isPresent())
+                .findFirst()
+                .ifPresent(stack -> {
+                    throw ControlFailure.precondition(
+                            "the next commit would deploy it here again. Run `muster stack unfollow " + stack
+                                    + "` first");
+                });
+    }
+
+    /** What users have changed here since the move. */
+    List<String> changes() {
+        var changes = new ArrayList<String>();
+        var neighbours = new ArrayList<Service>();
+        for (var migrated : migration.getServicesList().stream()
+                .filter(one -> !one.getServiceId().isEmpty())
+                .toList()) {
+            var before = migrated.getSpec();
+            var now = Migrations.service(state, migrated);
+            if (now.isEmpty()
+                    || differs(before, now.get().getSpec())
+                    || (migration.getStarted() && now.get().hasStopped())) {
+                changes.add("service " + Names.of(before) + " was "
+                        + (now.isEmpty() ? "removed" : now.get().hasStopped() ? "stopped" : "changed") + " in Muster");
+            }
+            before.getTask().getNetworksList().stream()
+                    .filter(network -> PredefinedNetwork.of(network.getTarget()).isEmpty())
+                    .forEach(network -> neighbours.addAll(state.servicesUsing(ObjectKey.network(network.getTarget()))
+                            .values()));
+        }
+        var stacks = stacks();
+        state.services().values().stream()
+                .filter(service -> stacks.contains(SwarmGroups.stack(service.getSpec())))
+                .forEach(neighbours::add);
+        others(neighbours)
+                .forEach(name ->
+                        changes.add("service " + name + " exists only in Muster, and stays there without the others"));
+        return changes;
+    }
+
+    /** A deploy of the same stack file may spell out defaults. */
+    private static boolean differs(ServiceSpec before, ServiceSpec now) {
+        return Dirtiness.replacesAll(before, now)
+                || Replicas.slots(before) != Replicas.slots(now)
+                || !before.getAnnotations().equals(now.getAnnotations())
+                || !before.getTask()
+                        .getPlacement()
+                        .getConstraintsList()
+                        .equals(now.getTask().getPlacement().getConstraintsList());
+    }
+
+    private Set<String> stacks() {
+        return migration.getServicesList().stream()
+                .map(service -> SwarmGroups.stack(service.getSpec()))
+                .collect(Collectors.toSet());
+    }
+
+    /** The names of those that are not part of the group. */
+    private Stream<String> others(Collection<Service> services) {
+        var own = migration.getServicesList().stream()
+                .map(MigratedService::getServiceId)
+                .collect(Collectors.toSet());
+        return services.stream()
+                .filter(service -> !service.getPendingDelete() && !own.contains(service.getId()))
+                .map(Names::of)
+                .distinct();
+    }
+}
