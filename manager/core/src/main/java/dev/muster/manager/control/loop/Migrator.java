@@ -15,6 +15,8 @@ import java.util.Optional;
 
 /** Moves the groups of a migration, one at a time, on the leader. Also watches the swarm for those that have moved. */
 public record Migrator(MigrationSteps steps, Transactions transactions) implements LeaderJob {
+    private static final System.Logger LOG = System.getLogger(Migrator.class.getName());
+
     /** Each wait of a step adds up to this much to a pause. */
     private static final Duration RETRY = Duration.ofMillis(100);
 
@@ -65,10 +67,16 @@ public record Migrator(MigrationSteps steps, Transactions transactions) implemen
                 transactions.await(state -> MigrationSteps.again(state, first).isEmpty(), RETRY);
                 next = MigrationSteps.again(transactions.afterwards(), first);
             }
-            steps.cleanUp(first);
         } catch (RpcFailure _) {
             // The result was not stored, so the step is still due.
-            transactions.await(_ -> false, WATCH_INTERVAL.dividedBy(10));
+            transactions.await(_ -> false, RETRY.multipliedBy(10));
+        }
+        // An interrupt has ended the step. At the end of the term, no node can be called anyway.
+        var _ = Thread.interrupted();
+        try {
+            steps.cleanUp(first);
+        } catch (RpcFailure e) {
+            LOG.log(System.Logger.Level.INFO, "the migration of {0} could not clean up: {1}", first.getId(), e.text());
         }
     }
 

@@ -54,7 +54,9 @@ record MigratedSecrets(Transactions transactions, SwarmHosts hosts, Migration mi
         }
     }
 
-    void unmount() {
+    /** Removes the task's service, and the image that its host has made for it. */
+    void unmount(MigrationHost host) {
         hosts.askManager(NodeCall.MOUNT_SWARM_SECRETS, MountSecretsRequest.getDefaultInstance());
+        hosts.ask(host, NodeCall.MOUNT_SWARM_SECRETS, MountSecretsRequest.getDefaultInstance(), SwarmHosts.QUICK);
     }
 }

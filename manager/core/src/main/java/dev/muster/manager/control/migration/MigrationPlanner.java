@@ -134,7 +134,7 @@ record MigrationPlanner(
         }
         dockers.forEach((host, docker) -> {
             if (!docker.getProblem().isEmpty()) {
-                response.addBlockers(host.getHostname() + ": " + docker.getProblem());
+                response.addBlockers(docker.getProblem());
             } else if (!docker.getNodeId().equals(host.getSwarmNodeId())) {
                 response.addBlockers(
                         "Muster's node " + host.getHostname() + " is another host than the swarm's node of that name");

@@ -33,7 +33,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -108,9 +107,7 @@ public record MigrationPlans(
             try {
                 return hosts.ask(host, NodeCall.INSPECT_DOCKER, request, SwarmHosts.QUICK);
             } catch (RpcFailure e) {
-                return DockerHost.newBuilder()
-                        .setProblem(e.text().replaceFirst("^" + Pattern.quote(host.getHostname() + ": "), ""))
-                        .build();
+                return DockerHost.newBuilder().setProblem(e.text()).build();
             }
         });
         return new MigrationPlanner(clusters, dockers, givenSecrets, random).plan();

@@ -1,6 +1,5 @@
 package dev.muster.manager.control.migration;
 
-import com.google.protobuf.Timestamp;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.HandOverRequest.Direction;
@@ -29,8 +28,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -57,8 +54,8 @@ public final class MigrationSteps {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final ClientDelay delay = new ClientDelay();
-    /** The host whose task of the swarm has the secrets of the step that began at this time. */
-    private Map<Timestamp, MigrationHost> mounted = Map.of();
+    /** The host on which the swarm mounts the secrets of the present step. */
+    private Optional<MigrationHost> mounted = Optional.empty();
 
     public MigrationSteps(
             Transactions transactions, NodeChannel nodes, LogSource logs, InstantSource clock, RandomGenerator random) {
@@ -159,11 +156,11 @@ public final class MigrationSteps {
     private void copySecrets(Migration migration, SwarmHosts hosts) {
         if (migration.getSecretsCount() > 0) {
             var secrets = new MigratedSecrets(transactions, hosts, migration, random);
-            var host = Objects.requireNonNullElseGet(mounted.get(migration.getSince()), secrets::mount);
-            mounted = Map.of(migration.getSince(), host);
+            var host = mounted.orElseGet(secrets::mount);
+            mounted = Optional.of(host);
             secrets.copy(host);
-            mounted = Map.of();
-            secrets.unmount();
+            secrets.unmount(host);
+            mounted = Optional.empty();
         }
     }
 
@@ -316,16 +313,19 @@ public final class MigrationSteps {
         }
     }
 
-    /** Removes the swarm's task with the secrets, if a step has left it. */
-    public void cleanUp(Migration migration) {
-        if (!mounted.isEmpty()) {
-            mounted = Map.of();
-            new MigratedSecrets(
-                            transactions,
-                            new SwarmHosts(nodes, transactions.afterwards(), migration.getHostsList()),
-                            migration,
-                            random)
-                    .unmount();
+    /** After a step: removes the task with the secrets, and the copies of volumes that have not moved. */
+    public void cleanUp(Migration step) {
+        var state = transactions.afterwards();
+        var hosts = new SwarmHosts(nodes, state, step.getHostsList());
+        var reader = mounted;
+        mounted = Optional.empty();
+        reader.ifPresent(new MigratedSecrets(transactions, hosts, step, random)::unmount);
+        if (Migrations.named(state, step.getId())
+                        .filter(now -> now.getStep() == Step.RETURNED && !now.getStarted())
+                        .isPresent()
+                && step.getStep() != Step.QUEUED
+                && step.getStep() != Step.COPYING) {
+            new MigratedVolumes(hosts.only(hosts::isReady), step).move(Direction.UNDO, false);
         }
     }
 }

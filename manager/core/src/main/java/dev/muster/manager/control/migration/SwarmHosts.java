@@ -58,7 +58,7 @@ record SwarmHosts(NodeChannel channel, ClusterState state, List<MigrationHost> h
             return NodeAnswer.await(name, conversation, timeout)
                     .orElseThrow(() -> ControlFailure.unavailable("node " + name + " has not answered"));
         } catch (RpcFailure e) {
-            throw new ControlFailure(e.code(), e.text().startsWith("node " + name) ? e.text() : name + ": " + e.text());
+            throw new ControlFailure(e.code(), e.text());
         }
     }
 
