@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import dev.muster.api.AddressCalls;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ImageCalls;
+import dev.muster.api.MigrationCalls;
 import dev.muster.api.StackKeyCalls;
 import dev.muster.api.StorageCalls;
 import dev.muster.api.TrustCalls;
@@ -93,6 +94,7 @@ class EveryRouteTest {
         declared.addAll(DeclaredRoutes.declaredBy(TrustCalls.class));
         declared.addAll(DeclaredRoutes.declaredBy(AddressCalls.class));
         declared.addAll(DeclaredRoutes.declaredBy(StackKeyCalls.class));
+        declared.addAll(DeclaredRoutes.declaredBy(MigrationCalls.class));
         assertThat(DeclaredRoutes.ofApi()).containsAll(declared);
         for (Route route : declared) {
             for (UserRole role : List.of(UserRole.values())

@@ -54,6 +54,7 @@ final class FirewallKernelTest {
             Lab.shell(host, "iptables -P FORWARD DROP");
             overlay.check();
             var remedy = overlay.closedFirewalls().getFirst().remedy();
+            assertThat(overlay.describe().getClosedFirewallsList()).containsExactly("ip filter FORWARD");
 
             Lab.shell(host, remedy.substring(remedy.indexOf(": ") + 2, remedy.indexOf(". Or")));
             overlay.check();

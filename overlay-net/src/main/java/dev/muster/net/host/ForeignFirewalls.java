@@ -2,6 +2,7 @@ package dev.muster.net.host;
 
 import static dev.muster.net.repair.PreflightFinding.Severity.WARNING;
 
+import dev.muster.api.NodeNetwork;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.lb.ForeignChain;
 import dev.muster.net.lb.Nftables;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * Other firewalls of the host that drop the containers' packets. An accept rule in our tables cannot overrule them. If
  * the operator permits it, marked rules are added to them. Otherwise the log names them, with a remedy. The overlay
- * calls this class under its lock, except {@link #admit}, {@link #opened} and {@link #closed}.
+ * calls this class under its lock, except {@link #admit}, {@link #describe} and {@link #closed}.
  */
 public final class ForeignFirewalls implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ForeignFirewalls.class.getName());
@@ -31,6 +32,7 @@ public final class ForeignFirewalls implements AutoCloseable {
     private List<Integer> tunnelPorts = List.of();
     private List<String> links;
     private volatile List<String> opened = List.of();
+    private volatile List<String> droppingForwarded = List.of();
 
     /** Empty until the proxy has named them: the rules of an earlier daemon stay that long. */
     private volatile Optional<List<Integer>> proxyPorts = Optional.empty();
@@ -69,12 +71,16 @@ public final class ForeignFirewalls implements AutoCloseable {
         checkedProxyPorts = proxyPorts;
         var findings = new ArrayList<PreflightFinding>();
         var open = new ArrayList<String>();
+        var dropping = new ArrayList<String>();
         for (var chain : host.call(ForeignChain::list)) {
             boolean opens = chain.drops() && mayOpen(config);
             if (accept(config, host, chain, opens ? matches(chain) : List.of()) && opens) {
                 open.add(chain.name());
             } else if (blocks(links, chain)) {
                 findings.add(finding(config, links, chain));
+                if (chain.forwards()) {
+                    dropping.add(chain.name());
+                }
             }
         }
         findings.stream()
@@ -83,15 +89,16 @@ public final class ForeignFirewalls implements AutoCloseable {
                         LOG.log(System.Logger.Level.WARNING, "{0} {1}", finding.problem(), finding.remedy()));
         known = List.copyOf(findings);
         opened = List.copyOf(open);
+        droppingForwarded = List.copyOf(dropping);
     }
 
     void admit(List<Integer> tcpPorts) {
         proxyPorts = Optional.of(tcpPorts);
     }
 
-    /** The chains that have our rules. */
-    List<String> opened() {
-        return opened;
+    /** Adds the chains that have our rules, and those that drop the packets of containers. */
+    NodeNetwork.Builder describe(NodeNetwork.Builder network) {
+        return network.addAllOpenedFirewalls(opened).addAllClosedFirewalls(droppingForwarded);
     }
 
     /** The chains that dropped our packets at the last check. */

@@ -136,10 +136,7 @@ public final class HostSide implements AutoCloseable {
 
     /** Callable from any thread. */
     public NodeNetwork describe() {
-        return path.describe()
-                .setIpv6Ports(ipv6.active())
-                .addAllOpenedFirewalls(firewalls.opened())
-                .build();
+        return firewalls.describe(path.describe()).setIpv6Ports(ipv6.active()).build();
     }
 
     /** Callable from any thread. */

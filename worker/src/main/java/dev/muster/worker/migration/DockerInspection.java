@@ -33,11 +33,12 @@ record DockerInspection(DockerEngine docker, LocalVolumes volumes, InstantSource
         if (state.equals("pending") && host.getNodeId().isEmpty()) {
             throw docker.unavailable("is still connecting to its swarm");
         } else if (state.equals("locked")) {
-            host.setProblem("is locked: run 'docker swarm unlock' there");
-        } else if (security.contains("name=rootless")) {
-            host.setProblem("is rootless");
-        } else if (security.contains("name=userns")) {
-            host.setProblem("uses userns-remap");
+            host.setProblem(
+                    docker.refusal("is locked: run 'docker swarm unlock' there").text());
+        } else if (security.contains("name=rootless") || security.contains("name=userns")) {
+            host.setProblem(docker.refusal(
+                            "is rootless, or uses userns-remap, so its files have other owners: move its stacks by hand")
+                    .text());
         }
         var containers = DockerContainer.all(docker);
         var active =

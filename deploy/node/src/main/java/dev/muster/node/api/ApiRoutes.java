@@ -72,6 +72,8 @@ final class ApiRoutes {
                 .unary(NodeCalls.confirmBackup(), _ -> node.confirmBackup())
                 .unary(NodeCalls.restore(), node::restore)
                 .clientStreaming(NodeCalls.restoreUpload(), node::restoreUpload)
+                .unary(NodeCalls.planMigration(), node::planMigration)
+                .unary(NodeCalls.runMigration(), node::runMigration)
                 .unary(NodeCalls.nodeInfo(), node::nodeInfoAsAsked)
                 .unary(NodeCalls.version(), _ -> LocalStatus.version(host));
         var worker = host.worker();

@@ -9,19 +9,25 @@ import dev.muster.api.JoinResponse;
 import dev.muster.api.LeaveRequest;
 import dev.muster.api.LeaveResponse;
 import dev.muster.api.LocalNodeState;
+import dev.muster.api.MigrationsResponse;
 import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.NodeRole;
+import dev.muster.api.PlanMigrationRequest;
+import dev.muster.api.PlanMigrationResponse;
 import dev.muster.api.RestoreRequest;
 import dev.muster.api.RestoreResponse;
 import dev.muster.api.RestoreUploadRequest;
+import dev.muster.api.RunMigrationRequest;
 import dev.muster.api.SendStateResponse;
 import dev.muster.api.SetAddressRequest;
 import dev.muster.api.SetAddressResponse;
 import dev.muster.api.UnlockRequest;
 import dev.muster.api.UnlockResponse;
+import dev.muster.docker.migration.SwarmReader;
 import dev.muster.manager.ManagerLocked;
 import dev.muster.manager.assembly.recovery.ManagerBackup;
+import dev.muster.manager.control.migration.MigrationPlans;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.AddressChange;
@@ -236,6 +242,21 @@ record NodeControl(Host host, ClusterPart part, Supplier<String> remote) {
         } catch (IllegalArgumentException e) {
             throw ControlFailure.invalid(String.valueOf(e.getMessage()));
         }
+    }
+
+    PlanMigrationResponse planMigration(PlanMigrationRequest request) {
+        var docker = host.worker().docker();
+        var swarm = SwarmReader.read(docker);
+        return part.isFresh()
+                ? MigrationPlans.alone(
+                        swarm, request, docker::inspect, host.sources().secureRandom())
+                : part.control().migrationPlans().plan(swarm, request);
+    }
+
+    MigrationsResponse runMigration(RunMigrationRequest request) {
+        return part.control()
+                .migrationPlans()
+                .run(SwarmReader.read(host.worker().docker()), request);
     }
 
     NodeInfoResponse nodeInfoAsAsked(NodeInfoRequest request) {

@@ -31,6 +31,8 @@ record MigrationPlanner(
         Map<MigrationHost, DockerHost> dockers,
         Set<String> givenSecrets,
         RandomGenerator random) {
+    private static final String DOCKERS_CHAIN = "ip filter FORWARD";
+
     /** @param groups those that are in the swarm, by name */
     record Plan(PlanMigrationResponse response, Map<String, GroupPlanner.Planned> groups) {}
 
@@ -140,6 +142,16 @@ record MigrationPlanner(
                         "Muster's node " + host.getHostname() + " is another host than the swarm's node of that name");
             }
         });
+        clusters.hosts().values().stream()
+                .filter(host -> clusters.state()
+                        .node(host.getNodeId())
+                        .orElseThrow()
+                        .getDescription()
+                        .getNetwork()
+                        .getClosedFirewallsList()
+                        .contains(DOCKERS_CHAIN))
+                .forEach(host -> response.addBlockers("Docker's firewall on " + host.getHostname()
+                        + " would drop the packets of Muster's containers. Start musterd there with --open-firewall"));
         clusters.changedNodes().stream()
                 .filter(node -> node.getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN)
                 .forEach(node -> response.addNotes(

@@ -159,8 +159,8 @@ public final class MigrationSteps {
             var host = mounted.orElseGet(secrets::mount);
             mounted = Optional.of(host);
             secrets.copy(host);
-            secrets.unmount(host);
             mounted = Optional.empty();
+            secrets.unmount(host);
         }
     }
 

@@ -11,6 +11,7 @@ import dev.muster.api.Availability;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.GroupPlan;
 import dev.muster.api.Network;
+import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeState;
 import dev.muster.api.PlanMigrationRequest;
 import dev.muster.api.PlanMigrationResponse;
@@ -122,6 +123,13 @@ class MigrationPlansTest {
                                 .setState(TaskState.TASK_PREPARING)),
                 obstacle("node3 is down in Muster", lab -> lab.cluster.nodeState("node3", NodeState.NODE_DOWN)),
                 obstacle("node3 is not a node of this cluster", lab -> lab.cluster.removeNode("node3")),
+                obstacle(
+                        "--open-firewall",
+                        lab -> lab.cluster.node(
+                                "node3",
+                                node -> node.setDescription(node.getDescription().toBuilder()
+                                        .setNetwork(
+                                                NodeNetwork.newBuilder().addClosedFirewalls("ip filter FORWARD"))))),
                 obstacle("node3 stopped responding", lab -> lab.swarm.fails = (_, node) -> node.equals("node3")),
                 obstacle("cannot get the image local", lab -> container(lab).setImage("local")));
     }

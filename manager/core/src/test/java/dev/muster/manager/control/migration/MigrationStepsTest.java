@@ -112,7 +112,7 @@ class MigrationStepsTest {
         moveShop();
 
         assertShopIsInTheSwarm();
-        assertThat(lab.group("shop").getFailure()).startsWith("after 5 minutes, not ready in Muster: shop_db");
+        assertThat(lab.group("shop").getFailure()).startsWith("after 5 min, not ready in Muster: shop_db");
         assertThat(lab.group("wiki").getFailure()).isEqualTo("not begun, because shop has failed");
     }
 
