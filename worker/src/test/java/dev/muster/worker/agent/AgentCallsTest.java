@@ -15,6 +15,7 @@ import dev.muster.api.ExecEnd;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
+import dev.muster.api.PullRequest;
 import dev.muster.api.RelayOutput;
 import dev.muster.api.RemoveVolumeRequest;
 import dev.muster.api.SubscriptionMessage;
@@ -23,11 +24,14 @@ import dev.muster.api.VolumeOrder;
 import dev.muster.api.VolumeRefusal;
 import dev.muster.api.channel.CallFailure;
 import dev.muster.api.channel.CallFrames;
+import dev.muster.api.channel.NodeCall;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -104,6 +108,37 @@ class AgentCallsTest {
                     .ifPresent(output -> bodies.add(output.getHead().getBody().toStringUtf8()));
         }
         assertThat(bodies).containsExactly("GET /x");
+    }
+
+    @Test
+    void aCancellableCallIsInterruptedWhenItsCallerHasGone() throws Exception {
+        var started = new CountDownLatch(1);
+        var interrupted = new CountDownLatch(1);
+        node.agent.answerCancellable(NodeCall.PULL, _ -> {
+            started.countDown();
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException _) {
+                interrupted.countDown();
+            }
+            return Empty.getDefaultInstance();
+        });
+        var call = call("Pull", PullRequest.getDefaultInstance(), Empty.parser());
+        started.await();
+
+        call.close();
+
+        assertThat(interrupted.await(20, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void aCancellableCallAnswers() throws Exception {
+        node.agent.answerCancellable(NodeCall.PULL, _ -> Empty.getDefaultInstance());
+
+        var call = call("Pull", PullRequest.getDefaultInstance(), Empty.parser());
+
+        assertThat(call.next()).isPresent();
+        assertThat(call.next()).isEmpty();
     }
 
     @Test
