@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.Background;
 import dev.muster.cluster.Eventually;
+import dev.muster.cluster.NumberedWrites;
 import dev.muster.cluster.Run;
 import dev.muster.cluster.TestCluster;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A stack with PostgreSQL and SQLite, each on a volume, under numbered writes. A write's number is its time, and is
- * noted outside the cluster once the database has acknowledged it. Host 1 is the manager.
+ * A stack with PostgreSQL and SQLite, each on a volume, under {@link NumberedWrites}. Host 1 is the manager.
  */
 final class Shop implements AutoCloseable {
     static final Duration SOON = Duration.ofMinutes(2);
@@ -49,32 +47,14 @@ final class Shop implements AutoCloseable {
           lite: {labels: {$LABELS}}
         """;
 
-    /** Without keepalives, a query that a host has received before its power loss would be awaited for hours. */
-    private static final String WRITE = """
-        writes() {
-            echo 'create table if not exists writes (n bigint primary key);'
-            while echo "$1"; do sleep 0.1; done
-        }
-        while :; do
-            if [ "$1" = db ]; then
-                writes 'insert into writes values (extract(epoch from clock_timestamp()) * 1000) returning n;' |
-                    psql -qAt -v ON_ERROR_STOP=1 'host=db user=postgres connect_timeout=2 tcp_user_timeout=3000 keepalives_idle=1 keepalives_interval=1'
-            else
-                writes "insert into writes values (cast((julianday() - 2440587.5) * 86400000 as int)); select max(n) from writes;" |
-                    chroot /host sqlite3 -bail -cmd '.timeout 5000' -cmd 'pragma journal_mode=wal' /mnt/db
-            fi >>"/out/$1"
-            sleep 1
-        done
-        """;
-
     final TestCluster cluster;
+    private final NumberedWrites writes;
     private final Background target;
 
     /** Gives the two workers their disks, and starts a server for backups. */
     Shop(TestCluster cluster, String second, String third) throws IOException {
         this.cluster = cluster;
-        Files.writeString(
-                Files.createDirectories(cluster.dir().resolve("outside/out")).resolve("write.sh"), WRITE);
+        writes = new NumberedWrites(cluster.dir().resolve("outside/out"));
         cluster.host("disk", 2, second);
         cluster.host("disk", 3, third);
         target = cluster.outsideInBackground(
@@ -140,16 +120,7 @@ final class Shop implements AutoCloseable {
     }
 
     List<String> acknowledged(String database) {
-        var file = cluster.dir().resolve("outside/out/" + database);
-        try {
-            return Files.exists(file)
-                    ? Files.readAllLines(file).stream()
-                            .filter(line -> line.matches("[0-9]{13}"))
-                            .toList()
-                    : List.of();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return writes.acknowledged(database);
     }
 
     /** The writes of both databases so far, by database. */
@@ -158,7 +129,7 @@ final class Shop implements AutoCloseable {
     }
 
     /** The databases run on the host, take writes, and have these. Returns all that they have. */
-    Map<String, List<String>> requireWrites(int host, Map<String, List<String>> writes) {
+    Map<String, List<String>> requireWrites(int host, Map<String, List<String>> expected) {
         awaitHome(host);
         awaitWrites();
         var rows = Map.of(
@@ -169,7 +140,7 @@ final class Shop implements AutoCloseable {
                                                 + " from writes'")
                                 .lines(),
                 "lite", liteRows(host, "shop_lite"));
-        rows.forEach((database, found) -> assertThat(writes.get(database))
+        rows.forEach((database, found) -> assertThat(expected.get(database))
                 .as("lost writes of " + database)
                 .filteredOn(Predicate.not(Set.copyOf(found)::contains))
                 .isEmpty());
