@@ -97,7 +97,7 @@ clusters() { with_cached_daemons junit_if_any "$1" integration-tests "$on_cluste
 of_clients='managers[.]UpgradeIT|(images|monitoring|workers)[.].*|clients[.](?!Containers|NodeSettings|BridgeCrash).*'
 of_managers='clients[.](Containers|NodeSettings|BridgeCrash)IT|managers[.](?!Upgrade|FullDisk).*|(keys|routes|releases|recovery)[.].*'
 of_packages='(guide|dashboard|trust|faults|life|tutorial)[.].*'
-of_newest='clients[.](Containers|DockerImages)IT|routes[.].*|storage[.](Copies|Storage)IT'
+of_newest='clients[.](Containers|DockerImages)IT|(routes|migration)[.].*|storage[.](Copies|Storage)IT'
 of_vpn='workers[.]NetworksIT|images[.]SharedImagesIT|storage[.](Copies|Storage)IT'
 cluster_clients() { clusters clients "$of_clients"; }
 cluster_managers() { clusters managers "$of_managers"; }

@@ -40,6 +40,7 @@ final class ClusterRelay implements AutoCloseable {
                     && shape.vpn() == other.vpn()
                     && other.swarm()
                     && !other.empty()
+                    && !other.docker()
                     && other.daemons().isEmpty();
         }
     }

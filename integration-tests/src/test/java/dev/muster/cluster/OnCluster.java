@@ -37,6 +37,9 @@ public @interface OnCluster {
      */
     boolean empty() default false;
 
+    /** Whether the hosts also form a real Docker Swarm: see {@code cluster.sh up --docker}. They are not handed on. */
+    boolean docker() default false;
+
     /** Whether there are images: without them a cluster is up sooner, but runs no containers. */
     boolean images() default true;
 

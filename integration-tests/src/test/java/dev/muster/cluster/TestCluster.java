@@ -46,6 +46,9 @@ public final class TestCluster implements AutoCloseable {
         } else if (!shape.swarm()) {
             options.add("--no-swarm");
         }
+        if (shape.docker()) {
+            options.add("--docker");
+        }
         if (!shape.images()) {
             options.add("--no-images");
         }
@@ -214,6 +217,11 @@ public final class TestCluster implements AutoCloseable {
     /** A command of {@code cluster.sh} with more arguments, such as {@code disk} or {@code partition}. */
     public void host(String verb, int host, String argument) {
         script(COMMAND, verb, "" + host, argument).ok();
+    }
+
+    /** Starts the hosts that are off, but not their daemons. */
+    public void powerOn() {
+        script(COMMAND, "up", "--bare", "--no-images").ok();
     }
 
     /** Starts the certificate authority for names below routes.test. Returns the options of {@code swarm update} for it. */
