@@ -1,5 +1,6 @@
 package dev.muster.manager.control.loop;
 
+import dev.muster.api.LetterCase;
 import dev.muster.api.Migration;
 import dev.muster.manager.control.migration.MigrationSteps;
 import dev.muster.manager.control.migration.Migrations;
@@ -73,11 +74,25 @@ public record Migrator(MigrationSteps steps, Transactions transactions) implemen
         }
         // An interrupt has ended the step. At the end of the term, no node can be called anyway.
         var _ = Thread.interrupted();
+        Migrations.named(transactions.afterwards(), first.getId())
+                .filter(now -> now.getStep() != first.getStep())
+                .ifPresent(now -> log(first, now));
         try {
             steps.cleanUp(first);
         } catch (RpcFailure e) {
             LOG.log(System.Logger.Level.INFO, "the migration of {0} could not clean up: {1}", first.getId(), e.text());
         }
+    }
+
+    private static void log(Migration before, Migration now) {
+        boolean failed = !now.getFailure().equals(before.getFailure())
+                && !now.getFailure().isEmpty();
+        LOG.log(
+                failed ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
+                "group {0}: {1}{2}",
+                now.getId(),
+                LetterCase.lower(now.getStep().name()),
+                failed ? ", because " + now.getFailure().lines().findFirst().orElseThrow() : "");
     }
 
     private void watch(Migration migration) {

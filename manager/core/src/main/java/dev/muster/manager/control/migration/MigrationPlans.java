@@ -19,6 +19,7 @@ import dev.muster.api.channel.NodeCall;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -218,6 +219,7 @@ public record MigrationPlans(
                         + problem(resolution).orElseThrow() + ". Run `muster registry login` or `muster image share`");
             }
             container.setImage(resolved.pinned());
+            service.setSpec(ImagePins.withPlatforms(service.getSpec(), resolved.platforms()));
         }
         return pinned;
     }

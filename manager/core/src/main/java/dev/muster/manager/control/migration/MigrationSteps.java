@@ -42,6 +42,9 @@ public final class MigrationSteps {
     /** Time for the requests that the old tasks still have. */
     private static final Duration DRAIN = Duration.ofSeconds(30);
 
+    /** A shorter wait is not worth a word. */
+    private static final Duration QUIET = Duration.ofSeconds(8);
+
     private static final Set<RpcCode> TEMPORARY =
             Set.of(RpcCode.UNAVAILABLE, RpcCode.DEADLINE_EXCEEDED, RpcCode.ABORTED);
 
@@ -205,7 +208,8 @@ public final class MigrationSteps {
     }
 
     private void drain(Migration migration) {
-        if (clock.instant().isBefore(Timestamps.instant(migration.getSince()).plus(DRAIN))) {
+        if (!hasLasted(migration, DRAIN)
+                && migration.getServicesList().stream().anyMatch(service -> service.getPortsCount() > 0)) {
             throw ControlFailure.unavailable(
                     "the old tasks get " + DurationText.exact(DRAIN) + " to finish their requests");
         }
@@ -239,19 +243,20 @@ public final class MigrationSteps {
         change(migration, (stored, services) -> StepOrder.begin(Step.RETURNED, withFailure(stored, text), services));
     }
 
-    private boolean isLate(Migration migration) {
-        boolean drains = migration.getStep() == Step.DRAINING_SWARM;
-        return clock.instant()
-                .isAfter(Timestamps.instant(migration.getSince())
-                        .plus(Migrations.timeout(migration))
-                        .plus(drains ? DRAIN : Duration.ZERO));
+    private boolean hasLasted(Migration step, Duration time) {
+        return !clock.instant().isBefore(Timestamps.instant(step.getSince()).plus(time));
+    }
+
+    private boolean isLate(Migration step) {
+        return hasLasted(
+                step, Migrations.timeout(step).plus(step.getStep() == Step.DRAINING_SWARM ? DRAIN : Duration.ZERO));
     }
 
     private void failed(Migration migration, SwarmHosts hosts, RpcFailure failure) {
         var undoing = StepOrder.undoing(migration);
         boolean temporary = TEMPORARY.contains(failure.code());
         if (undoing.isEmpty() || (temporary && !isLate(migration))) {
-            if (!failure.text().equals(migration.getWaiting())) {
+            if (!failure.text().equals(migration.getWaiting()) && hasLasted(migration, QUIET)) {
                 change(
                         migration,
                         (stored, services) -> services.changes()
