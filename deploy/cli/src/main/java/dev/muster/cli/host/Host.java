@@ -67,6 +67,11 @@ record Host(Optional<Target> target, LongSupplier nanos) {
         run("install.sh", arguments, packages.stream().map(Deb::file).toList(), INSTALL_LIMIT, "the installation");
     }
 
+    /** Gives the daemon the option {@code --open-firewall} for good, and restarts it. */
+    void openFirewall() {
+        run("open-firewall.sh", List.of("/etc/default/musterd"), List.of(), INSTALL_LIMIT, "the restart of musterd");
+    }
+
     /** The host's daemon. Requests, and the tokens and keys in them, go through standard input. */
     Daemon daemon() {
         var address = new DaemonAddress.Piped(
@@ -145,7 +150,7 @@ record Host(Optional<Target> target, LongSupplier nanos) {
         }
     }
 
-    private static String script(String name) {
+    static String script(String name) {
         try (InputStream script = Objects.requireNonNull(Host.class.getResourceAsStream(name))) {
             return new String(script.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException failure) {

@@ -72,6 +72,10 @@ public final class NodeAdd {
                         "advertise-addr",
                         "Address for other nodes: IP, subnet or interface (default: the one used to reach the manager)")
                 .list("label", "Labels of the nodes: KEY=VALUE")
+                .text("listen-addr", "node-addr", "0.0.0.0:2377", "Address to listen on")
+                .bool(
+                        "open-firewall",
+                        "Start the new nodes' daemons with --open-firewall, for hosts with Docker, ufw or firewalld")
                 .text("package", "path", ".", "The package, or a directory with packages")
                 .text("role", "string", "worker", "worker or manager");
     }
@@ -174,6 +178,9 @@ public final class NodeAdd {
                 report.progress(target.name(), join.install().isEmpty() ? "starting musterd" : "installing");
                 host(target).install(join.install());
             }
+            if (invocation.is("open-firewall")) {
+                host(target).openFirewall();
+            }
         }
     }
 
@@ -212,6 +219,7 @@ public final class NodeAdd {
             }
             var request = JoinRequest.newBuilder()
                     .setAdvertiseAddress(address)
+                    .setListenAddress(invocation.arguments().find("listen-addr").orElse(""))
                     .addRemoteAddresses(manager.getManagerStatus().getAddress())
                     .setToken(token)
                     .build();

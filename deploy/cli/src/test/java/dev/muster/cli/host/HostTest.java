@@ -76,6 +76,32 @@ class HostTest {
         assertThat(host.reason(new Subprocess(status, "", said), "the step")).contains(advice);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "`#MUSTERD_OPTIONS=\"-D\"`|MUSTERD_OPTIONS=\"--open-firewall\"",
+                "MUSTERD_OPTIONS=\"--label a=b\"|MUSTERD_OPTIONS=\"--open-firewall --label a=b\"",
+                "MUSTERD_OPTIONS='-D'|MUSTERD_OPTIONS='--open-firewall -D'",
+                "MUSTERD_OPTIONS=-D|MUSTERD_OPTIONS=\"--open-firewall -D\""
+            })
+    void theFirewallOptionIsAddedOnceAndKeepsTheOthers(String before, String after) throws IOException {
+        Path settings = Files.writeString(directory.resolve("musterd"), before + "\n");
+        String script = "systemctl() { echo \"$@\"; }\n" + Host.script("open-firewall.sh");
+
+        for (int run = 0; run < 2; run++) {
+            var line = List.of("sh", "-c", script, "muster", settings.toString());
+            assertThat(Subprocess.run(line, List.of(), Duration.ofMinutes(1), "the script")
+                            .out())
+                    .contains("restart musterd");
+        }
+
+        assertThat(Files.readAllLines(settings))
+                .filteredOn(line -> line.startsWith("MUSTERD"))
+                .containsExactly(after);
+    }
+
     @Test
     void stopsAProgramAtItsTimeLimit() {
         assertThatThrownBy(
