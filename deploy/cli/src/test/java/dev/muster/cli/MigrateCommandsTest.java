@@ -195,6 +195,13 @@ class MigrateCommandsTest {
     }
 
     @Test
+    void aRunThatCannotWatchSaysThatTheMoveContinues() {
+        daemon.refuse(MigrationCalls.list(), 403, "permission_denied", "revoked");
+
+        assertThat(daemon.run("migrate run -y").err()).contains("revoked\nThe operation continues");
+    }
+
+    @Test
     void aGroupThatHasGoneBackFailsTheRun() {
         steps("step: RETURNED failure: 'not ready after 5m' services {service_id: 's'}");
 

@@ -18,11 +18,15 @@ public final class Watch {
     /** Longer than managers need to elect a leader, and longer than a daemon needs to restart. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    /** Enough for the restart of a host. */
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(3);
+
     /** The exit code that shells use for Ctrl-C. */
     private static final int INTERRUPTED = 130;
 
     private final Invocation invocation;
     private final boolean quiet;
+    private Duration timeout = TIMEOUT;
     private boolean seen;
     private Optional<Long> failingSinceNanos = Optional.empty();
 
@@ -39,9 +43,13 @@ public final class Watch {
     public static void until(Invocation invocation, String command, BooleanSupplier ended) {
         var watch = new Watch(invocation, true);
         watch.seen = true;
+        watch.timeout = LONG_TIMEOUT;
         Optional<View.End> done = Optional.of(new View.End.Done(""));
         try (var _ = new InterruptMessage(invocation, false, command, INTERRUPTED)) {
             watch.until(() -> new View(List.of(), false, done.filter(_ -> ended.getAsBoolean())));
+        } catch (DaemonFailure | UnreachableFailure failure) {
+            throw new CommandFailure(
+                    failure.getMessage() + "\nThe operation continues. Use `" + command + "` to check progress.");
         }
     }
 
@@ -88,7 +96,7 @@ public final class Watch {
         long now = invocation.console().nanos().getAsLong();
         long since = failingSinceNanos.orElse(now);
         failingSinceNanos = Optional.of(since);
-        return now - since >= TIMEOUT.toNanos();
+        return now - since >= timeout.toNanos();
     }
 
     private void end(View.End end) {
