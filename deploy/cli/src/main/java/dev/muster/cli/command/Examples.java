@@ -18,6 +18,7 @@ public final class Examples {
         muster image share --input - app:1
         muster image unshare app:1
         muster migrate back shop
+        muster migrate plan --routes
         muster migrate run docs
         muster migrate run --timeout 15m --secret db_password=./password.txt shop
         muster network create --driver overlay --attachable back

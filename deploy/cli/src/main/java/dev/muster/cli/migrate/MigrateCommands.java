@@ -35,7 +35,8 @@ public final class MigrateCommands {
                                 "plan",
                                 "[OPTIONS]",
                                 "Show how this host's Docker Swarm would move, and change nothing",
-                                () -> withSecret(new Flags()),
+                                () -> withSecret(
+                                        new Flags().bool("routes", "Also suggest routes that could replace Traefik")),
                                 MigrateCommands::plan)
                         .exits(ExitCodes.of(1).with(1, "Something is blocked, or an error occurred")),
                 Command.withExitCode(
@@ -117,6 +118,14 @@ public final class MigrateCommands {
     private static int plan(Invocation invocation) {
         var plan = plan(invocation, secrets(invocation).keySet());
         print(invocation, PlanText.of(plan, plan.getGroupsList()));
+        if (invocation.is("routes")) {
+            invocation.print("");
+            print(
+                    invocation,
+                    RouteAdvice.of(plan.getGroupsList().stream()
+                            .flatMap(group -> group.getServicesList().stream())
+                            .toList()));
+        }
         return plan.getBlockersCount() > 0 || plan.getGroupsList().stream().anyMatch(PlanText::isBlocked) ? 1 : 0;
     }
 
