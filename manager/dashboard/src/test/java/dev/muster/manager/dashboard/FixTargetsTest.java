@@ -12,6 +12,7 @@ import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Listening;
 import dev.muster.api.LowDisk;
+import dev.muster.api.Migration;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
@@ -109,7 +110,8 @@ class FixTargetsTest {
         var model = model();
         for (var found : model.health().problems()) {
             var problem = model.problems(found.getId(), found.getTopic()).getFirst();
-            assertThat(problem.reason()).doesNotContainPattern("muster [a-z]+ ");
+            // Only a migration has no buttons.
+            assertThat(problem.reason()).doesNotContainPattern("muster (?!migrate )[a-z]+ ");
             problem.fixes().forEach(this::checkTarget);
             first.putIfAbsent(problem.name(), problem.fixes().getFirst().label());
         }
@@ -195,6 +197,7 @@ class FixTargetsTest {
             return node;
         });
         cluster.put(SharedImage.newBuilder().setId(DIGEST).build());
+        cluster.put(Migration.newBuilder().setId("old").setFailure("late").build());
         cluster.put(volume("data", "node1")
                 .setBackupFailure(FAILURE)
                 .setStandbyFailure(FAILURE)

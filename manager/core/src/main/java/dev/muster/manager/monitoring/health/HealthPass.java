@@ -172,6 +172,7 @@ final class HealthPass {
         NodeHealth.majority(state, cluster).ifPresent(found::add);
         ReceiverHealth.of(cluster).ifPresent(found::add);
         found.addAll(AddressHealth.all(state, now));
+        found.addAll(MigrationHealth.all(state, now));
         usage.nodes().forEach((id, node) -> {
             if (node.hasLowDisk() && state.node(id).isPresent()) {
                 found.add(NodeHealth.disk(state, id, node.getLowDisk()));
@@ -185,6 +186,7 @@ final class HealthPass {
                 Topic.MANAGERS,
                 Topic.NOTIFICATIONS,
                 Topic.ADDRESS,
+                Topic.MIGRATION,
                 Topic.DISK);
         boolean losesPackets = problems.containsKey(Problems.key(Topic.NETWORK, ""));
         if (review || (losesPackets && nodesOrServicesChanged)) {

@@ -64,6 +64,7 @@ record Fixes(PageModel model, HealthProblem problem) {
                 List.of(
                         Fix.setting("Change the receiver…", "notifications"),
                         new Fix("Send a test", "/settings", "test-notification", UserRole.ADMIN));
+            case MIGRATION -> List.of(Fix.link("See the services", "/services"));
             case UNRECOGNIZED -> List.of(Fix.link("See the cluster's health", "/health"));
         };
     }

@@ -51,7 +51,7 @@ public enum NavItem {
             case BACKUP, STANDBY -> VOLUMES;
             case SHARED_IMAGE -> IMAGES;
             case SENT_STATE, PRUNING, NOTIFICATIONS -> SETTINGS;
-            case MANAGERS, SAVED_STATE, UNRECOGNIZED -> HEALTH;
+            case MANAGERS, SAVED_STATE, MIGRATION, UNRECOGNIZED -> HEALTH;
         };
     }
 

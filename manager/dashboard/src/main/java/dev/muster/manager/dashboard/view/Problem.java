@@ -103,7 +103,7 @@ public record Problem(
                                 .isPresent()
                         ? problem.getFix()
                         : NodeHealth.CHECK_HOST;
-            case SAVED_STATE, SHARED_IMAGE, ADDRESS, NETWORK -> problem.getFix();
+            case SAVED_STATE, SHARED_IMAGE, ADDRESS, NETWORK, MIGRATION -> problem.getFix();
             default -> "";
         };
     }
@@ -120,7 +120,7 @@ public record Problem(
             case SHARED_IMAGE -> "/images?q=" + Words.shortDigests(problem.getId());
             case SENT_STATE, PRUNING -> "/settings#backups";
             case NOTIFICATIONS -> "/settings#notifications";
-            case MANAGERS, SAVED_STATE, UNRECOGNIZED -> "/health";
+            case MANAGERS, SAVED_STATE, MIGRATION, UNRECOGNIZED -> "/health";
         };
     }
 

@@ -1,0 +1,86 @@
+package dev.muster.manager.monitoring.health;
+
+import dev.muster.api.HealthProblem;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Kind;
+import dev.muster.api.Migration;
+import dev.muster.api.Migration.Step;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.state.ClusterState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The groups whose move from Docker Swarm has failed or is stuck, or that run in both clusters. Pure. */
+final class MigrationHealth {
+    /** Most steps take seconds. */
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    /** In these steps, a group that moves with a pause serves in neither cluster. */
+    private static final Set<Step> PAUSE = Set.of(
+            Step.STOPPING_SWARM,
+            Step.MOVING_VOLUMES,
+            Step.STARTING,
+            Step.STOPPING,
+            Step.RETURNING_VOLUMES,
+            Step.STARTING_SWARM);
+
+    private MigrationHealth() {}
+
+    static List<HealthProblem> all(ClusterState state, Instant now) {
+        return state.objects(Kind.KIND_MIGRATION).values().stream()
+                .flatMap(group -> of((Migration) group, now).stream())
+                .toList();
+    }
+
+    private static Optional<HealthProblem> of(Migration group, Instant now) {
+        if (!group.getWarning().isEmpty()) {
+            return problem(
+                    group,
+                    Mark.WARN,
+                    "has services that run in Docker Swarm again",
+                    group.getWarning(),
+                    "Stop them in Docker, and deploy only with Muster.");
+        }
+        if (!group.getWaiting().isEmpty()
+                && !Set.of(Step.QUEUED, Step.MOVED, Step.RETURNED).contains(group.getStep())
+                && now.isAfter(Timestamps.instant(group.getSince()).plus(PATIENCE))) {
+            boolean down = group.getPause() && PAUSE.contains(group.getStep());
+            return problem(
+                    group,
+                    down ? Mark.BAD : Mark.WARN,
+                    down ? "is waiting, and its services are paused" : "is waiting",
+                    group.getWaiting(),
+                    "Follow it with: muster migrate status");
+        }
+        if (group.getFailure().isEmpty()) {
+            return Optional.empty();
+        }
+        return problem(
+                group,
+                Mark.WARN,
+                "has failed",
+                group.getFailure(),
+                switch (group.getStep()) {
+                    case MOVED -> "Repeat muster migrate back, or keep the group here with muster migrate finish.";
+                    case RETURNED ->
+                        "Repeat muster migrate run, or give up with muster migrate back " + group.getId() + ".";
+                    default -> "Follow it with: muster migrate status";
+                });
+    }
+
+    private static Optional<HealthProblem> problem(Migration group, Mark mark, String text, String why, String fix) {
+        return Optional.of(Problems.of(
+                        Topic.MIGRATION,
+                        group.getId(),
+                        mark,
+                        group.getSince(),
+                        "The migration of " + group.getId(),
+                        text)
+                .setWhy(why.endsWith(".") ? why : why + ".")
+                .setFix(fix)
+                .build());
+    }
+}
