@@ -25,6 +25,7 @@ nav:
       - Overview: index.md
       - Tutorial: tutorial.md
       - from-swarm.md
+      - differences.md
       - glossary.md
   - Hosts:
       - install.md
