@@ -64,6 +64,9 @@
 #       service has the tasks for a fourfold load, and whether it then stays steady
 #   bench.sh encrypted [--rounds N]
 #       a deploy with 20 files that are encrypted with SOPS, in turns with one of plain files
+#   bench.sh migrate [--rounds N] [--size MB]
+#       from a real Docker Swarm and back: the pause that a client sees, with a small and a large volume; lost writes; the tasks
+#       that the same stack file restarts afterwards; and, if the kernel has IPVS, the requests that a move without a pause loses
 #   bench.sh soak [--services N] [--dir DIR]
 #       creates and removes services with their networks (2,000), and fails if anything of them is left on a host
 #   --no-build  use the last build
@@ -186,6 +189,7 @@ metrics | bridge | encrypted) shape=(--managers 1 --workers 0) ;;
 zero-loss | addresses) shape=(--managers 3 --workers 1) ;;
 pull | raft) shape=(--managers 3 --workers 0 --no-images) ;;
 exec | logs | volumes) shape=(--managers 1 --workers 1) ;;
+migrate) shape=(--managers 1 --workers 1 --docker) ;;
 api)
     shape=(--managers 1 --workers 0 --no-images)
     tasks=${tasks:-20000}
@@ -212,7 +216,7 @@ large-api)
     bench_large_api "${nodes:-5000}" "${tasks:-1000000}"
     exit
     ;;
-*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, volumes, zero-loss, routes, addresses, releases, encrypted, soak" ;;
+*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, volumes, zero-loss, routes, addresses, releases, encrypted, migrate, soak" ;;
 esac
 need_root
 prepare
