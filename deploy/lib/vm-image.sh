@@ -3,14 +3,21 @@
 # $release, $architecture, $cache, $work and $packages, the files that will be installed there; sourced after say.sh and mirror.sh.
 
 # The kernel for virtual machines is Debian's own too, without drivers for hardware.
-in_the_image=linux-image-cloud-$architecture,systemd-sysv,udev,kmod,iproute2,procps,apparmor,openssh-server
+in_every_image=linux-image-cloud-$architecture,systemd-sysv,udev,kmod,iproute2,procps,apparmor,openssh-server,ca-certificates
 # Large dependencies: under emulation, their installation alone would take minutes. The arm64 machine has Muster's
 # recommended packages, but not what these recommend.
-if [ "$architecture" = arm64 ]; then
-    in_the_image+=,ca-certificates,containerd,crun,pigz,tini,wireguard-tools recommends=0
-else
-    in_the_image+=,ca-certificates,python3,criu,curl,buildah,netavark,restic,git recommends=1
-fi
+# `choose_contents docker` is for the migration from Docker Swarm, which has a machine of its own.
+choose_contents() {
+    in_the_image=$in_every_image recommends=0
+    if [ "${1:-}" = docker ]; then
+        in_the_image+=,curl,crun,nftables,docker.io
+        if [ "$release" != bookworm ]; then in_the_image+=,docker-cli; fi
+    elif [ "$architecture" = arm64 ]; then
+        in_the_image+=,containerd,crun,pigz,tini,wireguard-tools
+    else
+        in_the_image+=,python3,criu,curl,buildah,netavark,restic,git recommends=1
+    fi
+}
 
 # The packages' declared dependencies. They are put into the image, because the machine cannot download anything.
 dependencies() {

@@ -1,11 +1,12 @@
 #!/bin/bash
 # The steps of vm-test.sh in the virtual machine. This script runs in its own namespaces; its processes end with it.
-#   vm-proof.sh BEGAN RELEASE ARCHITECTURE CACHE IMAGES WORK NEW EARLIER
+#   vm-proof.sh BEGAN RELEASE ARCHITECTURE CACHE IMAGES WORK NEW EARLIER [migration]
 #       BEGAN         the seconds that vm-test.sh has run
 #       NEW, EARLIER  packages; the test is the short one if EARLIER is empty
+#       migration     only the migration from Docker Swarm, on a machine that has Docker
 # shellcheck disable=SC2034,SC2154 # the sourced scripts share some variables
 set -euo pipefail
-SECONDS=$1 release=$2 architecture=$3 cache=$4 images=$5 work=$6 new=$7 earlier=$8
+SECONDS=$1 release=$2 architecture=$3 cache=$4 images=$5 work=$6 new=$7 earlier=$8 part=${9:-}
 lib=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 # shellcheck source=say.sh
 . "$lib/say.sh"
@@ -13,8 +14,11 @@ lib=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 . "$lib/vm.sh"
 # shellcheck source=vm-features.sh
 . "$lib/vm-features.sh"
+# shellcheck source=vm-migration.sh
+. "$lib/vm-migration.sh"
 
 image=busybox:1.36
+if [ "$part" = migration ]; then image=nginx:alpine; fi
 service=site
 site=http://127.0.0.1:8080
 server='httpd -f -h /pages'
@@ -88,9 +92,10 @@ install_package() {
         fails "apt install ./${1##*/}: $(tail -15 "$work/apt")"
 }
 
+# shellcheck disable=SC2120 # vm-migration.sh has options
 start_swarm() {
     step "muster swarm init"
-    vm muster swarm init >"$work/answer" 2>&1 || fails "muster swarm init: $(tail -5 "$work/answer")"
+    vm muster swarm init "$@" >"$work/answer" 2>&1 || fails "muster swarm init: $(tail -5 "$work/answer")"
     vm 'mkdir -p /etc/muster/certs.d/docker.io && cat >/etc/muster/certs.d/docker.io/hosts.toml' <<END
 server = "http://$host_address:5000"
 END
@@ -190,6 +195,11 @@ mkdir "$work/packages"
 cp ${earlier:+"$earlier"} "$new" "$work/packages/"
 vm_start "$work/packages"
 step "machine: $(vm '. /etc/os-release; echo "$PRETTY_NAME, kernel $(uname -r), pages of $(getconf PAGESIZE) bytes"')"
+if [ "$part" = migration ]; then
+    migration_test
+    keep_machine
+    exit
+fi
 if [ -n "$earlier" ]; then long_test; else short_test; fi
 
 step "apt remove muster"
