@@ -203,12 +203,12 @@ class MigrateCommandsTest {
 
     @Test
     void aGroupThatHasGoneBackFailsTheRun() {
-        steps("step: RETURNED failure: 'not ready after 5m' services {service_id: 's'}");
+        steps("step: RETURNED failure: 'not ready\\nits log'");
 
         Run run = daemon.run("migrate run -y");
 
         assertThat(run.status()).isEqualTo(1);
-        assertThat(run.err()).contains("docs is in the swarm: not ready after 5m", "muster service logs");
+        assertThat(run.err()).isEqualTo("docs is in the swarm: not ready\n  its log\n");
     }
 
     @Test
@@ -266,6 +266,8 @@ class MigrateCommandsTest {
         assertThat(all(MigrationCalls.back()).getLast())
                 .isEqualTo(message("groups: 'docs'", ReturnMigrationRequest.class));
         assertThat(daemon.run("migrate back -y").err()).contains("docs is in Muster: b is down");
+        daemon.on(MigrationCalls.back(), migrations("migrations {id: 'docs' step: RETURNED failure: 'late'}"));
+        assertThat(daemon.run("migrate back docs").out()).startsWith("Nothing has to go back");
     }
 
     @Test
@@ -287,7 +289,7 @@ class MigrateCommandsTest {
         Run waiting = daemon.run("migrate status");
 
         assertThat(waiting.status()).isZero();
-        assertThat(waiting.out()).containsPattern("docs +starting in Muster .* ago +waiting: docs_web\n");
+        assertThat(waiting.out()).containsPattern("docs +starting in Muster .* ago\n\ndocs is waiting: docs_web\n");
         assertThat(daemon.run("migrate status").status()).isEqualTo(1);
         assertThat(daemon.run("migrate status").status()).isEqualTo(1);
     }

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.FinishMigrationRequest;
 import dev.muster.api.Migration;
 import dev.muster.api.MigrationCalls;
-import dev.muster.api.MigrationsResponse;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.PlanMigrationRequest;
 import dev.muster.api.PlanMigrationResponse;
@@ -136,35 +135,31 @@ public final class MigrateCommands {
         invocation.arguments().findDuration("timeout").ifPresent(request::setTimeout);
         var planned =
                 invocation.call(MigrationCalls.back(), request.setDryRun(true).build());
-        if (planned.getMigrationsCount() == 0) {
-            print(invocation, planned.getNotesList());
+        var groups = planned.getMigrationsList().stream()
+                .filter(group -> group.getStep() != Migration.Step.RETURNED)
+                .toList();
+        if (groups.isEmpty()) {
             invocation.print("Nothing has to go back to the swarm.");
             return;
         }
         var table = new Table().row(List.of("GROUP", "SERVICES", "VOLUMES", "SWITCH"));
-        for (Migration group : planned.getMigrationsList()) {
+        for (Migration group : groups) {
             table.row(List.of(
                     ShownText.line(group.getId()),
                     String.valueOf(group.getServicesCount()),
                     String.valueOf(group.getVolumesCount()),
-                    group.getStep() == Migration.Step.RETURNED
-                            ? "none: only its stopped services in Muster are removed"
-                            : group.getPause() ? "with a pause" : "without a pause"));
+                    group.getPause() ? "with a pause" : "without a pause"));
         }
         invocation.console().out().print(table.render());
         print(invocation, planned.getNotesList());
         confirm(invocation, "Return these groups to Docker Swarm?");
         // Only those that the user has seen.
-        request.clearGroups().addAllGroups(names(planned));
-        var started =
-                invocation.call(MigrationCalls.back(), request.setDryRun(false).build());
-        if (Steps.follow(invocation, names(started), Migration.Step.RETURNED)) {
+        List<String> names = groups.stream().map(Migration::getId).toList();
+        request.clearGroups().addAllGroups(names);
+        invocation.call(MigrationCalls.back(), request.setDryRun(false).build());
+        if (Steps.follow(invocation, names, Migration.Step.RETURNED)) {
             invocation.print("The services run in Docker Swarm again. Deploy them with docker from now on.");
         }
-    }
-
-    private static List<String> names(MigrationsResponse response) {
-        return response.getMigrationsList().stream().map(Migration::getId).toList();
     }
 
     private static void finish(Invocation invocation) {
@@ -205,15 +200,15 @@ public final class MigrateCommands {
 
     private static int status(Invocation invocation) {
         List<Migration> groups = Steps.list(invocation);
-        var table = new Table().row(List.of("GROUP", "STEP", "SINCE", "DETAILS"));
+        var table = new Table().row(List.of("GROUP", "STEP", "SINCE"));
         for (Migration group : groups) {
             table.row(List.of(
                     ShownText.line(group.getId()),
                     Steps.words(group.getStep()),
-                    RelativeTime.ago(group.getSince(), invocation.now()),
-                    ShownText.line(Steps.details(group))));
+                    RelativeTime.ago(group.getSince(), invocation.now())));
         }
         invocation.console().out().print(table.render());
+        groups.stream().flatMap(Steps::details).forEach(detail -> invocation.print("\n" + detail));
         return groups.stream()
                         .allMatch(group -> group.getFailure().isEmpty()
                                 && group.getWarning().isEmpty())

@@ -40,15 +40,14 @@ final class Steps {
         };
     }
 
-    /** What the group waits for, and what is wrong with it; empty if there is nothing to say. */
-    static String details(Migration group) {
+    /** What the group waits for, and what is wrong with it. */
+    static Stream<String> details(Migration group) {
         return Stream.of(
-                        Map.entry("waiting: ", group.getWaiting()),
-                        Map.entry("failed: ", group.getFailure()),
-                        Map.entry("warning: ", group.getWarning()))
+                        Map.entry(" is waiting: ", group.getWaiting()),
+                        Map.entry(" has failed: ", group.getFailure()),
+                        Map.entry(" has a warning: ", group.getWarning()))
                 .filter(detail -> !detail.getValue().isEmpty())
-                .map(detail -> detail.getKey() + detail.getValue())
-                .collect(Collectors.joining("; "));
+                .map(detail -> indented(group.getId() + detail.getKey() + detail.getValue()));
     }
 
     static List<Migration> list(Invocation invocation) {
@@ -101,18 +100,14 @@ final class Steps {
                         && !(group.getBackRequested() && group.getFailure().isEmpty()));
     }
 
+    /** A failure may end with lines of a task's log, which are indented. */
     private static String failure(Migration group) {
-        String text = ShownText.line(group.getId()
-                + (group.getStep() == Step.MOVED ? " is in Muster: " : " is in the swarm: ")
-                + (group.getFailure().isEmpty() ? "another command has moved it there" : group.getFailure()));
-        boolean hasCopies = group.getStep() == Step.RETURNED
-                && !group.getFailure().isEmpty()
-                && group.getServicesList().stream()
-                        .anyMatch(service -> !service.getServiceId().isEmpty());
-        return hasCopies
-                ? text + "\nIts services stay in Muster, stopped, so that you can read `muster service logs SERVICE`."
-                        + " `muster migrate run` tries again, and `muster migrate back " + ShownText.line(group.getId())
-                        + "` removes them."
-                : text;
+        String reason = group.getFailure().isEmpty() ? "another command has moved it there" : group.getFailure();
+        return indented(
+                group.getId() + (group.getStep() == Step.MOVED ? " is in Muster: " : " is in the swarm: ") + reason);
+    }
+
+    private static String indented(String text) {
+        return text.lines().map(ShownText::line).collect(Collectors.joining("\n  "));
     }
 }

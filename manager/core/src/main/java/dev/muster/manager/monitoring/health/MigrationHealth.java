@@ -58,15 +58,17 @@ final class MigrationHealth {
         if (group.getFailure().isEmpty()) {
             return Optional.empty();
         }
+        // The other lines come from a task's log, which does not belong in a notification.
+        String reason = group.getFailure().lines().findFirst().orElseThrow();
         return problem(
                 group,
                 Mark.WARN,
                 "has failed",
-                group.getFailure(),
+                reason,
                 switch (group.getStep()) {
                     case MOVED -> "Repeat muster migrate back, or keep the group here with muster migrate finish.";
                     case RETURNED ->
-                        "Repeat muster migrate run, or give up with muster migrate back " + group.getId() + ".";
+                        "Repeat muster migrate run, or leave the group in the swarm with muster migrate finish.";
                     default -> "Follow it with: muster migrate status";
                 });
     }
