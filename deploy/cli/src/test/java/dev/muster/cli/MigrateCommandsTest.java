@@ -271,6 +271,13 @@ class MigrateCommandsTest {
     }
 
     @Test
+    void adviceForTheRealDockerIsNotTurnedIntoACommandOfMuster() {
+        daemon.refuse(MigrationCalls.back(), 400, "failed_precondition", "run `docker volume rm data` there");
+
+        assertThat(daemon.run("migrate back").err()).contains("`docker volume rm data`");
+    }
+
+    @Test
     void finishingSaysWhatItRemovesBeforeItAsks() {
         assertThat(daemon.run("migrate finish", "\n").out())
                 .contains("docs: removes from Docker Swarm: docs_web", "cannot be undone");

@@ -1,6 +1,7 @@
 package dev.muster.cli.migrate;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
 import dev.muster.api.FinishMigrationRequest;
 import dev.muster.api.Migration;
 import dev.muster.api.MigrationCalls;
@@ -18,6 +19,8 @@ import dev.muster.cli.flag.Flags;
 import dev.muster.cli.object.Payload;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Table;
+import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.rpc.Call;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -97,9 +100,19 @@ public final class MigrateCommands {
     }
 
     static PlanMigrationResponse plan(Invocation invocation, Set<String> secrets) {
-        return invocation.call(
+        return call(
+                invocation,
                 NodeCalls.planMigration(),
                 PlanMigrationRequest.newBuilder().addAllGivenSecrets(secrets).build());
+    }
+
+    /** Here a {@code docker} command in backticks is meant for the real Docker, so it must not become one of muster. */
+    static <Q extends MessageLite, R extends MessageLite> R call(Invocation invocation, Call<Q, R> call, Q request) {
+        try {
+            return invocation.call(call, request);
+        } catch (DaemonFailure failure) {
+            throw failure.daemonMessage().contains("`docker ") ? new CommandFailure(failure.daemonMessage()) : failure;
+        }
     }
 
     static void confirm(Invocation invocation, String question) {
@@ -134,7 +147,7 @@ public final class MigrateCommands {
                 .setDiscardChanges(invocation.is("discard-changes"));
         invocation.arguments().findDuration("timeout").ifPresent(request::setTimeout);
         var planned =
-                invocation.call(MigrationCalls.back(), request.setDryRun(true).build());
+                call(invocation, MigrationCalls.back(), request.setDryRun(true).build());
         var groups = planned.getMigrationsList().stream()
                 .filter(group -> group.getStep() != Migration.Step.RETURNED)
                 .toList();
@@ -156,7 +169,7 @@ public final class MigrateCommands {
         // Only those that the user has seen.
         List<String> names = groups.stream().map(Migration::getId).toList();
         request.clearGroups().addAllGroups(names);
-        invocation.call(MigrationCalls.back(), request.setDryRun(false).build());
+        call(invocation, MigrationCalls.back(), request.setDryRun(false).build());
         if (Steps.follow(invocation, names, Migration.Step.RETURNED)) {
             invocation.print("The services run in Docker Swarm again. Deploy them with docker from now on.");
         }
@@ -165,8 +178,8 @@ public final class MigrateCommands {
     private static void finish(Invocation invocation) {
         boolean force = invocation.is("force");
         var request = FinishMigrationRequest.newBuilder().setForce(force);
-        var planned =
-                invocation.call(MigrationCalls.finish(), request.setDryRun(true).build());
+        var planned = call(
+                invocation, MigrationCalls.finish(), request.setDryRun(true).build());
         if (planned.getMigrationsCount() == 0) {
             print(invocation, planned.getNotesList());
             invocation.print("There is no migration to finish.");
@@ -187,8 +200,8 @@ public final class MigrateCommands {
         print(invocation, planned.getNotesList());
         invocation.print("This cannot be undone: `muster migrate back` will no longer work.");
         confirm(invocation, "Finish the migration?");
-        var done = invocation.call(
-                MigrationCalls.finish(), request.setDryRun(false).build());
+        var done = call(
+                invocation, MigrationCalls.finish(), request.setDryRun(false).build());
         print(
                 invocation,
                 done.getNotesList().stream()

@@ -102,7 +102,8 @@ final class MigrateRun {
                                 .toList());
         MigrateCommands.print(
                 invocation,
-                invocation.call(NodeCalls.runMigration(), request.build()).getNotesList());
+                MigrateCommands.call(invocation, NodeCalls.runMigration(), request.build())
+                        .getNotesList());
     }
 
     private static String text(List<GroupPlan> groups) {
