@@ -94,7 +94,9 @@ public final class HostDocker {
     }
 
     public Empty handOver(HandOverRequest request) {
-        return change(() -> new VolumeHandOver(docker, node.volumes(), copies, node.clock()).run(request));
+        return change(
+                () -> new VolumeHandOver(docker, node.volumes(), copies, node.clock(), DockerContainer.all(docker))
+                        .run(request));
     }
 
     public Empty pull(PullRequest request) {

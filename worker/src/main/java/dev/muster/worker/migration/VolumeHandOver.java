@@ -19,8 +19,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Decides what a {@link HandOverRequest} means for each volume; {@link VolumeDirectory} moves it. One call at a time. */
-record VolumeHandOver(DockerEngine docker, LocalVolumes volumes, LocalCopies copies, InstantSource clock) {
+/**
+ * Decides what a {@link HandOverRequest} means for each volume; {@link VolumeDirectory} moves it. For one call.
+ *
+ * @param containers Docker's, when the call began
+ */
+record VolumeHandOver(
+        DockerEngine docker,
+        LocalVolumes volumes,
+        LocalCopies copies,
+        InstantSource clock,
+        List<DockerContainer> containers) {
     /** In the directory of Muster's volume. It still tells where the content is from when Docker's volume is pruned. */
     private static final String MARKER = "from-docker";
 
@@ -46,6 +55,11 @@ record VolumeHandOver(DockerEngine docker, LocalVolumes volumes, LocalCopies cop
                     dropCopy(name);
                 }
             }
+        }
+        if (request.getDirection() == Direction.TO_MUSTER && !request.getAhead()) {
+            // A container may have started just before a rename.
+            var now = DockerContainer.all(docker);
+            request.getVolumesList().forEach(name -> requireUnused(name, now));
         }
     }
 
@@ -89,7 +103,7 @@ record VolumeHandOver(DockerEngine docker, LocalVolumes volumes, LocalCopies cop
         var source = theirs.directory();
         if (!theirs.onThisDisk()) {
             if (!ahead) {
-                requireUnusedInDocker(name);
+                requireUnused(name, containers);
                 volumes.create(theirs.request());
             }
             return;
@@ -103,7 +117,7 @@ record VolumeHandOver(DockerEngine docker, LocalVolumes volumes, LocalCopies cop
                 }
                 return;
             }
-            requireUnusedInDocker(name);
+            requireUnused(name, containers);
             try (var _ = copies.whileUnused(name)) {
                 volumes.create(theirs.request());
                 move(name, source, own(name));
@@ -111,8 +125,6 @@ record VolumeHandOver(DockerEngine docker, LocalVolumes volumes, LocalCopies cop
         }
         if (!ahead && volumes.inspect(name).isPresent()) {
             AtomicFiles.replace(own(name).path().resolve(MARKER), new byte[0]);
-            // A container may have started just before the rename.
-            requireUnusedInDocker(name);
         }
     }
 
@@ -141,7 +153,7 @@ record VolumeHandOver(DockerEngine docker, LocalVolumes volumes, LocalCopies cop
         }
         try (var _ = copies.whileUnused(name)) {
             if (moves) {
-                requireUnusedInDocker(name);
+                requireUnused(name, containers);
                 move(name, source, theirs.directory());
             }
             volumes.discard(name);
@@ -174,8 +186,8 @@ record VolumeHandOver(DockerEngine docker, LocalVolumes volumes, LocalCopies cop
         }
     }
 
-    private void requireUnusedInDocker(String name) {
-        for (var container : DockerContainer.all(docker)) {
+    private void requireUnused(String name, List<DockerContainer> among) {
+        for (var container : among) {
             if (container.active(clock.instant()) && container.uses(name)) {
                 throw docker.unavailable("still uses volume " + name + " in container " + container.name());
             }
