@@ -59,7 +59,7 @@ record TaskMounts(NodeServices node) {
     static ContainerSpec withOwnSocket(ContainerSpec spec, Path socket) {
         var changed = spec.toBuilder();
         for (var mount : changed.getMountsBuilderList()) {
-            if (mount.getType() == Mount.Type.BIND && mount.getSource().matches("(/+var)?/+run/+docker[.]sock")) {
+            if (DockerDirectory.isSocket(mount)) {
                 mount.setSource(socket.toString());
             }
         }

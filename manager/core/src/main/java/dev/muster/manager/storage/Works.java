@@ -1,5 +1,6 @@
 package dev.muster.manager.storage;
 
+import dev.muster.api.ContainerSpec;
 import dev.muster.api.InstallWork;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
@@ -10,6 +11,7 @@ import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageReport;
 import dev.muster.api.StorageWork;
+import dev.muster.api.container.DockerDirectory;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.Optional;
@@ -105,8 +107,7 @@ public final class Works {
                             String.join(" ", operation.getPreparedList()).hashCode()));
             var containers = work.getPrepareBuilder();
             prepared(state, operation)
-                    .forEach(revision -> containers.putContainers(
-                            revision.getServiceName(), revision.getTask().getContainer()));
+                    .forEach(revision -> containers.putContainers(revision.getServiceName(), toCheck(revision)));
             return Optional.of(work.build());
         }
         boolean copying = step == StorageOperation.Step.COPYING;
@@ -153,6 +154,17 @@ public final class Works {
                 .setPeerId(operation.getFrom())
                 .setPeerAddress(address(peer))
                 .setMode(mode)
+                .build();
+    }
+
+    /** A service from Docker Swarm gets the node's own socket, so Docker's need not exist. */
+    private static ContainerSpec toCheck(ServiceRevision revision) {
+        var container = revision.getTask().getContainer();
+        return container.toBuilder()
+                .clearMounts()
+                .addAllMounts(container.getMountsList().stream()
+                        .filter(mount -> !revision.getFromSwarm() || !DockerDirectory.isSocket(mount))
+                        .toList())
                 .build();
     }
 }

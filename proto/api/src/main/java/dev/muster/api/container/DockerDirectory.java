@@ -1,5 +1,7 @@
 package dev.muster.api.container;
 
+import dev.muster.api.Mount;
+import dev.muster.api.MountOrBuilder;
 import java.util.Map;
 import java.util.Optional;
 
@@ -11,6 +13,11 @@ public final class DockerDirectory {
     public static final Map<String, String> LINKS = Map.of("volumes", "volumes", "containers", "logs");
 
     private DockerDirectory() {}
+
+    /** Whether it mounts Docker's socket. */
+    public static boolean isSocket(MountOrBuilder mount) {
+        return mount.getType() == Mount.Type.BIND && mount.getSource().matches("(/+var)?/+run/+docker[.]sock");
+    }
 
     /** The path of the link that a bind mount's source needs; empty if it needs none. */
     public static Optional<String> link(String source) {

@@ -19,6 +19,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTimes;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.container.DockerDirectory;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
@@ -169,8 +170,7 @@ final class GroupPlanner {
             plan.addNotes("the node.id constraint of " + name
                     + " gets Muster's id. Change its stack file too, for example to node.hostname");
         }
-        if (spec.getTask().getContainer().getMountsList().stream()
-                .anyMatch(mount -> mount.getSource().endsWith("/run/docker.sock"))) {
+        if (spec.getTask().getContainer().getMountsList().stream().anyMatch(DockerDirectory::isSocket)) {
             plan.addNotes(name + " mounts Docker's socket, and gets Muster's instead");
         }
         dockers.values().stream()

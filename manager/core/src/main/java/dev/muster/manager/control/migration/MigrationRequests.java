@@ -24,12 +24,13 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
         return Migrations.shown(Migrations.all(transactions.read()), List.of());
     }
 
-    /** Also interrupts a move. Groups that are on their way back already are only listed. */
+    /** Also interrupts a move. */
     public MigrationsResponse back(ReturnMigrationRequest request) {
         var state = transactions.read();
         var groups = request.getGroupsCount() == 0
                 ? Migrations.all(state).stream()
-                        .filter(one -> one.getStep() != Step.RETURNED)
+                        .filter(one -> one.getStep() != Step.RETURNED
+                                || !one.getFailure().isEmpty())
                         .toList()
                 : request.getGroupsList().stream()
                         .distinct()
@@ -50,18 +51,23 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
                 (now, changes) -> Migrations.shown(
                         groups.stream()
                                 .flatMap(group -> Migrations.named(now, group.getId()).stream())
-                                .map(group -> StepOrder.isReturning(group)
-                                        ? group
-                                        : StepOrder.begin(
-                                                StepOrder.undoing(group).orElseThrow(),
-                                                group.toBuilder()
-                                                        .clearFailure()
-                                                        .setBackRequested(true)
-                                                        .setTimeout(request.getTimeout())
-                                                        .build(),
-                                                new MigratedServices(now, changes, random)))
+                                .map(group -> sendBack(group, request, new MigratedServices(now, changes, random)))
                                 .toList(),
                         notes));
+    }
+
+    private static Migration sendBack(Migration group, ReturnMigrationRequest request, MigratedServices services) {
+        var asked = group.toBuilder()
+                .clearFailure()
+                .setBackRequested(true)
+                .setTimeout(request.getTimeout())
+                .build();
+        if (!StepOrder.isReturning(group)) {
+            return StepOrder.begin(StepOrder.undoing(group).orElseThrow(), asked, services);
+        }
+        // The user accepts that a failed group stays in the swarm.
+        services.changes().update(asked);
+        return asked;
     }
 
     /** What the return undoes. Refuses a return that cannot work. */

@@ -322,7 +322,7 @@ final class StackPlan {
         staying.put(stored.getId(), next.build());
         // From now on, the result of the deploy says whether an earlier rollback is still a problem.
         var closed = Rejections.closed(stored);
-        if (Replicas.sameSpec(wanted, stored.getSpec()) && (!paused(stored) || rollback.isPresent())) {
+        if (isSame(stored, wanted) && (!paused(stored) || rollback.isPresent())) {
             if (Rejections.open(stored).isPresent()) {
                 changes.update(closed);
             }
@@ -335,6 +335,15 @@ final class StackPlan {
         var changed = Services.put(state, changes, change);
         deployed.add(changed);
         actions.add(serviceActions.of(StackAction.Action.UPDATE, changed));
+    }
+
+    /** Docker spells out other defaults than a stack file. Storing the file's would run a migrated job again. */
+    private boolean isSame(Service stored, ServiceSpec wanted) {
+        return Replicas.sameSpec(wanted, stored.getSpec())
+                || (stored.getFromSwarm()
+                        && stored.getRevision() == 1
+                        && Services.auth(wanted).equals(Services.auth(stored.getSpec()))
+                        && differences.between(stored.getSpec(), wanted).isEmpty());
     }
 
     /** Deploying again resumes a paused update, and tries a failed pre_start again. */

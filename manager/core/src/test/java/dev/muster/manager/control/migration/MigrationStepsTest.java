@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.FinishMigrationRequest;
+import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.RestartPolicy;
@@ -114,6 +115,10 @@ class MigrationStepsTest {
         assertShopIsInTheSwarm();
         assertThat(lab.group("shop").getFailure()).startsWith("after 5 min, not ready in Muster: shop_db");
         assertThat(lab.group("wiki").getFailure()).isEqualTo("not begun, because shop has failed");
+        lab.back(false);
+        assertThat(Migrations.all(lab.cluster.state()))
+                .extracting(Migration::getFailure)
+                .containsOnly("");
     }
 
     @Test

@@ -88,7 +88,7 @@ final class ToySwarm implements NodeChannel {
     }
 
     private void addTask(String service, String node) {
-        long slot = tasks(service).size() + 1;
+        long slot = tasks(service).size() + 1L;
         snapshot.addTasksBuilder()
                 .setServiceId(service)
                 .setSlot(slot)
