@@ -121,10 +121,10 @@ record DockerEngine(Path socket, Path ownSocket, String hostname) {
         // Docker's status codes do not tell these cases apart.
         var message = json.path("message").asText("status " + response.status());
         if (message.contains("needs to be unlocked")) {
-            throw refusal("is locked: run 'docker swarm unlock' there");
+            throw refusal("is locked: run `docker swarm unlock` there");
         }
         if (message.contains("not a swarm manager") && !message.contains("being prepared")) {
-            throw refusal("is not a manager of a swarm: use a host on which 'docker node ls' works");
+            throw refusal("is not a manager of a swarm: use a host on which `docker node ls` works");
         }
         throw response.status() >= 500 || message.contains("out of sequence")
                 ? unavailable("has failed: " + message)

@@ -34,7 +34,7 @@ record DockerInspection(DockerEngine docker, LocalVolumes volumes, InstantSource
             throw docker.unavailable("is still connecting to its swarm");
         } else if (state.equals("locked")) {
             host.setProblem(
-                    docker.refusal("is locked: run 'docker swarm unlock' there").text());
+                    docker.refusal("is locked: run `docker swarm unlock` there").text());
         } else if (security.contains("name=rootless") || security.contains("name=userns")) {
             host.setProblem(docker.refusal(
                             "is rootless, or uses userns-remap, so its files have other owners: move its stacks by hand")

@@ -156,8 +156,8 @@ record SwarmSecrets(DockerEngine docker) {
                         || error.contains("exit (137)")
                         || error.contains("exit (255)")
                 ? docker.unavailable(
-                        "does not run the task that mounts the secrets yet: see 'docker service ps --no-trunc "
-                                + SERVICE + "'")
+                        "does not run the task that mounts the secrets yet: see `docker service ps --no-trunc "
+                                + SERVICE + "`")
                 : docker.refusal("cannot run the task that mounts the secrets (" + error
                         + "): pass them with --secret NAME=FILE");
     }

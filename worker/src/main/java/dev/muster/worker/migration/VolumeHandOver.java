@@ -140,8 +140,8 @@ record VolumeHandOver(
             if (!theirs.onThisDisk()) {
                 throw refusal(
                         name,
-                        "is mounted from elsewhere in Docker, but not in Muster: run 'docker volume rm " + name
-                                + "' there");
+                        "is mounted from elsewhere in Docker, but not in Muster: run `docker volume rm " + name
+                                + "` there");
             }
             requireMovable(name, source, theirs.directory());
         }

@@ -112,13 +112,13 @@ public final class ManagerNode implements AutoCloseable {
         this.keys = keys;
         this.sources = context.sources();
         this.context = context;
+        var nodeId = tls.identity().nodeId();
         var raftConfig = ManagerFactory.raftConfig(config, tls, stored, context);
         var raft = new RaftNode(raftConfig, keys, states, ManagerFactory.failures(context), sources.secureRandom());
         this.raft = raft;
         this.members = new RaftMembers(raft);
-        Supplier<Optional<String>> otherLeader = () -> raft.leader()
-                .filter(leader -> !leader.equals(tls.identity().nodeId()))
-                .flatMap(known::addressOfNode);
+        Supplier<Optional<String>> otherLeader =
+                () -> raft.leader().filter(leader -> !leader.equals(nodeId)).flatMap(known::addressOfNode);
         var clock = sources.clock();
         var usages = new UsageStore(sources.nanoTime());
         var logs = new LogBroker(states, sources.nanoTime(), sources.secureRandom());
@@ -141,7 +141,6 @@ public final class ManagerNode implements AutoCloseable {
         this.terms = new LeaderTerms(states, clock, sources.random().split(), work::begin);
         this.metrics = new ManagerMetrics(
                 raft, states, terms, tasks, new ServiceMetrics(), health, dispatcher::sessions, clock);
-
         this.usageCopier = new UsageCopier(usages, new UsageLink(link));
         this.recordUsage = () -> usages.recordServices(states.current(), clock.instant(), dispatcher.serves());
         this.readiness = new Readiness(peers, known::all, raftConfig.member().nodeId(), raft, reads, clock);
