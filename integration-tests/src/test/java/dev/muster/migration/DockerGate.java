@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Takes the place of a host's Docker socket and passes everything on, so that a test can delay Docker's answers. */
@@ -19,8 +19,8 @@ final class DockerGate implements AutoCloseable {
     /** Called before each piece of an answer, on the connection's own thread. It may block. */
     @FunctionalInterface
     interface Delay {
-        /** @param change whether Docker has been asked to change something */
-        void beforeAnswer(boolean change);
+        /** @param request the beginning of the last request, such as "GET /info" */
+        void beforeAnswer(String request);
     }
 
     private final Path socket;
@@ -53,15 +53,15 @@ final class DockerGate implements AutoCloseable {
     private void serve(SocketChannel client) {
         try (client;
                 var docker = SocketChannel.open(UnixDomainSocketAddress.of(real))) {
-            var change = new AtomicBoolean();
+            var request = new AtomicReference<>("");
             Thread.startVirtualThread(() -> copy(client, docker, piece -> {
                 String text =
                         StandardCharsets.ISO_8859_1.decode(piece.duplicate()).toString();
-                if (text.startsWith("POST ") || text.startsWith("GET ")) {
-                    change.set(text.startsWith("POST "));
+                if (text.matches("(?s)[A-Z]+ /.*")) {
+                    request.set(text);
                 }
             }));
-            copy(docker, client, _ -> delay.beforeAnswer(change.get()));
+            copy(docker, client, _ -> delay.beforeAnswer(request.get()));
         } catch (IOException e) {
             // The host is off. The client sees a closed connection.
         }

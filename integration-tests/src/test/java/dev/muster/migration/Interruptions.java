@@ -55,7 +55,12 @@ final class Interruptions implements AutoCloseable {
     }
 
     /** While the leader is dead, the answers pass: so a node finishes its work, and the step is repeated although it is done. */
-    private void delay(boolean change) {
+    private void delay(String request) {
+        // cluster.sh waits for this when it starts a host.
+        if (request.startsWith("GET /_ping")) {
+            return;
+        }
+        boolean change = request.startsWith("POST ");
         Step step = next;
         if (step == null || (CHANGING.contains(step) && !change && held != step) || !migrations.isAt(step)) {
             return;

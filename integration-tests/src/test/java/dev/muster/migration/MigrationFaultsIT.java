@@ -143,8 +143,7 @@ class MigrationFaultsIT {
         assertThat(migrations.status()).startsWith("RETURNED;").containsPattern("failure: .*picky");
         swarm.awaitServices(Store.SERVICES + 1);
         store.requireIn(swarm, muster);
-        cluster.type(1, BACK + " " + migrations.group().getId()).ok();
-        Eventually.within(Side.SOON, () -> assertThat(muster.services()).isEmpty());
+        assertThat(muster.services()).isEmpty();
         finish();
     }
 

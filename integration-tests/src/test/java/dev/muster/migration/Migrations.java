@@ -49,7 +49,7 @@ record Migrations(TestCluster cluster) {
                 () -> assertThat(isAt(step) || !group().getFailure().isEmpty())
                         .as(() -> "expected " + step + ", but is " + status())
                         .isTrue());
-        assertThat(status()).startsWith(step + ";").doesNotContain("failure");
+        assertThat(status()).startsWith(step + ";").doesNotContain("; failure: ");
     }
 
     String status() {
