@@ -87,7 +87,7 @@ migrate_with_pause() {
     migrate_timed run >/dev/null
 
     tasks=$(migrate_tasks)
-    on 1 muster stack deploy -c "$dir/outside/migrate/stack.yml" bench >&2
+    on 1 muster stack deploy --detach=false -c "$dir/outside/migrate/stack.yml" bench >&2
     migrate_await_writes
     figure migrate.restarted "$(comm -13 <(echo "$tasks") <(migrate_tasks) | wc -l)" tasks "by a deploy of the same stack file; goal: 0"
     touch "$dir/outside/migrate/enough"

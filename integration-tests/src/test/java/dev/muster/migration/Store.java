@@ -39,6 +39,8 @@ final class Store {
             image: postgres:15-alpine
             volumes: ["$DIR:/out"]
             entrypoint: [sh, /out/write.sh, db]
+            # Without a check, Muster would wait for it to listen on the port of its image.
+            healthcheck: {test: [CMD, "true"], interval: 2s}
             stop_signal: SIGKILL
             deploy: {endpoint_mode: dnsrr, placement: {constraints: [node.role==manager]}}
           site:
@@ -149,7 +151,7 @@ final class Store {
 
     /** The command with which a user deploys the unchanged file to Muster. */
     String deployment() {
-        return "muster stack deploy -c " + directory + "/stack.yml " + name;
+        return "muster stack deploy --detach=false -c " + directory + "/stack.yml " + name;
     }
 
     /**
