@@ -8,6 +8,7 @@ import dev.muster.api.MigrationHost;
 import dev.muster.api.Names;
 import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.SwarmReport;
+import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.manager.control.request.ControlFailure;
@@ -15,7 +16,6 @@ import dev.muster.manager.text.Words;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,12 +52,17 @@ record SwarmServices(SwarmHosts hosts, Migration migration) {
         if (!overwrite) {
             requireAsPlanned(reports);
         }
+        // A task that is yet to start has no container that its host could report. Of the others, the hosts know first.
         await(
                 "stop",
-                reports.keySet().stream()
-                        .filter(service -> Objects.requireNonNull(reports.get(service)).getTasksList().stream()
-                                .anyMatch(task -> TaskStates.holds(task)
-                                        && !hosts.nodeId(task.getNodeId()).isEmpty())));
+                where(
+                        reports,
+                        (_, report) -> report.getTasksList().stream()
+                                .filter(task -> !hosts.nodeId(task.getNodeId()).isEmpty())
+                                .anyMatch(task -> TaskStates.active(task)
+                                        || (TaskStates.holds(task)
+                                                && !TaskStates.reached(task, TaskState.TASK_RUNNING))))
+                        .stream());
         var running = inspect().values().stream()
                 .flatMap(docker -> docker.getActiveServicesList().stream())
                 .toList();
