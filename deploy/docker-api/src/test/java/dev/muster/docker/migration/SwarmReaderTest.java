@@ -77,9 +77,11 @@ class SwarmReaderTest {
             container.getSecretsBuilderList().forEach(one -> one.clearSecretId());
             container.getConfigsBuilderList().forEach(one -> one.clearConfigId());
             moved.getTaskBuilder().getNetworksBuilderList().forEach(one -> one.setTarget(names.get(one.getTarget())));
-            assertThat(Dirtiness.replacesAll(moved.build(), file))
-                    .as("%s", new Differences(id -> id, true).between(moved.build(), file))
-                    .isFalse();
+            assertThat(Dirtiness.replacesAll(moved.build(), file)).isFalse();
+            moved.getTaskBuilder().getPlacementBuilder().clearPlatforms();
+            // Docker's client orders the two files of this secret at random.
+            assertThat(new Differences(id -> id, true).between(moved.build(), file))
+                    .allMatch(change -> change.getField().startsWith("secrets.shop_token"));
         });
     }
 

@@ -6,6 +6,8 @@ import com.google.protobuf.TextFormat;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
 import dev.muster.api.FeatureLevel;
+import dev.muster.api.Migration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,5 +51,13 @@ class FeatureLevelsTest {
                         "this change requires feature level 11: upgrade all managers first"));
         var raise = writing("cluster { feature_level: " + FeatureLevel.CURRENT + " backup_target { } }");
         assertThat(FeatureLevels.refusal(state.build(), raise)).isEmpty();
+    }
+
+    @Test
+    void aMigrationNeedsTheLevelOfItsRelease() {
+        var changes = new ChangeSetBuilder(Instant.EPOCH, "test")
+                .create(Migration.newBuilder().setId("shop").build());
+
+        assertThat(FeatureLevels.needed(changes.build())).isEqualTo(FeatureLevel.V0_2_0);
     }
 }

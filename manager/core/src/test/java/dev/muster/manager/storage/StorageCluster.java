@@ -36,9 +36,16 @@ public final class StorageCluster {
         this(new Simulation(seed), seed);
     }
 
+    /** For a simulation that has its nodes. */
+    public StorageCluster(Simulation simulation) {
+        this(simulation, 1);
+    }
+
     StorageCluster(Simulation simulation, long seed) {
         this.simulation = simulation;
-        simulation.nodes(3);
+        if (simulation.state().nodes().isEmpty()) {
+            simulation.nodes(3);
+        }
         calls = new VolumeOperations(simulation.transactions(), simulation::now, new SplittableRandom(~seed));
         var cluster = state().cluster().orElseThrow().toBuilder();
         cluster.getBackupTargetBuilder()
@@ -150,7 +157,7 @@ public final class StorageCluster {
         }
     }
 
-    StorageResponse move(String volume, String node) {
+    public StorageResponse move(String volume, String node) {
         return calls.move(
                 MoveVolumeRequest.newBuilder().setName(volume).setNode(node).build());
     }

@@ -120,8 +120,13 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
                     .filter(group -> group.getStep() == Step.MOVED && !request.getForce())
                     .forEach(group -> {
                         var hosts = new SwarmHosts(nodes, state, group.getHostsList());
-                        hosts.order(SwarmOrder.Form.REMOVED, group.getServicesList(), true);
-                        hosts.askManager(NodeCall.MOUNT_SWARM_SECRETS, MountSecretsRequest.getDefaultInstance());
+                        try {
+                            hosts.order(SwarmOrder.Form.REMOVED, group.getServicesList(), true);
+                            hosts.askManager(NodeCall.MOUNT_SWARM_SECRETS, MountSecretsRequest.getDefaultInstance());
+                        } catch (ControlFailure e) {
+                            throw new ControlFailure(
+                                    e.code(), e.text() + ". If the swarm is gone for good, add --force");
+                        }
                     });
             transactions.commit("FinishMigration", (now, changes) -> {
                 for (var group : all.stream()

@@ -25,6 +25,7 @@ import dev.muster.manager.text.Words;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class MigrationSteps {
     /** Time for the requests that the old tasks still have. */
     private static final Duration DRAIN = Duration.ofSeconds(30);
 
-    /** A shorter wait is not worth a word. */
+    /** A shorter wait is not worth a word, and each new reason writes the whole group again. */
     private static final Duration QUIET = Duration.ofSeconds(8);
 
     private static final Set<RpcCode> TEMPORARY =
@@ -56,6 +57,7 @@ public final class MigrationSteps {
     private final LogSource logs;
     private final InstantSource clock;
     private final RandomGenerator random;
+    private final Instant termBegan;
     private final ClientDelay delay = new ClientDelay();
     /** The host on which the swarm mounts the secrets of the present step. */
     private Optional<MigrationHost> mounted = Optional.empty();
@@ -67,6 +69,7 @@ public final class MigrationSteps {
         this.logs = logs;
         this.clock = clock;
         this.random = random;
+        this.termBegan = clock.instant();
     }
 
     /** The group whose turn it is: one that has begun, or else the first that waits. */
@@ -167,24 +170,22 @@ public final class MigrationSteps {
         }
     }
 
-    /** One change for each, so that each is checked against those before it. */
+    /** The swarm has checked them against each other. */
     private void createServices(Migration migration) {
-        for (int i = 0; i < migration.getServicesCount(); i++) {
-            int index = i;
-            StackCheck.within(
-                    "service " + Names.of(migration.getServices(i).getSpec()),
-                    () -> change(migration, (stored, services) -> {
-                        var service = stored.getServices(index);
-                        if (service.getServiceId().isEmpty()) {
-                            new RouteAdmission(services.state(), List.of(), Set.of(), clock.instant())
-                                    .require(List.of(service.getSpec()));
-                            services.changes()
-                                    .update(stored.toBuilder()
-                                            .setServices(index, services.create(service))
-                                            .build());
-                        }
-                    }));
-        }
+        change(migration, (stored, services) -> {
+            if (stored.getServices(0).getServiceId().isEmpty()) {
+                new RouteAdmission(services.state(), List.of(), Set.of(), clock.instant())
+                        .require(stored.getServicesList().stream()
+                                .map(MigratedService::getSpec)
+                                .toList());
+                var created = stored.toBuilder().clearServices();
+                stored.getServicesList()
+                        .forEach(service -> StackCheck.within(
+                                "service " + Names.of(service.getSpec()),
+                                () -> created.addServices(services.create(service))));
+                services.changes().update(created.build());
+            }
+        });
     }
 
     private static void pull(Migration migration, SwarmHosts hosts) {
@@ -247,16 +248,19 @@ public final class MigrationSteps {
         return !clock.instant().isBefore(Timestamps.instant(step.getSince()).plus(time));
     }
 
+    /** A new leader waits the whole time again, because nothing could happen while there was none. */
     private boolean isLate(Migration step) {
-        return hasLasted(
-                step, Migrations.timeout(step).plus(step.getStep() == Step.DRAINING_SWARM ? DRAIN : Duration.ZERO));
+        var timeout = Migrations.timeout(step).plus(step.getStep() == Step.DRAINING_SWARM ? DRAIN : Duration.ZERO);
+        return hasLasted(step, timeout) && !clock.instant().isBefore(termBegan.plus(timeout));
     }
 
     private void failed(Migration migration, SwarmHosts hosts, RpcFailure failure) {
         var undoing = StepOrder.undoing(migration);
         boolean temporary = TEMPORARY.contains(failure.code());
         if (undoing.isEmpty() || (temporary && !isLate(migration))) {
-            if (!failure.text().equals(migration.getWaiting()) && hasLasted(migration, QUIET)) {
+            var written = Timestamps.instant(migration.getMeta().getUpdatedAt());
+            if (!failure.text().equals(migration.getWaiting())
+                    && !clock.instant().isBefore(written.plus(QUIET))) {
                 change(
                         migration,
                         (stored, services) -> services.changes()

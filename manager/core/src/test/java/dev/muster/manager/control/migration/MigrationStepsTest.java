@@ -4,11 +4,14 @@ import static dev.muster.manager.control.migration.MigrationLab.inStack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.FinishMigrationRequest;
 import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
+import dev.muster.api.Mount;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.RestartPolicy;
+import dev.muster.api.StackSpec;
 import dev.muster.api.StartServiceRequest;
 import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.Task;
@@ -16,6 +19,9 @@ import dev.muster.api.TaskState;
 import dev.muster.manager.service.placement.VolumeRecords;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
+import dev.muster.manager.storage.StorageCluster;
+import dev.muster.manager.storage.Works;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -182,6 +188,81 @@ class MigrationStepsTest {
         assertThat(lab.cluster.tasks("shop_once"))
                 .extracting(task -> task.getStatus().getState())
                 .containsExactly(TaskState.TASK_FAILED);
+    }
+
+    @Test
+    void aStackFileThatSpellsNoDefaultsRunsNoJobAgain() {
+        var file = inStack("shop_job", 1).setReplicatedJob(ReplicatedJobMode.getDefaultInstance());
+        var inSwarm = file.clone();
+        inSwarm.getTaskBuilder().getContainerBuilder().getPrivilegesBuilder();
+        swarm.add(inSwarm, "node1");
+        swarm.objects().getTasksBuilder(0).setSlot(0).getStatusBuilder().setState(TaskState.TASK_COMPLETE);
+        lab.run();
+        lab.settle();
+        var moved = lab.cluster.service("shop_job");
+
+        var stack = StackSpec.newBuilder().setNamespace("shop").addServices(file);
+        lab.cluster
+                .control()
+                .stacks()
+                .apply(ApplyStackRequest.newBuilder().setStack(stack).build());
+        assertThat(lab.cluster.service("shop_job")).isEqualTo(moved);
+        stack.getServicesBuilder(0).getTaskBuilder().getContainerBuilder().addEnv("PASSWORD=new");
+        lab.cluster
+                .control()
+                .stacks()
+                .apply(ApplyStackRequest.newBuilder().setStack(stack).build());
+
+        assertThat(lab.cluster.service("shop_job").getRevision()).isEqualTo(2);
+    }
+
+    @Test
+    void theTimeWithoutALeaderDoesNotCountAgainstTheGroup() {
+        lab.shop();
+        lab.run();
+        lab.until(() -> lab.group("shop").getStep() == Step.STOPPING_SWARM);
+
+        lab.cluster.setClock(lab.cluster.now().plus(Duration.ofHours(1)));
+        lab.changeLeader();
+        lab.settle();
+
+        assertThat(lab.group("shop").getStep()).isEqualTo(Step.MOVED);
+    }
+
+    @Test
+    void aVolumeMovesOnWithoutDockersSocketAndReturnsFromItsNewHost() {
+        lab.shop();
+        swarm.objects()
+                .getServicesBuilder(0)
+                .getSpecBuilder()
+                .getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setSource("/var/run/docker.sock")
+                .setTarget("/sock");
+        lab.run();
+        lab.settle();
+        var storage = new StorageCluster(lab.cluster);
+        storage.run(Duration.ofSeconds(1));
+
+        storage.move("data", "node3");
+        lab.cluster.settle();
+        assertThat(Works.of(lab.cluster.state(), "node3")
+                        .getFirst()
+                        .getPrepare()
+                        .getContainersOrThrow("shop_db")
+                        .getMountsList())
+                .extracting(Mount::getSource)
+                .containsExactly("data");
+        assertThatThrownBy(() -> lab.back(true)).hasMessageContaining("is being backed up, moved or restored");
+        storage.succeed();
+        swarm.inMuster.clear();
+        swarm.inMuster.add("data@node3");
+        lab.back(false);
+        lab.settle();
+
+        assertThat(swarm.inDocker).contains("data@node3");
+        assertThat(swarm.tasks("shop_db")).extracting(Task::getNodeId).containsExactly("swarm-node3");
     }
 
     @Test
