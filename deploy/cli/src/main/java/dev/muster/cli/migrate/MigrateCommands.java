@@ -151,8 +151,22 @@ public final class MigrateCommands {
         var groups = planned.getMigrationsList().stream()
                 .filter(group -> group.getStep() != Migration.Step.RETURNED)
                 .toList();
+        var failed = planned.getMigrationsList().stream()
+                .filter(group -> !group.getFailure().isEmpty())
+                .map(Migration::getId)
+                .toList();
         if (groups.isEmpty()) {
-            invocation.print("Nothing has to go back to the swarm.");
+            if (!failed.isEmpty()) {
+                call(
+                        invocation,
+                        MigrationCalls.back(),
+                        request.clearGroups()
+                                .addAllGroups(failed)
+                                .setDryRun(false)
+                                .build());
+            }
+            invocation.print("Nothing has to go back to the swarm."
+                    + (failed.isEmpty() ? "" : " The failed moves are no longer reported."));
             return;
         }
         var table = new Table().row(List.of("GROUP", "SERVICES", "VOLUMES", "SWITCH"));

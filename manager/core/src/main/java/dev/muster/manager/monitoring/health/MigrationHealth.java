@@ -68,7 +68,8 @@ final class MigrationHealth {
                 switch (group.getStep()) {
                     case MOVED -> "Repeat muster migrate back, or keep the group here with muster migrate finish.";
                     case RETURNED ->
-                        "Repeat muster migrate run, or leave the group in the swarm with muster migrate finish.";
+                        "Repeat muster migrate run, or leave the group in the swarm with: muster migrate back "
+                                + group.getId();
                     default -> "Follow it with: muster migrate status";
                 });
     }
