@@ -147,9 +147,36 @@ class MigrationFaultsIT {
         finish();
     }
 
-    /** The last test, because it makes all nodes managers. */
     @Test
     @Order(3)
+    void aServiceOnAWorkerKeepsAnImageThatOnlyDockerHasAndGetsMustersSocket() {
+        var commit = "docker pull -q busybox:1.36; docker commit $(docker create busybox:1.36) onlyhere:1";
+        swarm.type(2, commit).ok();
+        swarm.type(1, """
+docker service create -d --name local --constraint node.hostname==node-2 --no-resolve-image --stop-signal KILL \\
+    --mount src=local,dst=/data --mount type=bind,src=/var/run/docker.sock,dst=/sock onlyhere:1 sh -c 'echo ran >>/data/log; sleep 1d'
+""").ok();
+        swarm.awaitServices(1);
+        assertThat(cluster.type(1, RUN).err()).contains("muster image share --input -");
+        var archive = cluster.dir().resolve("outside/onlyhere.tar");
+        swarm.type(2, "docker save -o " + archive + " onlyhere:1").ok();
+        cluster.type(1, "muster image share --input " + archive + " && " + RUN).ok();
+
+        var inode = "stat -Lc %i ";
+        assertThat(cluster.type(1, "muster exec local " + inode + "/sock").ok())
+                .isEqualTo(cluster.type(2, inode + "${MUSTER_HOST#unix://}").ok());
+        cluster.type(
+                        1,
+                        "muster service update -d --constraint-rm node.hostname==node-2 local && muster volume move local node-3")
+                .ok();
+        assertThat(cluster.type(1, BACK + " --discard-changes").err())
+                .contains("Docker on node-3 lacks the image onlyhere:1");
+        finish();
+    }
+
+    /** The last test, because it makes all nodes managers. */
+    @Test
+    @Order(4)
     void aGroupWithoutDataMovesWithoutAPauseWhileTheLeaderChanges() {
         muster.type(1, "docker node promote node-2 node-3").ok();
         swarm.type(1, "docker service create -d --name web --replicas 2 --publish 8090:80 nginx:alpine")

@@ -268,6 +268,9 @@ class MigrateCommandsTest {
         assertThat(daemon.run("migrate back -y").err()).contains("docs is in Muster: b is down");
         daemon.on(MigrationCalls.back(), migrations("migrations {id: 'docs' step: RETURNED failure: 'late'}"));
         assertThat(daemon.run("migrate back docs").out()).startsWith("Nothing has to go back");
+        assertThat(all(MigrationCalls.back()).getLast().getDryRun())
+                .as("the failure is dismissed")
+                .isFalse();
     }
 
     @Test

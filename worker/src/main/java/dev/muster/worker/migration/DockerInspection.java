@@ -8,7 +8,9 @@ import dev.muster.worker.storage.Disk;
 import dev.muster.worker.volume.LocalVolumes;
 import dev.muster.worker.volume.Volume;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -40,6 +42,9 @@ record DockerInspection(DockerEngine docker, LocalVolumes volumes, InstantSource
                             "is rootless, or uses userns-remap, so its files have other owners: move its stacks by hand")
                     .text());
         }
+        request.getImagesList().stream()
+                .filter(image -> docker.find("/images/" + image + "/json").isEmpty())
+                .forEach(host::addMissingImages);
         var containers = DockerContainer.all(docker);
         var active =
                 containers.stream().filter(one -> one.active(clock.instant())).toList();
@@ -55,6 +60,8 @@ record DockerInspection(DockerEngine docker, LocalVolumes volumes, InstantSource
             describe(volume).ifPresent(content -> contents.put(volume, content));
         }
         if (request.getMeasure()) {
+            int group = group(docker.socket());
+            host.setSocketGroup(group == group(docker.ownSocket()) ? 0 : group);
             measure(contents);
             for (var container : active) {
                 if (request.getServicesList().contains(container.serviceId())) {
@@ -63,6 +70,13 @@ record DockerInspection(DockerEngine docker, LocalVolumes volumes, InstantSource
             }
         }
         return host.build();
+    }
+
+    /** The group that may use a socket; 0 if there is none. */
+    private static int group(Path socket) throws IOException {
+        return Files.exists(socket) && Files.getPosixFilePermissions(socket).contains(PosixFilePermission.GROUP_WRITE)
+                ? (Integer) Files.getAttribute(socket, "unix:gid")
+                : 0;
     }
 
     /** Returns the directory of its content, if Docker has that on this disk. */

@@ -100,14 +100,18 @@ public final class HostDocker {
     }
 
     public Empty pull(PullRequest request) {
+        var image = request.getContainer().getImage();
+        if (request.getShared()
+                && node.images()
+                        .shared()
+                        .assigned(image.substring(image.indexOf('@') + 1))
+                        .isEmpty()) {
+            throw failure(true, "the leader has not sent the shared image " + image + " yet");
+        }
         call(() -> ClusterLogins.ask(
                 Optional.of(request.getLogin()).filter(login -> !login.isEmpty()),
                 request.getContainer().getPull().getRegistryAuth(),
-                auth -> node.images()
-                        .ensure(
-                                ImageService.reference(request.getContainer().getImage()),
-                                auth,
-                                PullProgress.ignored())));
+                auth -> node.images().ensure(ImageService.reference(image), auth, PullProgress.ignored())));
         return Empty.getDefaultInstance();
     }
 

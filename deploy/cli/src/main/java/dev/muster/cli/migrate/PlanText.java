@@ -35,7 +35,10 @@ final class PlanText {
                 String.valueOf(group.getServicesCount()),
                 group.getVolumesCount() + size(group.getVolumesList()),
                 ShownText.line(kindOfSwitch(group)))));
-        List<String> lines = new ArrayList<>(table.render().lines().toList());
+        List<String> lines = new ArrayList<>(
+                plan.getGroupsCount() == 0
+                        ? List.of("The swarm has no services.")
+                        : table.render().lines().toList());
         groups.stream().filter(PlanText::isInSwarm).forEach(group -> paragraph(lines, details(group)));
         List<String> general = new ArrayList<>();
         if (plan.getGroupsCount() == 1 && plan.getGroups(0).getServicesCount() > 1 && isInSwarm(plan.getGroups(0))) {
@@ -99,7 +102,7 @@ final class PlanText {
                 .forEach(
                         image -> lines.add(
                                 "  Image: " + Words.image(image.getName()) + " cannot be pulled (" + image.getProblem()
-                                        + "). `run` tries your `docker login`, and otherwise shares it from this host's Docker"));
+                                        + "). `run` tries your `docker login`, and otherwise shares it, if this host's Docker has it"));
         group.getNotesList().forEach(note -> lines.add("  Note: " + note));
         group.getBlockersList().forEach(blocker -> lines.add("  Blocked: " + blocker));
         return lines;

@@ -66,14 +66,16 @@ public final class SharedImages {
                 .toList();
     }
 
-    /** The shared images that a node may read: those of its tasks, and those that it pulls ahead of an update. */
+    /** The shared images that a node may read: those of its tasks, and those that it pulls ahead of an update or a migration. */
     public static List<SharedImage> neededOn(ClusterState state, String nodeId) {
-        return state.tasksByNode(nodeId).values().stream()
+        var ofTasks = state.tasksByNode(nodeId).values().stream()
                 .filter(task -> !TaskStates.ended(task))
                 .flatMap(task -> Stream.concat(
                         Stream.of(state.revision(task)),
                         state.revision(task.getServiceId(), task.getNextRevision()).stream()))
-                .flatMap(revision -> pinned(revision.getTask().getContainer()))
+                .map(revision -> revision.getTask().getContainer());
+        return Stream.concat(ofTasks, Migrations.all(state).stream().flatMap(one -> Migrations.pulledOn(one, nodeId)))
+                .flatMap(SharedImages::pinned)
                 .distinct()
                 .flatMap(digest -> withDigest(state, digest).stream())
                 .toList();

@@ -28,7 +28,9 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Migrations;
 import dev.muster.manager.state.write.Writer;
+import dev.muster.manager.text.Words;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,6 +47,8 @@ import java.util.stream.Stream;
 /** Plans the move of one group: its steps' inputs, its cost, and what blocks it. Pure. One thread, used once. */
 final class GroupPlanner {
     static final String BY_HAND = ". Move its stack by hand, as the manual's page on Docker Swarm says";
+
+    private static final String VOLUME = "has a volume";
 
     /** @param migration to store, if nothing blocks the group */
     record Planned(GroupPlan plan, Migration migration, SwarmObjects objects) {}
@@ -95,6 +99,10 @@ final class GroupPlanner {
                 requireHosts(migrated);
             }
         }
+        var reasons = plan.getPauseReasonsList().stream()
+                .sorted(Comparator.comparing(reason -> !reason.endsWith(VOLUME)))
+                .toList();
+        plan.clearPauseReasons().addAllPauseReasons(reasons);
         migration
                 .setId(name)
                 .setPause(plan.getPauseReasonsCount() > 0)
@@ -171,7 +179,7 @@ final class GroupPlanner {
                     + " gets Muster's id. Change its stack file too, for example to node.hostname");
         }
         if (spec.getTask().getContainer().getMountsList().stream().anyMatch(DockerDirectory::isSocket)) {
-            plan.addNotes(name + " mounts Docker's socket, and gets Muster's instead");
+            socket(migrated);
         }
         dockers.values().stream()
                 .flatMap(docker ->
@@ -182,8 +190,24 @@ final class GroupPlanner {
         return migrated.build();
     }
 
-    static boolean hasStarted(Task task) {
-        return SlotTasks.hasStarted(task) && !task.getNodeId().isEmpty();
+    /** A user other than root reaches a socket through its group. The image may name that user too. */
+    private void socket(MigratedService.Builder service) {
+        var container = service.getSpec().getTask().getContainer();
+        var text = Names.of(service.getSpec()) + " mounts Docker's socket, and gets Muster's instead";
+        var nodes = Migrations.nodeIds(service.getTasksList().stream());
+        var closed = dockers.entrySet().stream()
+                .filter(host -> nodes.contains(host.getKey().getNodeId())
+                        && host.getValue().getSocketGroup() != 0)
+                .map(host -> "--group " + host.getValue().getSocketGroup() + " on "
+                        + host.getKey().getHostname())
+                .toList();
+        if (closed.isEmpty()) {
+            plan.addNotes(text);
+        } else if (container.getGroupsCount() > 0 || !container.getUser().matches("((0|root)(:.*)?)?")) {
+            plan.addBlockers(text + ", which only root can use. Start musterd with " + Words.list(closed));
+        } else {
+            plan.addNotes(text + ". If its image does not run as root, start musterd with " + Words.list(closed));
+        }
     }
 
     /** For each slot the task that runs, or else the latest. */
@@ -211,7 +235,7 @@ final class GroupPlanner {
     private static Optional<String> pauseReason(MigratedService service) {
         var spec = service.getSpec();
         if (SwarmGroups.hasData(spec)) {
-            return Optional.of(SwarmGroups.volumes(spec).findAny().isPresent() ? "has a volume" : "has a bind mount");
+            return Optional.of(SwarmGroups.volumes(spec).findAny().isPresent() ? VOLUME : "has a bind mount");
         }
         if (spec.getEndpoint().getPortsList().stream().anyMatch(PortAddresses::isOnHost)
                 || PredefinedNetwork.of(spec).contains(PredefinedNetwork.HOST)) {

@@ -13,6 +13,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
 import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
@@ -35,7 +36,7 @@ record GroupReadiness(ClusterState state, Migration migration, Instant now) {
                 .map(service -> Names.of(service.getSpec())
                         + problem(service)
                                 .map(task -> " (" + task.getStatus().getErr() + ")")
-                                .orElse(""))
+                                .orElse(awaitsPorts(service) ? " (it does not listen on its ports yet)" : ""))
                 .toList();
         if (!reasons.isEmpty()) {
             throw ControlFailure.unavailable("not ready in Muster: " + Words.few(reasons));
@@ -56,6 +57,11 @@ record GroupReadiness(ClusterState state, Migration migration, Instant now) {
                 && !Timestamps.instant(task.getStatus().getAppliedAt())
                         .plus(STABLE)
                         .isAfter(now);
+    }
+
+    private boolean awaitsPorts(MigratedService service) {
+        return state.tasksByService(service.getServiceId()).stream()
+                .anyMatch(task -> TaskStates.runs(task) && !TaskStates.up(task));
     }
 
     private Optional<Task> problem(MigratedService service) {
@@ -90,6 +96,6 @@ record GroupReadiness(ClusterState state, Migration migration, Instant now) {
         }
         return lines.isEmpty()
                 ? ""
-                : ". The last output of " + task.orElseThrow().getServiceName() + ":" + lines;
+                : "\nThe last output of " + task.orElseThrow().getServiceName() + ":" + lines;
     }
 }

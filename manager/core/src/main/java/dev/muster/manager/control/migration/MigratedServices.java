@@ -14,6 +14,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.check.ServiceSpecCheck;
+import dev.muster.manager.control.payload.PayloadUse;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ServiceAdmission;
 import dev.muster.manager.control.service.Services;
@@ -23,11 +24,13 @@ import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Migrations;
 import dev.muster.manager.storage.Operations;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /** The changes that a migration makes to this cluster's services. One thread, for one change set. */
 record MigratedServices(ClusterState state, ChangeSetBuilder changes, RandomGenerator random) {
@@ -138,6 +141,18 @@ record MigratedServices(ClusterState state, ChangeSetBuilder changes, RandomGene
 
     void remove(Migration migration) {
         each(migration, service -> service.setPendingDelete(true));
+    }
+
+    /** They would be in the way of the swarm's in the next move. Those that something else uses stay. */
+    void discardRotated(Migration migration) {
+        var leaving = migration.getServicesList().stream()
+                .map(MigratedService::getServiceId)
+                .collect(Collectors.toSet());
+        new WayBack(state, migration)
+                .rotated().stream()
+                        .filter(payload ->
+                                PayloadUse.users(state, payload, leaving).isEmpty())
+                        .forEach(payload -> changes.delete(payload.object()));
     }
 
     private void each(Migration migration, UnaryOperator<Service.Builder> change) {

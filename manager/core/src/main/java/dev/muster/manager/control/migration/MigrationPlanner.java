@@ -13,6 +13,7 @@ import dev.muster.api.PlanMigrationResponse;
 import dev.muster.api.Service;
 import dev.muster.api.SwarmSnapshot;
 import dev.muster.api.Task;
+import dev.muster.manager.state.Migrations;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +132,7 @@ record MigrationPlanner(
                         .setAddress(node.getStatus().getAddress());
                 response.addBlockers(name + " is not a node of this cluster. Add it");
             } else if (!clusters.hosts().containsKey(node.getId())) {
-                response.addBlockers("node " + name + " is down in Muster. Start musterd there");
+                response.addBlockers("node " + name + " is not connected to Muster. Check musterd there");
             }
         }
         dockers.forEach((host, docker) -> {

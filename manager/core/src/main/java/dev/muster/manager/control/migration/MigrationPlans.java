@@ -8,6 +8,7 @@ import dev.muster.api.Migration;
 import dev.muster.api.MigrationHost;
 import dev.muster.api.MigrationsResponse;
 import dev.muster.api.Names;
+import dev.muster.api.NodeState;
 import dev.muster.api.PlanMigrationRequest;
 import dev.muster.api.PlanMigrationResponse;
 import dev.muster.api.RunMigrationRequest;
@@ -23,7 +24,9 @@ import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Migrations;
 import dev.muster.rpc.RpcFailure;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -72,9 +75,7 @@ public record MigrationPlans(
     }
 
     public PlanMigrationResponse plan(SwarmSnapshot swarm, PlanMigrationRequest request) {
-        var response = plan(TwoClusters.of(transactions.read(), swarm), Set.copyOf(request.getGivenSecretsList()))
-                .response()
-                .toBuilder();
+        var response = plan(clusters(swarm), Set.copyOf(request.getGivenSecretsList())).response().toBuilder();
         var waiting = response.getGroupsBuilderList().stream()
                 .filter(group -> !group.hasStep())
                 .toList();
@@ -93,6 +94,15 @@ public record MigrationPlans(
             }
         }
         return response.setHasCluster(true).build();
+    }
+
+    /** A new leader has not heard from the nodes yet. */
+    private TwoClusters clusters(SwarmSnapshot swarm) {
+        transactions.await(
+                state -> state.nodes().values().stream()
+                        .noneMatch(node -> node.getStatus().getState() == NodeState.NODE_UNKNOWN),
+                Duration.ofSeconds(15));
+        return TwoClusters.of(transactions.read(), swarm);
     }
 
     private MigrationPlanner.Plan plan(TwoClusters clusters, Set<String> givenSecrets) {
@@ -117,7 +127,7 @@ public record MigrationPlans(
     /** Copies what needs no task of the swarm, and queues the groups. */
     public MigrationsResponse run(SwarmSnapshot swarm, RunMigrationRequest request) {
         var given = request.getSecretsMap();
-        var plan = plan(TwoClusters.of(transactions.read(), swarm), given.keySet());
+        var plan = plan(clusters(swarm), given.keySet());
         var groups = new TreeSet<>(request.getPlanIdsMap().keySet())
                 .stream().map(name -> agreed(plan, name, request)).toList();
         var found = Parallel.map(

@@ -14,6 +14,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Migrations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -59,11 +60,13 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
     private static Migration sendBack(Migration group, ReturnMigrationRequest request, MigratedServices services) {
         var asked = group.toBuilder()
                 .clearFailure()
-                .setBackRequested(true)
                 .setTimeout(request.getTimeout())
                 .build();
         if (!StepOrder.isReturning(group)) {
-            return StepOrder.begin(StepOrder.undoing(group).orElseThrow(), asked, services);
+            return StepOrder.begin(
+                    StepOrder.undoing(group).orElseThrow(),
+                    asked.toBuilder().setBackRequested(true).build(),
+                    services);
         }
         // The user accepts that a failed group stays in the swarm.
         services.changes().update(asked);
@@ -82,13 +85,14 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
             hosts.order(SwarmOrder.Form.ANY, Migrations.live(group), false).forEach((service, report) -> {
                 var name = Names.of(service.getSpec());
                 if (report.getForm() == SwarmOrder.Form.REMOVED) {
-                    throw ControlFailure.precondition("service " + name
-                            + " was removed in the swarm. Go back by hand, as the manual's page on Docker Swarm says");
+                    throw ControlFailure.precondition(
+                            "service " + name
+                                    + " was removed in the swarm, so only the way by hand is left: remove the stack in Muster, copy its volumes into Docker's, and deploy it with `docker stack deploy`");
                 } else if (report.getForm() == SwarmOrder.Form.ANY) {
                     changes.add("service " + name + " was changed in the swarm");
                 }
             });
-            new MigratedVolumes(hosts, way.placed()).requireRoomInDocker();
+            new DockerCheck(hosts, way.placed()).require();
         }
         if (!changes.isEmpty() && !allowed) {
             throw ControlFailure.precondition(

@@ -1,7 +1,6 @@
 package dev.muster.manager.control.migration;
 
 import dev.muster.api.ClusterLogin;
-import dev.muster.api.ContainerSpec;
 import dev.muster.api.HandOverRequest.Direction;
 import dev.muster.api.MigratedService;
 import dev.muster.api.Migration;
@@ -20,7 +19,9 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.route.RouteAdmission;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Migrations;
 import dev.muster.manager.state.NodeName;
+import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.text.Words;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
@@ -49,9 +50,6 @@ public final class MigrationSteps {
     private static final Set<RpcCode> TEMPORARY =
             Set.of(RpcCode.UNAVAILABLE, RpcCode.DEADLINE_EXCEEDED, RpcCode.ABORTED);
 
-    private static final Set<Step> PAUSED =
-            Set.of(Step.STOPPING_SWARM, Step.MOVING_VOLUMES, Step.STARTING, Step.STOPPING, Step.RETURNING_VOLUMES);
-
     private final Transactions transactions;
     private final NodeChannel nodes;
     private final LogSource logs;
@@ -78,7 +76,7 @@ public final class MigrationSteps {
                 .filter(Migrations::isUnderWay)
                 .min(Comparator.comparing((Migration one) ->
                                 one.getStep() == Step.QUEUED || one.getStep() == Step.PREPARING_RETURN)
-                        .thenComparing(one -> !one.getPause() || !PAUSED.contains(one.getStep())));
+                        .thenComparing(one -> !Migrations.isPaused(one)));
     }
 
     /** The group as it is now, if this step is still the one to take. */
@@ -97,7 +95,7 @@ public final class MigrationSteps {
         var state = transactions.afterwards();
         var hosts = new SwarmHosts(nodes, state, migration.getHostsList());
         try {
-            if (migration.getPause() && PAUSED.contains(migration.getStep())) {
+            if (Migrations.isPaused(migration) && migration.getStep() != Step.STARTING_SWARM) {
                 delay.only(migration.getServicesList(), hosts, clock.instant());
             }
             perform(migration, hosts);
@@ -136,10 +134,12 @@ public final class MigrationSteps {
             }
             case PREPARING_RETURN -> {
                 swarm.stop(true);
-                var placed = new MigratedVolumes(hosts, new WayBack(state, migration).placed());
-                placed.move(Direction.TO_DOCKER, true);
-                placed.requireRoomInDocker();
-                new WayBack(transactions.afterwards(), migration).requirePossible();
+                var placed = new WayBack(state, migration).placed();
+                new MigratedVolumes(hosts, placed).move(Direction.TO_DOCKER, true);
+                new DockerCheck(hosts, placed).require();
+                var way = new WayBack(transactions.afterwards(), migration);
+                way.requirePossible();
+                way.awaitBackups();
             }
             case STOPPING -> awaitRemoval(state, migration);
             case RETURNING_VOLUMES ->
@@ -189,22 +189,17 @@ public final class MigrationSteps {
     }
 
     private static void pull(Migration migration, SwarmHosts hosts) {
-        hosts.each(host -> Migrations.live(migration).stream()
-                .filter(service ->
-                        Migrations.nodeIds(service.getTasksList().stream()).contains(host.getNodeId()))
-                .map(service -> service.getSpec().getTask().getContainer().getImage())
-                .distinct()
-                .map(image -> hosts.ask(
-                        host,
-                        NodeCall.PULL,
-                        PullRequest.newBuilder()
-                                .setContainer(ContainerSpec.newBuilder().setImage(image))
-                                .setLogin(hosts.state()
-                                        .loginFor(image)
-                                        .map(ClusterLogin::getAuth)
-                                        .orElse(""))
-                                .build(),
-                        SwarmHosts.LONG))
+        hosts.each(host -> Migrations.pulledOn(migration, host.getNodeId())
+                .map(container -> PullRequest.newBuilder()
+                        .setContainer(container)
+                        .setLogin(hosts.state()
+                                .loginFor(container.getImage())
+                                .map(ClusterLogin::getAuth)
+                                .orElse(""))
+                        .setShared(
+                                !SharedImages.usedBy(hosts.state(), container).isEmpty())
+                        .build())
+                .map(request -> hosts.ask(host, NodeCall.PULL, request, SwarmHosts.LONG))
                 .toList());
     }
 
@@ -240,7 +235,10 @@ public final class MigrationSteps {
                 + Words.few(missing.stream()
                         .map(service -> Names.of(service.getSpec()))
                         .toList())
-                + ": see `docker service ps`. A service with data keeps a node.id constraint for the host of that data";
+                + ": see `docker service ps`"
+                + (missing.stream().anyMatch(service -> service.getReturnToCount() > 0)
+                        ? ". A node.id constraint keeps it on the host with its data"
+                        : "");
         change(migration, (stored, services) -> StepOrder.begin(Step.RETURNED, withFailure(stored, text), services));
     }
 
@@ -310,10 +308,7 @@ public final class MigrationSteps {
         var hosts = new SwarmHosts(nodes, transactions.afterwards(), migration.getHostsList());
         var names = new SwarmServices(hosts, migration)
                 .active().stream().map(service -> Names.of(service.getSpec())).toList();
-        var warning = names.isEmpty()
-                ? ""
-                : "the swarm runs " + Words.few(names)
-                        + " again, apart from the data in Muster. Deploy with muster, and stop it with `docker service scale`";
+        var warning = names.isEmpty() ? "" : "the swarm runs " + Words.few(names) + " again, in addition to Muster";
         if (!warning.equals(migration.getWarning())) {
             change(
                     migration,

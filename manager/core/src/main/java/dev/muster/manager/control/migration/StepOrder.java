@@ -83,6 +83,9 @@ final class StepOrder {
                 if (migration.getPause() || step != Step.STARTING_SWARM) {
                     services.remove(migration);
                 }
+                if (step == Step.RETURNED && migration.getBackRequested()) {
+                    services.discardRotated(migration);
+                }
             }
             case QUEUED, COPYING, PREPARING, STOPPING_SWARM, MOVING_VOLUMES, MOVED, PREPARING_RETURN, UNRECOGNIZED -> {}
         }

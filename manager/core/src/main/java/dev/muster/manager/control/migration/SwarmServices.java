@@ -12,6 +12,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -18,6 +18,7 @@ import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Migrations;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,6 +11,8 @@ import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.TaskStates;
 import dev.muster.api.container.DockerDirectory;
+import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +60,7 @@ record VolumePlanner(Map<MigrationHost, DockerHost> dockers, GroupPlan.Builder p
         users.stream()
                 .filter(user -> SwarmGroups.isSingle(user.getSpec())
                         && user.getTasksList().stream()
-                                .anyMatch(task -> TaskStates.active(task) && !GroupPlanner.hasStarted(task)))
+                                .anyMatch(task -> TaskStates.active(task) && !SlotTasks.hasStarted(task)))
                 .forEach(user -> plan.addBlockers(Names.of(user.getSpec())
                         + " does not run in the swarm, so it is not known which host has the newest data of " + name
                         + ". Wait until it runs, or scale it to 0"));
@@ -66,7 +68,7 @@ record VolumePlanner(Map<MigrationHost, DockerHost> dockers, GroupPlan.Builder p
         // A swarm leaves old volumes on each host on which a task once ran.
         boolean single = users.stream()
                 .allMatch(user -> SwarmGroups.isSingle(user.getSpec())
-                        && user.getTasksList().stream().anyMatch(GroupPlanner::hasStarted));
+                        && user.getTasksList().stream().anyMatch(SlotTasks::hasStarted));
         var moved = MigratedVolume.newBuilder().setName(name);
         var shown = GroupPlan.Volume.newBuilder().setName(name);
         var found = new ArrayList<DockerVolume>();
@@ -85,7 +87,7 @@ record VolumePlanner(Map<MigrationHost, DockerHost> dockers, GroupPlan.Builder p
                     }
                 }));
         var onDisk = found.stream().filter(volume -> !volume.getMounted()).toList();
-        if (!found.isEmpty() && onDisk.stream().allMatch(DockerVolume::hasBytes)) {
+        if (!onDisk.isEmpty() && onDisk.stream().allMatch(DockerVolume::hasBytes)) {
             shown.setBytes(onDisk.stream().mapToLong(DockerVolume::getBytes).sum());
         }
         if (!stale.isEmpty()) {

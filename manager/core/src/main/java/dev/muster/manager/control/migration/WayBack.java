@@ -9,12 +9,15 @@ import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.StorageOperation.Type;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Volume;
+import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.Migrations;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.storage.Operations;
@@ -70,11 +73,9 @@ record WayBack(ClusterState state, Migration migration) {
         var placed = placed();
         for (var volume : placed.getVolumesList()) {
             var name = volume.getName();
-            if (Operations.active(state).stream()
-                    .flatMap(Operations::volumeIds)
-                    .anyMatch(id -> id.split("@", 2)[0].equals(name))) {
+            if (isBusy(name, Type.MOVE, Type.RESTORE, Type.PROMOTE)) {
                 throw ControlFailure.precondition(
-                        "volume " + name + " is being backed up, moved or restored. Try again when that is done");
+                        "volume " + name + " is being moved or restored. Try again when that is done");
             }
             others(state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, name)).values())
                     .findFirst()
@@ -104,6 +105,44 @@ record WayBack(ClusterState state, Migration migration) {
                 });
     }
 
+    /** The node would wait for a backup too, but during the pause. A standby copy only becomes useless. */
+    void awaitBackups() {
+        migration.getVolumesList().stream()
+                .filter(volume -> isBusy(volume.getName(), Type.BACKUP))
+                .findFirst()
+                .ifPresent(volume -> {
+                    throw ControlFailure.unavailable("volume " + volume.getName() + " is being backed up");
+                });
+    }
+
+    private boolean isBusy(String volume, Type... types) {
+        return Operations.active(state).stream()
+                .filter(operation -> List.of(types).contains(operation.getType()))
+                .flatMap(Operations::volumeIds)
+                .anyMatch(id -> id.split("@", 2)[0].equals(volume));
+    }
+
+    /** The secrets and configs that have got new contents here since the move. */
+    List<Payload> rotated() {
+        return migration.getServicesList().stream()
+                .filter(service -> !service.getServiceId().isEmpty())
+                .map(service -> service.getSpec().getTask().getContainer())
+                .flatMap(container -> Stream.concat(
+                        container.getSecretsList().stream()
+                                .flatMap(one -> state
+                                        .secretNamed(one.getSecretName())
+                                        .filter(now -> !now.getId().equals(one.getSecretId()))
+                                        .stream()),
+                        container.getConfigsList().stream()
+                                .flatMap(one -> state
+                                        .configNamed(one.getConfigName())
+                                        .filter(now -> !now.getId().equals(one.getConfigId()))
+                                        .stream())))
+                .map(Payload::new)
+                .distinct()
+                .toList();
+    }
+
     /** What users have changed here since the move. */
     List<String> changes() {
         var changes = new ArrayList<String>();
@@ -124,6 +163,9 @@ record WayBack(ClusterState state, Migration migration) {
                     .forEach(network -> neighbours.addAll(state.servicesUsing(ObjectKey.network(network.getTarget()))
                             .values()));
         }
+        rotated()
+                .forEach(one -> changes.add(ObjectKey.word(one.key().kind()) + " "
+                        + one.annotations().getName() + " has new content in Muster, which the swarm does not get"));
         var stacks = stacks();
         state.services().values().stream()
                 .filter(service -> stacks.contains(SwarmGroups.stack(service.getSpec())))

@@ -63,16 +63,22 @@ public final class PayloadUse {
      * @param leaving ids of services that are removed in the same change
      */
     public static void requireNone(ClusterState state, Payload payload, Set<String> leaving) {
+        var users = users(state, payload, leaving);
+        if (!users.isEmpty()) {
+            throw ControlFailure.invalid(ObjectKey.word(payload.key().kind()) + " '"
+                    + payload.annotations().getName() + "' is in use by " + describe(users));
+        }
+    }
+
+    /** The services and settings that use any version, except the leaving services. */
+    public static Set<String> users(ClusterState state, Payload payload, Set<String> leaving) {
         var users = new TreeSet<String>();
         addUsers(state, payload.key(), leaving, users);
-        var name = payload.annotations().getName();
-        for (var earlier : state.earlierVersions(payload.key().kind(), name)) {
+        for (var earlier : state.earlierVersions(
+                payload.key().kind(), payload.annotations().getName())) {
             addUsers(state, new ObjectKey(payload.key().kind(), earlier), leaving, users);
         }
-        if (!users.isEmpty()) {
-            throw ControlFailure.invalid(
-                    ObjectKey.word(payload.key().kind()) + " '" + name + "' is in use by " + describe(users));
-        }
+        return users;
     }
 
     /** Settings have the names of their flags. */

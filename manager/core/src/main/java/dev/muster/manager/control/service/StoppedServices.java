@@ -95,6 +95,10 @@ public final class StoppedServices {
         if (!service.hasStopped()) {
             return Optional.empty();
         }
+        if (service.getPortsHeld()) {
+            return Optional.of("service " + Names.of(service)
+                    + " is moving from Docker Swarm. Changes are stored, and its migration starts it");
+        }
         var stop = service.getStopped();
         return Optional.of("service " + Names.of(service) + " was stopped by " + stop.getBy() + " at "
                 + Timestamps.instant(stop.getAt()).truncatedTo(ChronoUnit.SECONDS)

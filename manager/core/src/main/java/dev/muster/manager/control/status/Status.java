@@ -17,6 +17,7 @@ import dev.muster.manager.monitoring.health.HealthCache;
 import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Migrations;
 
 /** The calls about the cluster's health. Any thread. */
 public record Status(Transactions transactions, HealthCache health) {
@@ -34,6 +35,12 @@ public record Status(Transactions transactions, HealthCache health) {
                 .setServices(now.serviceCount())
                 .setFeatureLevel(now.state().featureLevel())
                 .addAllAddresses(AddressStatuses.all(now.state()))
+                .addAllInProgress(Migrations.all(now.state()).stream()
+                        .filter(Migrations::isUnderWay)
+                        .limit(MAX_IN_PROGRESS)
+                        .map(group -> "group " + group.getId() + " is moving between Docker Swarm and Muster"
+                                + (Migrations.isPaused(group) ? ", and its services are paused" : ""))
+                        .toList())
                 .addAllInProgress(now.inProgress()
                         .limit(MAX_IN_PROGRESS)
                         .map(service -> service.name() + " is " + service.status() + ": " + service.counts())

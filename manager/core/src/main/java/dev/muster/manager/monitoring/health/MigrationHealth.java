@@ -2,36 +2,26 @@ package dev.muster.manager.monitoring.health;
 
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
-import dev.muster.api.Kind;
 import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Migrations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The groups whose move from Docker Swarm has failed or is stuck, or that run in both clusters. Pure. */
 final class MigrationHealth {
     /** Most steps take seconds. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    /** In these steps, a group that moves with a pause serves in neither cluster. */
-    private static final Set<Step> PAUSE = Set.of(
-            Step.STOPPING_SWARM,
-            Step.MOVING_VOLUMES,
-            Step.STARTING,
-            Step.STOPPING,
-            Step.RETURNING_VOLUMES,
-            Step.STARTING_SWARM);
-
     private MigrationHealth() {}
 
     static List<HealthProblem> all(ClusterState state, Instant now) {
-        return state.objects(Kind.KIND_MIGRATION).values().stream()
-                .flatMap(group -> of((Migration) group, now).stream())
+        return Migrations.all(state).stream()
+                .flatMap(group -> of(group, now).stream())
                 .toList();
     }
 
@@ -42,12 +32,14 @@ final class MigrationHealth {
                     Mark.WARN,
                     "has services that run in Docker Swarm again",
                     group.getWarning(),
-                    "Stop them in Docker, and deploy only with Muster.");
+                    "Scale them to 0 in Docker, and deploy only with Muster.");
         }
-        if (!group.getWaiting().isEmpty()
-                && !Set.of(Step.QUEUED, Step.MOVED, Step.RETURNED).contains(group.getStep())
+        boolean down = Migrations.isPaused(group);
+        if ((down || !group.getWaiting().isEmpty())
+                && Migrations.isUnderWay(group)
+                && group.getStep() != Step.QUEUED
                 && now.isAfter(Timestamps.instant(group.getSince()).plus(PATIENCE))) {
-            boolean down = group.getPause() && PAUSE.contains(group.getStep());
+
             return problem(
                     group,
                     down ? Mark.BAD : Mark.WARN,
@@ -62,8 +54,8 @@ final class MigrationHealth {
         String reason = group.getFailure().lines().findFirst().orElseThrow();
         return problem(
                 group,
-                Mark.WARN,
-                "has failed",
+                down ? Mark.BAD : Mark.WARN,
+                down ? "has failed, and its services are paused" : "has failed",
                 reason,
                 switch (group.getStep()) {
                     case MOVED -> "Repeat muster migrate back, or keep the group here with muster migrate finish.";
@@ -82,7 +74,7 @@ final class MigrationHealth {
                         group.getSince(),
                         "The migration of " + group.getId(),
                         text)
-                .setWhy(why.endsWith(".") ? why : why + ".")
+                .setWhy(why.isEmpty() || why.endsWith(".") ? why : why + ".")
                 .setFix(fix)
                 .build());
     }

@@ -9,6 +9,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.Migrations;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.storage.CsiWorks;
@@ -72,6 +73,11 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                             .flatMap(state ->
                                     Stream.ofNullable(state.operations().get(id)))
                             .forEach(changes::add);
+                case KIND_MIGRATION ->
+                    Stream.of(before, after)
+                            .flatMap(state -> Migrations.named(state, id).stream())
+                            .flatMap(migration -> migration.getHostsList().stream())
+                            .forEach(host -> changes.own.add(host.getNodeId()));
                 case KIND_CLUSTER -> {
                     if (!before.cluster()
                             .map(Cluster::getBackupTarget)

@@ -18,6 +18,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Migrations;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.storage.CsiWorks;
 import dev.muster.manager.storage.Works;
@@ -229,6 +230,10 @@ final class NodeItems {
             SharedImages.usedBy(state, revision.getTask().getContainer())
                     .forEach(image -> addSharedImage(image, items));
         }
+        Migrations.all(state).stream()
+                .flatMap(migration -> Migrations.pulledOn(migration, nodeId))
+                .flatMap(container -> SharedImages.usedBy(state, container).stream())
+                .forEach(image -> addSharedImage(image, items));
         for (var attachment : state.node(nodeId).map(Node::getAttachmentsList).orElse(List.of())) {
             if (!attachment.getAddress().isEmpty()) {
                 state.network(attachment.getNetworkId())

@@ -131,6 +131,11 @@ public record Differences(UnaryOperator<String> networkNames, boolean showsConfi
         if (Replicas.isReplicated(spec)) {
             complete.getReplicatedBuilder().setReplicas(Replicas.of(spec));
         }
+        if (spec.hasReplicatedJob()) {
+            complete.getReplicatedJobBuilder()
+                    .setMaxConcurrent(Replicas.maxConcurrent(spec.getReplicatedJob()))
+                    .setTotalCompletions(Replicas.totalCompletions(spec.getReplicatedJob()));
+        }
         complete.getEndpointBuilder();
         complete.getTaskBuilder().getRestartBuilder();
         return complete.build();

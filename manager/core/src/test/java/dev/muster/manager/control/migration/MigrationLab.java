@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.muster.api.LogMessage;
 import dev.muster.api.Migration;
+import dev.muster.api.Migration.Step;
 import dev.muster.api.Mount;
 import dev.muster.api.PlanMigrationRequest;
 import dev.muster.api.PlanMigrationResponse;
@@ -12,11 +13,14 @@ import dev.muster.api.ReturnMigrationRequest;
 import dev.muster.api.RunMigrationRequest;
 import dev.muster.api.ServiceLogsResponse;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.SwarmOrder.Form;
+import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.state.Migrations;
 import dev.muster.rpc.RpcFailure;
 import java.time.Duration;
 import java.util.List;
@@ -162,5 +166,19 @@ final class MigrationLab {
         return cluster.state().serviceNamed(service).isEmpty()
                 ? List.of()
                 : Migrations.nodeIds(cluster.tasks(service).stream().filter(TaskStates::runs));
+    }
+
+    void moveShop() {
+        shop();
+        run();
+        settle();
+    }
+
+    void assertShopIsInTheSwarm() {
+        assertThat(group("shop").getStep()).isEqualTo(Step.RETURNED);
+        assertThat(swarm.forms.values()).containsOnly(Form.STORED);
+        assertThat(swarm.tasks("shop_db")).extracting(Task::getNodeId).containsExactly("swarm-node2");
+        assertThat(swarm.inDocker).containsExactly("data@node1", "data@node2");
+        assertThat(cluster.state().serviceNamed("shop_db")).isEmpty();
     }
 }

@@ -121,7 +121,8 @@ class MigrationPlansTest {
                                 .getTasksBuilder(0)
                                 .getStatusBuilder()
                                 .setState(TaskState.TASK_PREPARING)),
-                obstacle("node3 is down in Muster", lab -> lab.cluster.nodeState("node3", NodeState.NODE_DOWN)),
+                obstacle(
+                        "node3 is not connected to Muster", lab -> lab.cluster.nodeState("node3", NodeState.NODE_DOWN)),
                 obstacle("node3 is not a node of this cluster", lab -> lab.cluster.removeNode("node3")),
                 obstacle(
                         "--open-firewall",
@@ -130,6 +131,14 @@ class MigrationPlansTest {
                                 node -> node.setDescription(node.getDescription().toBuilder()
                                         .setNetwork(
                                                 NodeNetwork.newBuilder().addClosedFirewalls("ip filter FORWARD"))))),
+                obstacle("Start musterd with --group 108 on node2", lab -> {
+                    lab.swarm.socketGroup = 108;
+                    container(lab)
+                            .setUser("1000")
+                            .addMountsBuilder()
+                            .setSource("/var/run/docker.sock")
+                            .setTarget("/sock");
+                }),
                 obstacle("node3 stopped responding", lab -> lab.swarm.fails = (_, node) -> node.equals("node3")),
                 obstacle("cannot get the image local", lab -> container(lab).setImage("local")));
     }

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.FinishMigrationRequest;
+import dev.muster.api.GetHealthRequest;
 import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
-import dev.muster.api.Mount;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.StackSpec;
@@ -19,8 +19,7 @@ import dev.muster.api.TaskState;
 import dev.muster.manager.service.placement.VolumeRecords;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
-import dev.muster.manager.storage.StorageCluster;
-import dev.muster.manager.storage.Works;
+import dev.muster.manager.state.Migrations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,23 +34,9 @@ class MigrationStepsTest {
     private final MigrationLab lab = new MigrationLab();
     private final ToySwarm swarm = lab.swarm;
 
-    private void moveShop() {
-        lab.shop();
-        lab.run();
-        lab.settle();
-    }
-
-    private void assertShopIsInTheSwarm() {
-        assertThat(lab.group("shop").getStep()).isEqualTo(Step.RETURNED);
-        assertThat(swarm.forms.values()).containsOnly(Form.STORED);
-        assertThat(swarm.tasks("shop_db")).extracting(Task::getNodeId).containsExactly("swarm-node2");
-        assertThat(swarm.inDocker).containsExactly("data@node1", "data@node2");
-        assertThat(lab.cluster.state().serviceNamed("shop_db")).isEmpty();
-    }
-
     @Test
     void aGroupMovesWithItsCurrentVolumeItsSecretAndItsSubnet() {
-        moveShop();
+        lab.moveShop();
 
         var state = lab.cluster.state();
         assertThat(lab.group("shop").getStep()).isEqualTo(Step.MOVED);
@@ -82,6 +67,12 @@ class MigrationStepsTest {
 
         assertThat(swarm.delayed).containsExactly("8080@node1", "8080@node2", "8080@node3");
         assertThat(lab.cluster.service("shop_web").getPortsHeld()).isTrue();
+        assertThat(lab.cluster
+                        .control()
+                        .status()
+                        .get(GetHealthRequest.getDefaultInstance())
+                        .getInProgressList())
+                .contains("group shop is moving between Docker Swarm and Muster, and its services are paused");
         var start = StartServiceRequest.newBuilder().setId("shop_db").build();
         assertThatThrownBy(() -> lab.cluster.control().services().start(start))
                 .hasMessageContaining("still runs in Docker Swarm");
@@ -100,25 +91,13 @@ class MigrationStepsTest {
     }
 
     @Test
-    void theSwarmStartsAReturnedDatabaseOnTheHostWithItsData() {
-        moveShop();
-
-        lab.back(false);
-        lab.settle();
-
-        assertShopIsInTheSwarm();
-        assertThat(lab.group("shop").getFailure()).isEmpty();
-        assertThat(swarm.delayed).isEmpty();
-    }
-
-    @Test
     void aGroupThatIsNeverReadyGoesBackAndTheNextOneStays() {
         lab.cluster.agents().image("db", new ToyAgents.Behaviour.FailsToStart());
         swarm.add(inStack("wiki_web", 2), "node1", "node2");
 
-        moveShop();
+        lab.moveShop();
 
-        assertShopIsInTheSwarm();
+        lab.assertShopIsInTheSwarm();
         assertThat(lab.group("shop").getFailure()).startsWith("after 5 min, not ready in Muster: shop_db");
         assertThat(lab.group("wiki").getFailure()).isEqualTo("not begun, because shop has failed");
         lab.back(false);
@@ -179,7 +158,7 @@ class MigrationStepsTest {
                 .getStatusBuilder()
                 .setState(TaskState.TASK_FAILED);
 
-        moveShop();
+        lab.moveShop();
 
         assertThat(swarm.forms).containsEntry("shop_job", Form.STORED).containsEntry("shop_once", Form.STORED);
         assertThat(lab.cluster.tasks("shop_job"))
@@ -193,7 +172,9 @@ class MigrationStepsTest {
     @Test
     void aStackFileThatSpellsNoDefaultsRunsNoJobAgain() {
         var file = inStack("shop_job", 1).setReplicatedJob(ReplicatedJobMode.getDefaultInstance());
-        var inSwarm = file.clone();
+        var inSwarm = file.clone()
+                .setReplicatedJob(
+                        ReplicatedJobMode.newBuilder().setMaxConcurrent(1).setTotalCompletions(1));
         inSwarm.getTaskBuilder().getContainerBuilder().getPrivilegesBuilder();
         swarm.add(inSwarm, "node1");
         swarm.objects().getTasksBuilder(0).setSlot(0).getStatusBuilder().setState(TaskState.TASK_COMPLETE);
@@ -230,42 +211,6 @@ class MigrationStepsTest {
     }
 
     @Test
-    void aVolumeMovesOnWithoutDockersSocketAndReturnsFromItsNewHost() {
-        lab.shop();
-        swarm.objects()
-                .getServicesBuilder(0)
-                .getSpecBuilder()
-                .getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setSource("/var/run/docker.sock")
-                .setTarget("/sock");
-        lab.run();
-        lab.settle();
-        var storage = new StorageCluster(lab.cluster);
-        storage.run(Duration.ofSeconds(1));
-
-        storage.move("data", "node3");
-        lab.cluster.settle();
-        assertThat(Works.of(lab.cluster.state(), "node3")
-                        .getFirst()
-                        .getPrepare()
-                        .getContainersOrThrow("shop_db")
-                        .getMountsList())
-                .extracting(Mount::getSource)
-                .containsExactly("data");
-        assertThatThrownBy(() -> lab.back(true)).hasMessageContaining("is being backed up, moved or restored");
-        storage.succeed();
-        swarm.inMuster.clear();
-        swarm.inMuster.add("data@node3");
-        lab.back(false);
-        lab.settle();
-
-        assertThat(swarm.inDocker).contains("data@node3");
-        assertThat(swarm.tasks("shop_db")).extracting(Task::getNodeId).containsExactly("swarm-node3");
-    }
-
-    @Test
     void aDeployInTheSwarmAfterThePlanIsKept() {
         lab.shop();
         lab.run();
@@ -288,40 +233,8 @@ class MigrationStepsTest {
         swarm.fails = (_, node) -> node.equals("node3");
         lab.settle();
 
-        assertShopIsInTheSwarm();
+        lab.assertShopIsInTheSwarm();
         assertThat(lab.group("shop").getStarted()).isFalse();
-    }
-
-    @Test
-    void changesSinceTheMoveNeedConsent() {
-        moveShop();
-        lab.cluster.scale("shop_web", 3);
-        swarm.forms.put("shop_db", Form.ANY);
-        swarm.tick();
-
-        lab.watch("shop");
-        assertThat(lab.group("shop").getWarning()).startsWith("the swarm runs shop_db again");
-        assertThatThrownBy(() -> lab.back(false))
-                .hasMessageContainingAll(
-                        "shop_web was changed in Muster", "shop_db was changed in the swarm", "--discard-changes");
-        lab.back(true);
-        lab.settle();
-
-        assertShopIsInTheSwarm();
-    }
-
-    @Test
-    void aReturnThatWouldMeetOtherDataIsRefusedBeforeAnythingStops() {
-        moveShop();
-        swarm.inDocker.add("data@node2");
-
-        assertThatThrownBy(() -> lab.back(true))
-                .hasMessageContaining("Docker has other files in its volume data on node2");
-        swarm.inDocker.remove("data@node2");
-        lab.cluster.create(MigrationLab.withVolume(Specs.replicated("backup", 0), "data"));
-        assertThatThrownBy(() -> lab.back(true)).hasMessageContaining("service backup uses the volume data");
-
-        assertThat(lab.group("shop").getStep()).isEqualTo(Step.MOVED);
     }
 
     @Test
@@ -377,7 +290,7 @@ class MigrationStepsTest {
             if (lab.group("shop").getStep() == Step.MOVED) {
                 assertThat(lab.nodesOf("shop_db")).containsExactly("node2");
             } else {
-                assertShopIsInTheSwarm();
+                lab.assertShopIsInTheSwarm();
             }
         }
     }

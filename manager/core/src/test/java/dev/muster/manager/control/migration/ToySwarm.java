@@ -56,6 +56,7 @@ final class ToySwarm implements NodeChannel {
     final Set<String> delayed = new TreeSet<>();
     final Set<String> pulled = new TreeSet<>();
     boolean mountsSecrets;
+    int socketGroup;
     /** Asked before and after each call, with its name and node. */
     BiPredicate<String, String> fails = (_, _) -> false;
 
@@ -170,7 +171,10 @@ final class ToySwarm implements NodeChannel {
     }
 
     DockerHost inspect(String node, DockerHostRequest request) {
-        var host = DockerHost.newBuilder().setNodeId("swarm-" + node);
+        var host = DockerHost.newBuilder()
+                .setNodeId("swarm-" + node)
+                .setSocketGroup(socketGroup)
+                .addAllMissingImages(request.getImagesList());
         for (var name : request.getVolumesList()) {
             boolean theirs = inDocker.contains(name + "@" + node);
             boolean ours = inMuster.contains(name + "@" + node);

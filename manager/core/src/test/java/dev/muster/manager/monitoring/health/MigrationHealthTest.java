@@ -18,6 +18,8 @@ class MigrationHealthTest {
                 "MOVED|''|''|''|600|''",
                 "MOVED|''|''|db runs|0|WARNING has services that run in Docker Swarm again: db runs.",
                 "RETURNED|''|db is late|''|0|WARNING has failed: db is late.",
+                "STOPPING|''|db is late|''|0|FAILING has failed, and its services are paused: db is late.",
+                "MOVING_VOLUMES|''|''|''|61|'FAILING is waiting, and its services are paused: '",
                 "QUEUED|another group|''|''|600|''",
                 "PREPARING|an image|''|''|60|''",
                 "PREPARING|an image|''|''|61|WARNING is waiting: an image.",

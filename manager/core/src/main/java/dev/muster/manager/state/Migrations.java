@@ -1,25 +1,34 @@
-package dev.muster.manager.control.migration;
+package dev.muster.manager.state;
 
+import dev.muster.api.ContainerSpec;
 import dev.muster.api.Durations;
 import dev.muster.api.Kind;
 import dev.muster.api.MigratedService;
 import dev.muster.api.Migration;
+import dev.muster.api.Migration.Step;
 import dev.muster.api.MigrationsResponse;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
-import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Queries about migrations. Pure. */
 public final class Migrations {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
+
+    private static final Set<Step> PAUSED = Set.of(
+            Step.STOPPING_SWARM,
+            Step.MOVING_VOLUMES,
+            Step.STARTING,
+            Step.STOPPING,
+            Step.RETURNING_VOLUMES,
+            Step.STARTING_SWARM);
 
     private Migrations() {}
 
@@ -36,31 +45,48 @@ public final class Migrations {
 
     /** Whether the leader has steps to take. */
     public static boolean isUnderWay(Migration migration) {
-        return migration.getStep() != Migration.Step.MOVED && migration.getStep() != Migration.Step.RETURNED;
+        return migration.getStep() != Step.MOVED && migration.getStep() != Step.RETURNED;
     }
 
-    static Duration timeout(Migration migration) {
+    /** Whether the group's clients are served by neither cluster. */
+    public static boolean isPaused(Migration migration) {
+        return migration.getPause() && PAUSED.contains(migration.getStep());
+    }
+
+    /** The containers whose images a node pulls for the switch. */
+    public static Stream<ContainerSpec> pulledOn(Migration migration, String nodeId) {
+        return live(migration).stream()
+                .filter(service -> migration.getStep() == Step.PREPARING
+                        && service.getTasksList().stream()
+                                .anyMatch(task -> task.getNodeId().equals(nodeId)))
+                .map(service -> ContainerSpec.newBuilder()
+                        .setImage(service.getSpec().getTask().getContainer().getImage())
+                        .build())
+                .distinct();
+    }
+
+    public static Duration timeout(Migration migration) {
         return Durations.positive(migration.getTimeout(), DEFAULT_TIMEOUT);
     }
 
     /** This cluster's service, unless it is removed or not created yet. */
-    static Optional<Service> service(ClusterState state, MigratedService migrated) {
+    public static Optional<Service> service(ClusterState state, MigratedService migrated) {
         return state.service(migrated.getServiceId()).filter(service -> !service.getPendingDelete());
     }
 
     /** The services that the switch stops and starts in the swarm. */
-    static List<MigratedService> live(Migration migration) {
+    public static List<MigratedService> live(Migration migration) {
         return migration.getServicesList().stream()
                 .filter(service -> !service.getEnded())
                 .toList();
     }
 
     /** How many tasks have to run before the service is ready: as many as in the swarm. */
-    static long expected(MigratedService service) {
+    public static long expected(MigratedService service) {
         return service.getTasksList().stream().filter(TaskStates::runs).count();
     }
 
-    static List<String> nodeIds(Stream<Task> tasks) {
+    public static List<String> nodeIds(Stream<Task> tasks) {
         return tasks.map(Task::getNodeId)
                 .filter(id -> !id.isEmpty())
                 .distinct()
@@ -69,7 +95,7 @@ public final class Migrations {
     }
 
     /** The migrations without specs, which may hold passwords. */
-    static MigrationsResponse shown(Collection<Migration> migrations, Collection<String> notes) {
+    public static MigrationsResponse shown(Collection<Migration> migrations, Collection<String> notes) {
         var response =
                 MigrationsResponse.newBuilder().addAllMigrations(migrations).addAllNotes(notes);
         for (var migration : response.getMigrationsBuilderList()) {
