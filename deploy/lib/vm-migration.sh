@@ -92,9 +92,6 @@ migration_test() {
     move run "$muster_node"
     move back "$swarm_node"
     move run "$muster_node"
-    must "muster migrate finish" "muster migrate finish --yes"
-    has "services in Docker Swarm" 0 "docker service ls -q | wc -l"
-    wait_until 60 all_ports_lead_to "$muster_node" || fails "after 'muster migrate finish', not every port leads to Muster"
     wait_until "$longest" has_enough_requests || fails "fewer than $least_requests requests were made"
     kill "${clients[@]}"
 
@@ -103,5 +100,8 @@ migration_test() {
     check_requests "$chosen_port" "the port that the swarm chose" "${turns[@]}"
     check_requests 8081 "with a pause" "${turns[@]}"
     [ -z "$lost" ] || fails "$lost"
+    must "muster migrate finish" "muster migrate finish --yes"
+    has "services in Docker Swarm" 0 "docker service ls -q | wc -l"
+    wait_until 60 all_ports_lead_to "$muster_node" || fails "after 'muster migrate finish', not every port leads to Muster"
     has "stack traces in the daemon's log" 0 "journalctl --quiet --unit musterd --output cat | grep -cE '^\s+at '"
 }

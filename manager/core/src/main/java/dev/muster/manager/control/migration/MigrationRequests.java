@@ -129,7 +129,8 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
                             hosts.askManager(NodeCall.MOUNT_SWARM_SECRETS, MountSecretsRequest.getDefaultInstance());
                         } catch (ControlFailure e) {
                             throw new ControlFailure(
-                                    e.code(), e.text() + ". If the swarm is gone for good, add --force");
+                                    e.code(),
+                                    e.text() + ". Repeat the command, with --force if the swarm is gone for good");
                         }
                     });
             transactions.commit("FinishMigration", (now, changes) -> {
