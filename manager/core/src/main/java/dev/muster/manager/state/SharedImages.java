@@ -5,8 +5,10 @@ import dev.muster.api.Hook;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
 import dev.muster.api.Reachability;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
+import dev.muster.api.StorageOperation;
 import dev.muster.api.TaskStates;
 import java.time.Duration;
 import java.util.HashMap;
@@ -66,7 +68,17 @@ public final class SharedImages {
                 .toList();
     }
 
-    /** The shared images that a node may read: those of its tasks, and those that it pulls ahead of an update or a migration. */
+    /** The revisions whose images a node gets before a storage operation brings their tasks there. */
+    public static List<ServiceRevision> prepared(ClusterState state, String nodeId) {
+        return state.operations().values().stream()
+                .filter(one -> one.getStep() == StorageOperation.Step.PREPARING
+                        && one.getTo().equals(nodeId))
+                .flatMap(one -> one.getPreparedList().stream())
+                .flatMap(id -> Stream.ofNullable(state.revisions().get(id)))
+                .toList();
+    }
+
+    /** The shared images that a node may read: those of its tasks, and those that it pulls ahead of an update, a move or a migration. */
     public static List<SharedImage> neededOn(ClusterState state, String nodeId) {
         var ofTasks = state.tasksByNode(nodeId).values().stream()
                 .filter(task -> !TaskStates.ended(task))
@@ -74,7 +86,11 @@ public final class SharedImages {
                         Stream.of(state.revision(task)),
                         state.revision(task.getServiceId(), task.getNextRevision()).stream()))
                 .map(revision -> revision.getTask().getContainer());
-        return Stream.concat(ofTasks, Migrations.all(state).stream().flatMap(one -> Migrations.pulledOn(one, nodeId)))
+        var ofMoves = prepared(state, nodeId).stream()
+                .map(revision -> revision.getTask().getContainer());
+        var ofMigrations = Migrations.all(state).stream().flatMap(one -> Migrations.pulledOn(one, nodeId));
+        return Stream.of(ofTasks, ofMoves, ofMigrations)
+                .flatMap(containers -> containers)
                 .flatMap(SharedImages::pinned)
                 .distinct()
                 .flatMap(digest -> withDigest(state, digest).stream())

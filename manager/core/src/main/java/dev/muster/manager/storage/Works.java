@@ -32,15 +32,6 @@ public final class Works {
                 .toList();
     }
 
-    /** The revisions whose images the node gets ahead of their tasks. */
-    public static List<ServiceRevision> prepared(ClusterState state, String nodeId) {
-        return state.operations().values().stream()
-                .filter(one -> one.getStep() == StorageOperation.Step.PREPARING
-                        && one.getTo().equals(nodeId))
-                .flatMap(one -> prepared(state, one))
-                .toList();
-    }
-
     private static Stream<ServiceRevision> prepared(ClusterState state, StorageOperation operation) {
         return operation.getPreparedList().stream()
                 .flatMap(id -> Stream.ofNullable(state.revisions().get(id)));

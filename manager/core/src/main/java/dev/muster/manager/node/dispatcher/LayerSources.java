@@ -26,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Tells agents where to get the blobs of their tasks' shared images. It lasts for one leadership: agents tell the next
@@ -56,10 +55,7 @@ final class LayerSources {
 
     FindSourceResponse find(String nodeId, FindSourceRequest request, Duration maxWait) {
         var state = states.get();
-        var prepared = Works.prepared(state, nodeId).stream()
-                .flatMap(revision ->
-                        SharedImages.usedBy(state, revision.getTask().getContainer()).stream());
-        var image = Stream.concat(SharedImages.neededOn(state, nodeId).stream(), prepared)
+        var image = SharedImages.neededOn(state, nodeId).stream()
                 .filter(used -> used.getId().equals(request.getImage()))
                 .findFirst()
                 .orElseThrow(LayerSources::denied);

@@ -225,7 +225,7 @@ final class NodeItems {
                     ItemKey.work(work.getId()),
                     Assignment.newBuilder().setStorageWork(work).build());
         }
-        for (var revision : Works.prepared(state, nodeId)) {
+        for (var revision : SharedImages.prepared(state, nodeId)) {
             addLogin(state, revision, items);
             SharedImages.usedBy(state, revision.getTask().getContainer())
                     .forEach(image -> addSharedImage(image, items));
