@@ -30,11 +30,11 @@ class MigrationFaultsIT {
     private static final String GUIDE_AND_LINK = """
         for node in node-2 node-3; do docker node update --label-add environment=production $node; done
         for secret in db_password jwt_secret; do printf swordfish | docker secret create $secret -; done
-        cd %s
+        cd $DIR
         openssl req -x509 -newkey ec -nodes -subj /CN=myapp -pkeyopt ec_paramgen_curve:P-256 -keyout ssl_key -out ssl_cert
         for secret in ssl_cert ssl_key; do docker secret create $secret $secret; done
-        docker %s
-        docker service create -d --name link --network myapp_frontend --network %s --constraint node.labels.type==database \\
+        docker $GUIDE
+        docker service create -d --name link --network myapp_frontend --network $NETWORK --constraint node.labels.type==database \\
             --stop-grace-period 8s --health-cmd 'test -e /dev/shm/up' --health-interval 2s --health-retries 30 \\
             busybox:1.36 sh -c 'sleep 8; touch /dev/shm/up; sleep 1d'
         """;
@@ -55,7 +55,13 @@ class MigrationFaultsIT {
     @Order(1)
     void runBackAndRunLoseNoWriteWhenEachStepIsInterrupted() throws IOException {
         var store = new Store(cluster, "shop");
-        swarm.type(1, GUIDE_AND_LINK.formatted(cluster.dir().resolve("outside"), GUIDE, store.network()))
+        swarm.type(
+                        1,
+                        GUIDE_AND_LINK
+                                .replace(
+                                        "$DIR", cluster.dir().resolve("outside").toString())
+                                .replace("$GUIDE", GUIDE)
+                                .replace("$NETWORK", store.network()))
                 .ok();
         int services = Store.SERVICES + 4;
         swarm.awaitServices(services);

@@ -88,10 +88,15 @@ class HostsIT {
     @Test
     @Order(3)
     void theHostJoinsOnceThePortIsOpenAndNeedsNoPackage() {
-        assertThat(add("--role manager --package /home --advertise-addr %3$s/24 root@%3$s")
-                        .ok())
+        assertThat(
+                        add("--role manager --package /home --advertise-addr %3$s/24 --open-firewall --listen-addr 0.0.0.0:2477 root@%3$s")
+                                .ok())
                 .endsWith(": joined as node-3");
         assertThat(cluster.type(1, NODES).lines()).endsWith("node-3 Ready Reachable");
+        assertThat(cluster.type(1, "muster node inspect --format '{{.ManagerStatus.Addr}}' node-3")
+                        .ok())
+                .isEqualTo(cluster.address(3) + ":2477");
+        assertThat(cluster.type(3, "cat /proc/$(" + DAEMON + ")/cmdline").ok()).contains("--open-firewall");
     }
 
     @Test

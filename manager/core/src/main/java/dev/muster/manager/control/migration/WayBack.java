@@ -9,7 +9,7 @@ import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.StorageOperation.Type;
+import dev.muster.api.StorageOperation;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Volume;
 import dev.muster.manager.control.payload.Payload;
@@ -73,7 +73,8 @@ record WayBack(ClusterState state, Migration migration) {
         var placed = placed();
         for (var volume : placed.getVolumesList()) {
             var name = volume.getName();
-            if (isBusy(name, Type.MOVE, Type.RESTORE, Type.PROMOTE)) {
+            if (isBusy(
+                    name, StorageOperation.Type.MOVE, StorageOperation.Type.RESTORE, StorageOperation.Type.PROMOTE)) {
                 throw ControlFailure.precondition(
                         "volume " + name + " is being moved or restored. Try again when that is done");
             }
@@ -108,14 +109,14 @@ record WayBack(ClusterState state, Migration migration) {
     /** The node would wait for a backup too, but during the pause. A standby copy only becomes useless. */
     void awaitBackups() {
         migration.getVolumesList().stream()
-                .filter(volume -> isBusy(volume.getName(), Type.BACKUP))
+                .filter(volume -> isBusy(volume.getName(), StorageOperation.Type.BACKUP))
                 .findFirst()
                 .ifPresent(volume -> {
                     throw ControlFailure.unavailable("volume " + volume.getName() + " is being backed up");
                 });
     }
 
-    private boolean isBusy(String volume, Type... types) {
+    private boolean isBusy(String volume, StorageOperation.Type... types) {
         return Operations.active(state).stream()
                 .filter(operation -> List.of(types).contains(operation.getType()))
                 .flatMap(Operations::volumeIds)
