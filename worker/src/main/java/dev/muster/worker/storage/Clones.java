@@ -53,7 +53,7 @@ public final class Clones {
             CopySource source = request -> reader.open(request, false);
             copier.ahead(() -> {
                 pass.set(reader.begin(names, false));
-                copier.pass(source, Objects.requireNonNull(pass.get()), directories, false);
+                copier.live().pass(source, Objects.requireNonNull(pass.get()), directories, false);
             });
             freezer.freeze(names, () -> copier.pass(source, reader.begin(names, true), directories, true));
         }

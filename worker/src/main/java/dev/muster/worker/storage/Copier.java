@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
  * Brings a directory up to date with a volume, by rsync. Sizes and times do not show all changes, so the files that
  * were written since the directory's last complete pass are compared by content. Thread-safe.
  */
-record Copier(Disk disk, LongSupplier nanoClock) {
+record Copier(Disk disk, LongSupplier nanoClock, boolean lenient) {
     /** In a copy: the start of its last complete pass, and a line that says for which source and boot it is valid. */
     static final String SINCE = "since";
 
@@ -33,6 +33,7 @@ record Copier(Disk disk, LongSupplier nanoClock) {
     /** After a pass this short, another one would not leave less for the last. */
     private static final Duration SHORT_PASS = Duration.ofSeconds(2);
 
+    private static final int PARTIAL = 23;
     private static final int VANISHED = 24;
 
     /** Runs rsync so that its "remote shell" is this process's input and output. */
@@ -48,6 +49,15 @@ record Copier(Disk disk, LongSupplier nanoClock) {
             "--timeout=300",
             "--blocking-io",
             SHELL);
+
+    Copier(Disk disk, LongSupplier nanoClock) {
+        this(disk, nanoClock, false);
+    }
+
+    /** For passes that a last one follows. They leave files to it that could not be read, as when they shrink meanwhile. */
+    Copier live() {
+        return new Copier(disk, nanoClock, true);
+    }
 
     /** Repeats a pass over volumes that are in use, so that little is left for the last one. */
     void ahead(Freezer.Step pass) throws IOException, InterruptedException {
@@ -162,7 +172,9 @@ record Copier(Disk disk, LongSupplier nanoClock) {
                 disk.requireSpace(request.getVolume(), 0);
             }
             var exit = running.await();
-            if (exit.code() == 0 || (exit.code() == VANISHED && !request.getLast())) {
+            if (exit.code() == 0
+                    || (exit.code() == VANISHED && !request.getLast())
+                    || (exit.code() == PARTIAL && lenient && relay.failure().isEmpty())) {
                 return;
             }
             switch (relay.failure().orElse(null)) {

@@ -47,7 +47,8 @@ public final class LocalCopies {
         CopySource source = request -> reader.open(request, false);
         disk.syncAlong(() -> {
             if (ahead) {
-                copier.ahead(() -> copier.pass(source, reader.beginForeign(name, false), Map.of(name, copy), false));
+                copier.ahead(
+                        () -> copier.live().pass(source, reader.beginForeign(name, false), Map.of(name, copy), false));
             }
             if (last) {
                 copier.pass(source, reader.beginForeign(name, true), Map.of(name, copy), true);

@@ -109,7 +109,7 @@ record Receiver(
             if (order.getMode() == ReceiveWork.Mode.STANDBY) {
                 release(pass, directories);
             }
-            copier.pass(source, pass, directories, last);
+            (order.getMode() == ReceiveWork.Mode.AHEAD ? copier.live() : copier).pass(source, pass, directories, last);
         } finally {
             channel.shutdownNow();
         }

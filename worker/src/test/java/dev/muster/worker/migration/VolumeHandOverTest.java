@@ -99,6 +99,28 @@ class VolumeHandOverTest {
         }
     }
 
+    @Test
+    void aFileThatKeepsShrinkingIsLeftToTheLastPass() throws IOException, InterruptedException {
+        try (var lab = new DockerLab(directory, "-t tmpfs none")) {
+            lab.volume("db", FILES);
+            var rotation = new ProcessBuilder("sh", "-c", "while :; do truncate -s 200M log; sleep .1; : >log; done")
+                    .directory(lab.inDocker("db").toFile())
+                    .start();
+            try {
+                for (int pass = 0; pass < 3; pass++) {
+                    hand(lab, TO_MUSTER, true);
+                }
+            } finally {
+                rotation.destroyForcibly().waitFor();
+            }
+            shell(lab.inDocker("db"), "sleep .2; echo last >log");
+
+            hand(lab, TO_MUSTER, false);
+
+            assertThat(lab.inMuster("db").resolve("log")).hasContent("last");
+        }
+    }
+
     /** Each case is the state after some of the renames of a move, and the order that comes next. */
     @ParameterizedTest
     @CsvSource({
