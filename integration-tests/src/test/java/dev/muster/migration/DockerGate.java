@@ -19,7 +19,7 @@ final class DockerGate implements AutoCloseable {
     /** Called before each piece of an answer, on the connection's own thread. It may block. */
     @FunctionalInterface
     interface Delay {
-        /** @param request the beginning of the last request, such as "GET /info" */
+        /** Gets the beginning of the last request, such as "GET /info". */
         void beforeAnswer(String request);
     }
 

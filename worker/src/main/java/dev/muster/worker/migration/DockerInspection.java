@@ -62,6 +62,7 @@ record DockerInspection(DockerEngine docker, LocalVolumes volumes, InstantSource
         if (request.getMeasure()) {
             int group = group(docker.socket());
             host.setSocketGroup(group == group(docker.ownSocket()) ? 0 : group);
+            host.setFreeBytes(Files.getFileStore(volumes.root()).getUsableSpace());
             measure(contents);
             for (var container : active) {
                 if (request.getServicesList().contains(container.serviceId())) {

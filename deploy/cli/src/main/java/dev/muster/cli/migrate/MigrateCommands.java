@@ -221,6 +221,11 @@ public final class MigrateCommands {
                 done.getNotesList().stream()
                         .filter(note -> !planned.getNotesList().contains(note))
                         .toList());
+        if (planned.getMigrationsList().stream().anyMatch(group -> group.getStep() != Migration.Step.MOVED)) {
+            invocation.print(
+                    "The migration is finished. Not all groups have moved, so keep Docker, and check that they run.");
+            return;
+        }
         invocation.print("The migration is finished. When Docker runs nothing that you need, replace it on each host:\n"
                 + "  docker swarm leave --force\n  apt install ./muster-docker_*.deb");
     }

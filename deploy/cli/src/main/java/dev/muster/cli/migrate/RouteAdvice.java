@@ -106,6 +106,13 @@ final class RouteAdvice {
                                             + " is also served with TLS, so HTTP will be redirected"
                                     : "  muster.route." + name + (i == 0 ? "" : "." + (i + 1)) + "=" + route);
                 }
+                translation.routes().stream()
+                        .map(RouteSpec::parse)
+                        .filter(route -> losesGuard(route, all))
+                        .forEach(
+                                route -> lines.add(
+                                        "  WARNING: Traefik also protects " + route.getHost() + route.getPath()
+                                                + ".php and other paths that only begin like this one. Another route gets them, without that protection. Add a label for each that your application serves"));
                 translation.notes().forEach(note -> lines.add("  Router " + name + ": " + note));
             });
             for (String kind : List.of("tcp", "udp")) {
@@ -141,6 +148,17 @@ final class RouteAdvice {
                     .findFirst()
                     .map(name ->
                             "its route could also get the requests of the router " + name + ", which has no label");
+        }
+
+        /** A prefix of Traefik also matches a part of a segment. */
+        private static boolean losesGuard(Route route, List<Route> all) {
+            return (route.getAllowCount() > 0 || !route.getUsersSecret().isEmpty())
+                    && all.stream()
+                            .anyMatch(other -> other.getHost().equals(route.getHost())
+                                    && route.getPath().startsWith(other.getPath())
+                                    && !other.getPath().equals(route.getPath())
+                                    && !(other.getAllowList().equals(route.getAllowList())
+                                            && other.getUsersSecret().equals(route.getUsersSecret())));
         }
 
         private static boolean hasTlsTwin(Route route, List<Route> all) {

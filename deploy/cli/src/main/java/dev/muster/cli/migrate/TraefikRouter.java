@@ -85,7 +85,7 @@ record TraefikRouter(String name, TraefikKeys labels, List<ServiceSpec> all, Ser
                 .map(entry -> defined.below(LetterCase.lower(entry)))
                 .filter(entry -> entry.values().isEmpty() || isPublic(entry.text("address")))
                 .toList();
-        require(!entries.isEmpty(), "its entry point is not on port 80 or 443 of all addresses");
+        require(!entries.isEmpty(), "its entry point is not published on port 80 or 443 of all addresses");
         return entries;
     }
 

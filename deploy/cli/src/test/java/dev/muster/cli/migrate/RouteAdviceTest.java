@@ -96,7 +96,7 @@ class RouteAdviceTest {
             R.rule= -> missing
             R.tls.options=clients@file -> it has the setting tls.options
             R.priority=9 -> it has the setting priority
-            R.entrypoints=office -> not on port 80 or 443
+            R.entrypoints=office -> not published on port 80 or 443
             R.service=api@internal -> it leads to api@internal
             S.healthcheck.path=/ -> has the setting loadbalancer.healthcheck.path
             traefik.enable=false -> lacks traefik.enable=true
@@ -162,6 +162,18 @@ class RouteAdviceTest {
                         "No label for the router admin: its middleware sso (forwardauth) has no counterpart",
                         "No label for the router app: its route could also get the requests of the router admin, which has no label",
                         "No label for the router db (tcp): routes are only for HTTP");
+    }
+
+    @Test
+    void aGuardedPrefixThatWouldGuardLessHasAWarning() {
+        var admin =
+                "traefik.http.routers.admin.rule=Host(`a.test`) && PathPrefix(`/admin`);traefik.http.routers.admin.middlewares=vpn;";
+
+        assertThat(advice(TRAEFIK, admin))
+                .anyMatch(line -> line.startsWith("WARNING: Traefik also protects a.test/admin.php"));
+        assertThat(advice(TRAEFIK, admin + "R.middlewares=vpn"))
+                .hasSize(2)
+                .allMatch(line -> line.startsWith("muster.route"));
     }
 
     @Test

@@ -20,9 +20,12 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTimes;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.container.DockerDirectory;
+import dev.muster.api.label.RouteLabels;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.route.RouteConflicts;
+import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -97,6 +100,7 @@ final class GroupPlanner {
                         })
                         .ifPresent(plan::addBlockers);
                 requireHosts(migrated);
+                requireRoutePorts(service.getSpec());
             }
         }
         var reasons = plan.getPauseReasonsList().stream()
@@ -244,6 +248,22 @@ final class GroupPlanner {
         long tasks = service.getTasksList().stream().filter(TaskStates::active).count();
         return Optional.of("has one task, and is not updated start-first")
                 .filter(_ -> tasks == 1 && spec.getUpdate().getOrder() != UpdateConfig.Order.START_FIRST);
+    }
+
+    /** Routes need ports that a proxy of the swarm usually has. */
+    private void requireRoutePorts(ServiceSpec spec) {
+        var settings = RouteNodes.settings(draft);
+        Stream.concat(
+                        clusters.swarm().getServicesList().stream()
+                                .filter(other ->
+                                        draft.serviceNamed(Names.of(other)).isEmpty()),
+                        draft.services().values().stream())
+                .filter(other -> !RouteLabels.ports(spec).isEmpty() && !other.getPendingDelete())
+                .flatMap(other -> RouteConflicts.publishedPort(settings, other.getSpec()).stream()
+                        .map(port -> Names.of(other) + " publishes port " + port))
+                .findFirst()
+                .ifPresent(reason -> plan.addBlockers(Names.of(spec) + " has a muster.route label, but " + reason
+                        + ". Add the label after the move, or run `muster swarm update --route-ports HTTP,HTTPS`"));
     }
 
     /** Tasks stay on their hosts, so these must suit them here too. */

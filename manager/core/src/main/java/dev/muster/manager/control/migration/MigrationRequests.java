@@ -3,9 +3,11 @@ package dev.muster.manager.control.migration;
 import dev.muster.api.FinishMigrationRequest;
 import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
+import dev.muster.api.MigrationHost;
 import dev.muster.api.MigrationsResponse;
 import dev.muster.api.MountSecretsRequest;
 import dev.muster.api.Names;
+import dev.muster.api.Replicas;
 import dev.muster.api.ReturnMigrationRequest;
 import dev.muster.api.SwarmOrder;
 import dev.muster.api.channel.NodeCall;
@@ -15,9 +17,11 @@ import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
+import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /** Lists migrations, sends groups back, and ends a migration. Any thread. */
 public record MigrationRequests(Transactions transactions, NodeChannel nodes, RandomGenerator random) {
@@ -102,6 +106,26 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
         return changes;
     }
 
+    /** What a user needs to start the group by hand. */
+    private static String leftBehind(Migration group) {
+        var services = Migrations.live(group).stream()
+                .map(service -> Names.of(service.getSpec())
+                        + (Replicas.isGlobal(service.getSpec())
+                                ? " (global, stopped by a node.id constraint)"
+                                : "=" + Replicas.of(service.getSpec())))
+                .toList();
+        var volumes = group.getVolumesList().stream()
+                .map(volume -> "; volume " + volume.getName() + " is in Docker's or Muster's directory on "
+                        + Words.join(
+                                group.getHostsList().stream()
+                                        .filter(host -> volume.getNodeIdsList().contains(host.getNodeId()))
+                                        .toList(),
+                                MigrationHost::getHostname));
+        return "group " + group.getId()
+                + " is left in the middle of its switch, and may run in neither cluster. The swarm had "
+                + Words.list(services) + volumes.collect(Collectors.joining());
+    }
+
     /** Removes the swarm's services of the groups that have moved, and forgets all groups. */
     public MigrationsResponse finish(FinishMigrationRequest request) {
         var state = transactions.read();
@@ -112,8 +136,7 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
                 throw ControlFailure.precondition(
                         "group " + group.getId() + " is on its way. Wait for it: muster migrate status");
             } else if (Migrations.isUnderWay(group)) {
-                notes.add("group " + group.getId()
-                        + " is left in the middle of its switch: check its services and volumes in both clusters");
+                notes.add(leftBehind(group));
             } else if (!group.getWarning().isEmpty()) {
                 notes.add(group.getWarning());
             }

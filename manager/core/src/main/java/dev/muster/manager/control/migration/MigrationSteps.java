@@ -116,6 +116,8 @@ public final class MigrationSteps {
                 createServices(migration);
             }
             case PREPARING -> {
+                swarm.inspect();
+                forgetWait(migration);
                 pull(migration, hosts);
                 volumes.move(Direction.TO_MUSTER, true);
                 swarm.inspect();
@@ -134,6 +136,7 @@ public final class MigrationSteps {
             }
             case PREPARING_RETURN -> {
                 swarm.stop(true);
+                forgetWait(migration);
                 var placed = new WayBack(state, migration).placed();
                 new MigratedVolumes(hosts, placed).move(Direction.TO_DOCKER, true);
                 new DockerCheck(hosts, placed).require();
@@ -157,6 +160,16 @@ public final class MigrationSteps {
             case QUEUED, MOVED, RETURNED, UNRECOGNIZED -> {}
         }
         change(migration, (stored, services) -> StepOrder.begin(StepOrder.next(stored), stored, services));
+    }
+
+    /** Before work that may take long. */
+    private void forgetWait(Migration migration) {
+        if (!migration.getWaiting().isEmpty()) {
+            change(
+                    migration,
+                    (stored, services) -> services.changes()
+                            .update(stored.toBuilder().clearWaiting().build()));
+        }
     }
 
     private void copySecrets(Migration migration, SwarmHosts hosts) {

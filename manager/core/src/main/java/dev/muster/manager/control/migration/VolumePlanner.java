@@ -11,6 +11,7 @@ import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.TaskStates;
 import dev.muster.api.container.DockerDirectory;
+import dev.muster.host.SizeText;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
@@ -46,6 +47,23 @@ record VolumePlanner(Map<MigrationHost, DockerHost> dockers, GroupPlan.Builder p
             }
         }
         users.forEach(this::add);
+        dockers.forEach(this::requireSpace);
+    }
+
+    private void requireSpace(MigrationHost host, DockerHost docker) {
+        var moving = migration.getVolumesList().stream()
+                .filter(volume -> volume.getNodeIdsList().contains(host.getNodeId()))
+                .map(MigratedVolume::getName)
+                .toList();
+        long needed = docker.getVolumesList().stream()
+                .filter(volume -> volume.getNeedsCopy() && moving.contains(volume.getName()))
+                .mapToLong(DockerVolume::getBytes)
+                .sum();
+        if (docker.hasFreeBytes() && needed > docker.getFreeBytes()) {
+            plan.addBlockers("the copies of its volumes need " + SizeText.onDisk(needed) + " on " + host.getHostname()
+                    + ", and Muster's disk has " + SizeText.onDisk(docker.getFreeBytes())
+                    + " free. Free some space there");
+        }
     }
 
     private static boolean isLocal(String driver) {

@@ -68,6 +68,7 @@ class MigrationPlansTest {
                         .setName("data")
                         .addHosts("node2")
                         .setBytes(7)
+                        .setNeedsCopy(true)
                         .build());
         assertThat(only().getNotesList()).singleElement().asString().startsWith("volume data also has files on node1");
     }
@@ -139,6 +140,14 @@ class MigrationPlansTest {
                             .setSource("/var/run/docker.sock")
                             .setTarget("/sock");
                 }),
+                obstacle("but proxy publishes port 443", lab -> {
+                    Specs.labelled(
+                            lab.swarm.objects().getServicesBuilder(1).getSpecBuilder(),
+                            "muster.route",
+                            "shop.test,port=80");
+                    lab.swarm.add(Specs.published(Specs.replicated("proxy", 0), 443, 443));
+                }),
+                obstacle("need 7B on node2, and Muster's disk has 6B free", lab -> lab.swarm.freeBytes = 6),
                 obstacle("node3 stopped responding", lab -> lab.swarm.fails = (_, node) -> node.equals("node3")),
                 obstacle("cannot get the image local", lab -> container(lab).setImage("local")));
     }

@@ -244,6 +244,16 @@ class MigrationStepsTest {
         swarm.add(inStack("wiki_web", 2), "node1", "node2");
         assertThatThrownBy(() -> lab.requests.finish(FinishMigrationRequest.getDefaultInstance()))
                 .hasMessageContaining("on its way");
+        assertThat(lab.requests
+                        .finish(FinishMigrationRequest.newBuilder()
+                                .setForce(true)
+                                .setDryRun(true)
+                                .build())
+                        .getNotesList())
+                .singleElement()
+                .asString()
+                .endsWith(
+                        "The swarm had shop_db=1 and shop_web=2; volume data is in Docker's or Muster's directory on node2");
         lab.settle();
 
         lab.requests.finish(FinishMigrationRequest.getDefaultInstance());

@@ -57,6 +57,7 @@ final class ToySwarm implements NodeChannel {
     final Set<String> pulled = new TreeSet<>();
     boolean mountsSecrets;
     int socketGroup;
+    long freeBytes = 7;
     /** Asked before and after each call, with its name and node. */
     BiPredicate<String, String> fails = (_, _) -> false;
 
@@ -174,6 +175,7 @@ final class ToySwarm implements NodeChannel {
         var host = DockerHost.newBuilder()
                 .setNodeId("swarm-" + node)
                 .setSocketGroup(socketGroup)
+                .setFreeBytes(freeBytes)
                 .addAllMissingImages(request.getImagesList());
         for (var name : request.getVolumesList()) {
             boolean theirs = inDocker.contains(name + "@" + node);
@@ -184,6 +186,7 @@ final class ToySwarm implements NodeChannel {
                     .setHasFiles(theirs)
                     .setEmptied(!theirs && ours)
                     .setMusterHasFiles(ours)
+                    .setNeedsCopy(true)
                     .setBytes(7);
         }
         request.getServicesList().stream()
