@@ -73,7 +73,7 @@ class MigrationPlansTest {
         assertThat(only().getNotesList()).singleElement().asString().startsWith("volume data also has files on node1");
     }
 
-    static Stream<Arguments> obstacles() {
+    static Stream<Arguments> obstaclesOfServices() {
         return Stream.of(
                 obstacle(
                         "uses a volume plugin",
@@ -107,7 +107,11 @@ class MigrationPlansTest {
                 obstacle(
                         "does not meet node.role==manager",
                         lab -> Specs.constrained(
-                                lab.swarm.objects().getServicesBuilder(0).getSpecBuilder(), "node.role==manager")),
+                                lab.swarm.objects().getServicesBuilder(0).getSpecBuilder(), "node.role==manager")));
+    }
+
+    static Stream<Arguments> otherObstacles() {
+        return Stream.of(
                 obstacle(
                         "node2, which is down in the swarm",
                         lab -> lab.swarm
@@ -166,7 +170,7 @@ class MigrationPlansTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("obstacles")
+    @MethodSource({"obstaclesOfServices", "otherObstacles"})
     void aBlockedGroupIsRefusedBeforeAnythingChanges(String message, Consumer<MigrationLab> change) {
         lab.shop();
         change.accept(lab);
