@@ -81,7 +81,7 @@ public final class HostDocker {
     }
 
     public SwarmReport order(SwarmOrder order) {
-        Work<SwarmReport> work = () -> new SwarmServices(docker).order(order);
+        Work<SwarmReport> work = () -> new SwarmOrders(docker).order(order);
         return order.getForm() == SwarmOrder.Form.ANY ? call(work) : inTurn(work);
     }
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Carries out a {@link SwarmOrder} on a manager of the swarm. An update fails if the service has changed meanwhile. */
-record SwarmServices(DockerEngine docker) {
+record SwarmOrders(DockerEngine docker) {
     /** Stops a global service. No node has such an id. */
     private static final String NOWHERE = "node.id==moved-to-muster";
 

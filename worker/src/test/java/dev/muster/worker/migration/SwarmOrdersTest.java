@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("kernel")
-class SwarmServicesTest {
+class SwarmOrdersTest {
     private static final String REPLICATED = "{\"Replicated\": {\"Replicas\": 2}}";
     private DockerLab lab;
     private String stored = "";
