@@ -52,7 +52,7 @@ public final class SwarmReader {
         this.docker = docker;
     }
 
-    /** Throws {@link dev.muster.rpc.RpcFailure} if this host is no manager of a swarm, or cannot read it. */
+    /** Throws {@link dev.muster.rpc.RpcFailure} if this host is not a swarm manager, or cannot read it. */
     public static SwarmSnapshot read(HostDocker docker) {
         return new SwarmReader(docker::get).read();
     }

@@ -99,7 +99,7 @@ public record Migrator(MigrationSteps steps, Transactions transactions) implemen
         try {
             steps.watch(migration);
         } catch (RpcFailure _) {
-            // A swarm that does not answer starts no services either.
+            // The last warning stays until the swarm can be asked again.
         }
     }
 }

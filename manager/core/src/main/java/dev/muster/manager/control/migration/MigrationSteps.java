@@ -44,7 +44,7 @@ public final class MigrationSteps {
     /** Time for the requests that the old tasks still have. */
     private static final Duration DRAIN = Duration.ofSeconds(30);
 
-    /** A shorter wait is not worth a word, and each new reason writes the whole group again. */
+    /** A shorter wait is not reported, because each new reason writes the whole group again. */
     private static final Duration QUIET = Duration.ofSeconds(8);
 
     private static final Set<RpcCode> TEMPORARY =
