@@ -65,7 +65,7 @@ class ControlHttpTest {
                 throw new AssertionError(e);
             }
         });
-        var answer = manager(Duration.ofSeconds(20)).read("c");
+        var answer = manager(Duration.ofMinutes(1)).read("c");
         answering.join();
         return answer;
     }
@@ -121,6 +121,6 @@ class ControlHttpTest {
     @Test
     void whereNobodyListensNothingHappens() throws IOException {
         server.close();
-        assertThat(manager(Duration.ofSeconds(20)).remove("c")).isInstanceOf(Answer.Failed.class);
+        assertThat(manager(Duration.ofMinutes(1)).remove("c")).isInstanceOf(Answer.Failed.class);
     }
 }

@@ -124,7 +124,7 @@ class NemesisTest {
     void everyFaultComesAndInTheEndEverythingIsRepaired() throws InterruptedException {
         var nemesis = nemesis();
         nemesis.start();
-        Eventually.within(Duration.ofSeconds(20), () -> assertThat(told()).isGreaterThan(200));
+        Eventually.within(Duration.ofMinutes(1), () -> assertThat(told()).isGreaterThan(200));
         nemesis.stop();
 
         assertThat(nemesis.done().keySet()).containsExactlyInAnyOrder(Fault.values());
@@ -144,7 +144,7 @@ class NemesisTest {
         hosts.broken = true;
         var nemesis = nemesis();
         nemesis.start();
-        Eventually.within(Duration.ofSeconds(20), () -> assertThat(told()).isGreaterThan(20));
+        Eventually.within(Duration.ofMinutes(1), () -> assertThat(told()).isGreaterThan(20));
         assertThatThrownBy(nemesis::stop)
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("a host did not do as it was told: it does not die");

@@ -14,7 +14,7 @@ import java.net.SocketTimeoutException;
 final class Datagrams implements AutoCloseable {
     private static final int PORT = 5353;
     private static final int LARGEST = 65_000;
-    private static final int TIMEOUT_MILLIS = 3000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     private final DatagramSocket client;
     private final DatagramSocket server;

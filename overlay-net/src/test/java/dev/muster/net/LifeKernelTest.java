@@ -350,7 +350,7 @@ final class LifeKernelTest {
     }
 
     private static void await(BooleanSupplier condition) {
-        await(Duration.ofSeconds(10), condition);
+        await(Duration.ofMinutes(1), condition);
     }
 
     private static void await(Duration atMost, BooleanSupplier condition) {

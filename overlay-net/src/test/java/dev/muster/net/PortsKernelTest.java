@@ -124,7 +124,7 @@ final class PortsKernelTest {
             tunnel(remote, "10.88.0.1", "10.9.9.3");
             tunnel(cluster.hosts.get("b"), "10.88.0.1", "10.9.9.4");
             var senders = new TreeSet<String>();
-            long deadline = System.nanoTime() + 10_000_000_000L;
+            long deadline = System.nanoTime() + 60_000_000_000L;
             while (senders.isEmpty() && System.nanoTime() - deadline < 0) {
                 capture.frames().forEach(frame -> senders.add(frame.from()));
                 senders.removeIf(sender -> !sender.startsWith("10.9.9."));

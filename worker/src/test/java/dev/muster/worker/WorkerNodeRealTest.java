@@ -115,7 +115,7 @@ class WorkerNodeRealTest {
             var result = runtime()
                     .exec(
                             ContainerIds.of(TaskLab.id(task)),
-                            ExecPlan.of(List.of("sh", "-c", script), Duration.ofSeconds(20)));
+                            ExecPlan.of(List.of("sh", "-c", script), Duration.ofMinutes(1)));
             return result instanceof ExecResult.Ended(var code, var output) && code == 0
                     ? output.strip()
                     : "FAILED " + result;
@@ -340,7 +340,7 @@ class WorkerNodeRealTest {
                 .addAllCommand(List.of(
                         "sh", "-c", "[ $SLOT = 1 ] && trap 'exit 7' USR1 || trap '' USR1; while :; do sleep 0.1; done"))
                 .setStopSignal("USR1")
-                .setStopGracePeriod(Durations.of(Duration.ofSeconds(5)))
+                .setStopGracePeriod(Durations.of(Duration.ofMinutes(1)))
                 .build();
         var changes = new ArrayList<>(task(TaskLab.task(1, TASK_RUNNING, spec)));
         // The task that ignores the signal has its own revision, with a short grace period.

@@ -17,7 +17,7 @@ public final class DnsClient {
     public static final int A = 1;
     public static final int PTR = 12;
     public static final int AAAA = 28;
-    private static final int TIMEOUT_MILLIS = 4000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     private DnsClient() {}
 

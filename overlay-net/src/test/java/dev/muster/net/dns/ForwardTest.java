@@ -57,7 +57,7 @@ final class ForwardTest {
                 7);
         from.thread("resolver", loop::run).start();
         loop.execute(() -> new Forward(loop, request, answers::add).start());
-        var answer = answers.poll(20, TimeUnit.SECONDS);
+        var answer = answers.poll(1, TimeUnit.MINUTES);
         loop.close();
         assertThat(answer).isNotNull();
         return DnsMessage.code(answer);

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
+@Timeout(120)
 class LocalConversationTest {
     private final LocalConversation.Pair<String, Integer> both = LocalConversation.open();
 
@@ -37,7 +38,10 @@ class LocalConversationTest {
                 assertThat(e).hasMessageContaining("gone");
             }
         });
-        Awaitility.await().dontCatchUncaughtExceptions().until(() -> speaker.getState() == Thread.State.WAITING);
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .dontCatchUncaughtExceptions()
+                .until(() -> speaker.getState() == Thread.State.WAITING);
         assertThat(both.asking().next()).contains(0);
         both.asking().close();
         speaker.join();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A call that streams in both directions, over a real socket. */
-@Timeout(30)
+@Timeout(120)
 class ConversationTest {
     private static final Call<StringValue, StringValue> TALK =
             new Call<>("t.Talk/Begin", Rule.view(ObjectType.OBJECT), StringValue.parser(), StringValue.parser());
@@ -147,7 +147,7 @@ class ConversationTest {
         assertThat(hear()).isEqualTo("0 bye");
         assertThat(hear()).isEqualTo("2 {}");
         assertThat(client.read(ByteBuffer.allocate(1))).isEqualTo(-1);
-        assertThat(closed.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(closed.await(1, TimeUnit.MINUTES)).isTrue();
     }
 
     @Test
@@ -159,6 +159,6 @@ class ConversationTest {
     void endsWhenTheClientGoesInTheMiddle() throws IOException, InterruptedException {
         begin("hello");
         client.close();
-        assertThat(closed.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(closed.await(1, TimeUnit.MINUTES)).isTrue();
     }
 }

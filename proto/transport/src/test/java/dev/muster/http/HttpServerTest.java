@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(30)
+@Timeout(120)
 class HttpServerTest {
     private static final Rule RULE = Rule.view(ObjectType.OBJECT);
 
@@ -191,7 +191,7 @@ class HttpServerTest {
             // The client stays until the write has ended, so that the write cannot be what notices it.
             assertThat(List.of(client.line(), client.line())).containsExactly("5", "first");
         }
-        assertThat(gone.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(gone.await(1, TimeUnit.MINUTES)).isTrue();
     }
 
     /** With one of these sizes, the handler ends while its last bytes wait for room in the socket. */

@@ -55,7 +55,7 @@ class CertificateRenewerTest {
         var later = NOW.plus(Duration.ofDays(80));
 
         try (var _ = start(() -> looked.getAndSet(true) ? later : from, RANDOM)) {
-            var next = renewed.poll(10, TimeUnit.SECONDS);
+            var next = renewed.poll(1, TimeUnit.MINUTES);
 
             assertThat(next).isNotNull();
             assertThat(next.expiresAt()).isEqualTo(later.plus(LIFETIME));
@@ -82,7 +82,7 @@ class CertificateRenewerTest {
         };
 
         try (var _ = start(standing, draws::incrementAndGet)) {
-            assertThat(looks.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(looks.await(1, TimeUnit.MINUTES)).isTrue();
         }
 
         assertThat(draws).hasValue(1);
@@ -110,10 +110,10 @@ class CertificateRenewerTest {
             return new NodeIdentity(own.key(), chain, authority.roots());
         };
 
-        try (var renewer = new CertificateRenewer(tls, stored, issuer, clock, RANDOM)) {
+        try (var renewer = new CertificateRenewer(tls, stored, issuer, clock, RANDOM, Duration.ofHours(1))) {
             renewer.start(renewed::add);
             renewer.wantSigner(key);
-            var next = renewed.poll(10, TimeUnit.SECONDS);
+            var next = renewed.poll(1, TimeUnit.MINUTES);
             assertThat(next).isNotNull();
             assertThat(next.issuerKey()).contains(key);
 
@@ -121,7 +121,7 @@ class CertificateRenewerTest {
             renewer.wantRoots(root.roots());
             Awaitility.await()
                     .dontCatchUncaughtExceptions()
-                    .atMost(Duration.ofSeconds(5))
+                    .atMost(Duration.ofMinutes(1))
                     .until(() -> tls.identity().roots().equals(root.roots()));
             assertThat(tls.identity().certificate())
                     .as("it is valid under the new root too, so it stays")

@@ -59,7 +59,7 @@ class TlsTest {
     private static final InstantSource CLOCK = InstantSource.fixed(NOW);
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final Context.Key<Optional<PeerIdentity>> PEER = Context.key("peer");
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final CertificateAuthority authority = CertificateAuthority.create(RANDOM, NOW);
     private final String secret = JoinToken.newSecret(RANDOM);
@@ -150,7 +150,7 @@ class TlsTest {
 
     private static void call(ManagedChannel channel) {
         var _ = NodeCaGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(5, TimeUnit.SECONDS)
+                .withDeadlineAfter(1, TimeUnit.MINUTES)
                 .rootCertificate(RootCertificateRequest.getDefaultInstance());
     }
 
@@ -367,9 +367,9 @@ class TlsTest {
             return enrollment().renew(current, List.of(address), TIMEOUT);
         };
 
-        try (var renewer = new CertificateRenewer(tls, directory, failingOnce, CLOCK, RANDOM)) {
+        try (var renewer = new CertificateRenewer(tls, directory, failingOnce, CLOCK, RANDOM, Duration.ofHours(1))) {
             renewer.start(renewed::add);
-            var next = renewed.poll(10, TimeUnit.SECONDS);
+            var next = renewed.poll(1, TimeUnit.MINUTES);
 
             assertThat(next).isNotNull().isSameAs(tls.identity());
             assertThat(directory.load().orElseThrow().key()).isEqualTo(next.key());

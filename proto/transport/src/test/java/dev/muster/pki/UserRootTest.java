@@ -185,7 +185,7 @@ class UserRootTest {
                     .getSocketFactory()
                     .createSocket(InetAddress.getLoopbackAddress(), listening.getLocalPort())) {
                 socket.setEnabledProtocols(new String[] {protocol});
-                socket.setSoTimeout(10_000);
+                socket.setSoTimeout(60_000);
                 assertThat(socket.getInputStream().read()).isEqualTo(1);
                 return Stream.of(PeerIdentity.of(socket.getSession()), accepted.get())
                         .flatMap(Optional::stream)

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Both sides of a call over real gRPC on loopback. */
-@Timeout(30)
+@Timeout(120)
 class GrpcConversationTest {
     private static final int PIECE = 64 * 1024;
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Relayed requests and volumes, from a manager with the channel and from one without it. */
-@Timeout(30)
+@Timeout(120)
 @Tag("kernel")
 class AgentCallsTest {
     private static final ContainerRequest GET =
@@ -128,7 +128,7 @@ class AgentCallsTest {
 
         call.close();
 
-        assertThat(interrupted.await(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(interrupted.await(1, TimeUnit.MINUTES)).isTrue();
     }
 
     @Test

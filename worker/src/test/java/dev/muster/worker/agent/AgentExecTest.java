@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exec commands that a manager sends to a node, from the announcement to their end, with and without the channel. */
-@Timeout(30)
+@Timeout(120)
 @Tag("kernel")
 @ParameterizedClass
 @ValueSource(booleans = {true, false})

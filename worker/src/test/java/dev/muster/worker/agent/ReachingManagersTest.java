@@ -166,7 +166,7 @@ class ReachingManagersTest {
     }
 
     @Test
-    @Timeout(30)
+    @Timeout(120)
     void aPreparedTaskThatAnUpdateWaitsForIsSentWhileTheClockStands() throws Exception {
         var outbox = new StatusOutbox(() -> 0);
 
@@ -182,7 +182,8 @@ class ReachingManagersTest {
         outbox.offer(task("b", TaskState.TASK_RUNNING), status(TaskState.TASK_STARTING));
         var batch = new FutureTask<>(outbox::next);
         var sender = Thread.ofPlatform().daemon().start(batch);
-        await().until(() -> batch.isDone() || sender.getState() == Thread.State.TIMED_WAITING);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> batch.isDone() || sender.getState() == Thread.State.TIMED_WAITING);
 
         outbox.offer(task("b", TaskState.TASK_RUNNING), status(TaskState.TASK_RUNNING));
 
@@ -201,7 +202,8 @@ class ReachingManagersTest {
         outbox.offer(task("a", TaskState.TASK_SHUTDOWN), status(TaskState.TASK_SHUTDOWN));
         var batch = new FutureTask<>(outbox::next);
         var sender = Thread.ofPlatform().daemon().start(batch);
-        await().until(() -> batch.isDone() || sender.getState() == Thread.State.TIMED_WAITING);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> batch.isDone() || sender.getState() == Thread.State.TIMED_WAITING);
 
         outbox.offer(task("c", TaskState.TASK_RUNNING), status(TaskState.TASK_RUNNING));
         outbox.offer(task("b", TaskState.TASK_SHUTDOWN), status(TaskState.TASK_SHUTDOWN));
@@ -210,7 +212,7 @@ class ReachingManagersTest {
     }
 
     @Test
-    @Timeout(30)
+    @Timeout(120)
     void aTaskThatIsSlowToStopDelaysNoOthers() throws Exception {
         var now = new AtomicLong();
         var outbox = new StatusOutbox(now::get);

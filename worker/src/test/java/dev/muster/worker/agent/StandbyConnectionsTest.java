@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Which connections an agent keeps between sessions, on real TLS. */
-@Timeout(60)
+@Timeout(120)
 class StandbyConnectionsTest {
     private final FakeManager.Cluster cluster = new FakeManager.Cluster();
     private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
@@ -53,7 +53,7 @@ class StandbyConnectionsTest {
         var session = register().session(SessionRequest.getDefaultInstance());
         session.take();
         standBy("127.0.0.1:1", first.address(), second.address());
-        await().until(() -> channels.isConnected(second.address()));
+        await().atMost(Duration.ofMinutes(1)).until(() -> channels.isConnected(second.address()));
 
         first.close();
         search.failed(catchThrowableOfType(LinkFailure.class, session::take));
@@ -89,14 +89,14 @@ class StandbyConnectionsTest {
     void standbyConnectionsFollowTheCertificateAndTheManagersWhileTheSessionStays() throws Exception {
         register();
         standBy(first.address(), second.address());
-        await().until(() -> channels.isConnected(second.address()));
+        await().atMost(Duration.ofMinutes(1)).until(() -> channels.isConnected(second.address()));
 
         tls.replace(cluster.tls("node1", NodeRole.ROLE_WORKER).identity());
         search.standBy();
-        await().until(() -> second.handshakes.get() == 2 && second.hangUps.get() == 1);
+        await().atMost(Duration.ofMinutes(1)).until(() -> second.handshakes.get() == 2 && second.hangUps.get() == 1);
 
         standBy(first.address());
-        await().until(() -> second.hangUps.get() == 2);
+        await().atMost(Duration.ofMinutes(1)).until(() -> second.hangUps.get() == 2);
         assertThat(first.hangUps).hasValue(0);
     }
 

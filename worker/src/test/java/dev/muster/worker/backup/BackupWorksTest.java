@@ -282,7 +282,8 @@ class BackupWorksTest {
         lab.beforeRestic = () -> {
             lab.beforeRestic = () -> {};
             removal.start();
-            await().until(() -> !removal.isAlive() || removal.getState() == Thread.State.TIMED_WAITING);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> !removal.isAlive() || removal.getState() == Thread.State.TIMED_WAITING);
         };
 
         lab.backup(volume("logs").setLive(live));

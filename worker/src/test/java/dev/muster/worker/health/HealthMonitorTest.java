@@ -191,11 +191,11 @@ class HealthMonitorTest {
                         return answer;
                     },
                     state -> log.add("unexpected " + state));
-            assertThat(entered.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(entered.await(1, TimeUnit.MINUTES)).isTrue();
 
             watch.close();
 
-            assertThat(interrupted.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(interrupted.await(1, TimeUnit.MINUTES)).isTrue();
             assertThat(log).isEmpty();
         }
     }

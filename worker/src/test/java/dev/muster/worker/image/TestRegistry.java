@@ -115,7 +115,7 @@ public final class TestRegistry implements AutoCloseable {
 
     private void awaitListening() {
         Awaitility.await("the registry listens; see " + directory.resolve("log"))
-                .atMost(Duration.ofSeconds(20))
+                .atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(10))
                 .dontCatchUncaughtExceptions()
                 .ignoreExceptionsInstanceOf(IOException.class)

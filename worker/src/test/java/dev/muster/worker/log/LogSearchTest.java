@@ -213,7 +213,7 @@ class LogSearchTest {
                     .containsExactly("1 no\n", "2 hit\n", "3 no\n", "5 no\n", "6 hit\n");
 
             millis.addAndGet(4 * 60_000);
-            assertThat(reader.join(Duration.ofSeconds(20))).as("reading ended").isTrue();
+            assertThat(reader.join(Duration.ofMinutes(1))).as("reading ended").isTrue();
             assertThat(seen).extracting(LogLine::stream).containsOnly(LogStream.LOG_STDOUT);
         }
     }

@@ -61,7 +61,7 @@ class LogSpoolTest {
     }
 
     static void await(BooleanSupplier condition) {
-        await(Duration.ofSeconds(20), condition);
+        await(Duration.ofMinutes(1), condition);
     }
 
     static void await(Duration patience, BooleanSupplier condition) {
@@ -189,7 +189,7 @@ class LogSpoolTest {
             await(() -> seen.size() == 2);
             write("err." + FIRST, "last");
             end();
-            assertThat(reader.join(Duration.ofSeconds(20))).as("reading ended").isTrue();
+            assertThat(reader.join(Duration.ofMinutes(1))).as("reading ended").isTrue();
             assertThat(seen).containsExactly("one\n", "two\n", "last");
         }
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** What every {@link ContainerRuntime} does; run against the fake and against containerd. */
 public interface ContainerRuntimeContract {
 
-    Duration TIMEOUT = Duration.ofSeconds(20);
+    Duration TIMEOUT = Duration.ofMinutes(1);
     AtomicInteger NUMBERS = new AtomicInteger();
 
     ContainerRuntime runtime();

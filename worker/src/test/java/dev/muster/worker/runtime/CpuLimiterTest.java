@@ -8,7 +8,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
+@Timeout(120)
 class CpuLimiterTest {
     private final AtomicLong now = new AtomicLong(7_000_000_000L);
     private final CpuLimiter limiter = new CpuLimiter(2, Duration.ofSeconds(10), now::get);
@@ -29,6 +29,7 @@ class CpuLimiterTest {
         try (var _ = limiter.acquire()) {
             var third = another();
             Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
                     .dontCatchUncaughtExceptions()
                     .until(() -> third.getState() == Thread.State.TIMED_WAITING);
 

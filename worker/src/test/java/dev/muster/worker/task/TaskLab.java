@@ -53,7 +53,9 @@ public final class TaskLab implements AutoCloseable {
             List.of());
 
     public static final String IMAGE = "busybox:1";
-    private static final Duration DEADLINE = Duration.ofSeconds(20);
+
+    /** Less than the 30 s for which a controller retries, so that a wrong retry fails the test. */
+    private static final Duration DEADLINE = Duration.ofSeconds(28);
 
     public final FakeRuntime runtime;
     public final FakeImages images = new FakeImages();

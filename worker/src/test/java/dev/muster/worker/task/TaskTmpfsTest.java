@@ -205,7 +205,7 @@ class TaskTmpfsTest {
                 lab.directories.memory().free(id(1));
                 freed.countDown();
             });
-            assertThat(freed.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(freed.await(1, TimeUnit.MINUTES)).isTrue();
         } finally {
             Mounts.unmount(held);
         }

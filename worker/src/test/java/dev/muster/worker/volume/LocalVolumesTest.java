@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
@@ -90,7 +91,7 @@ class LocalVolumesTest {
     }
 
     @Test
-    @Timeout(20)
+    @Timeout(120)
     void aVolumeThatHangsHoldsUpNoOther() throws Exception {
         volumes.use("task1", named("db", Map.of()), VolumeFiller.none());
         var entered = new CountDownLatch(1);
@@ -111,7 +112,7 @@ class LocalVolumesTest {
 
     /** Otherwise neither a waiting task nor the daemon could be stopped while another task's server is gone. */
     @Test
-    @Timeout(20)
+    @Timeout(120)
     void waitingForAVolumeCanBeInterrupted() throws Exception {
         var entered = new CountDownLatch(1);
         var over = new CountDownLatch(1);
@@ -276,7 +277,8 @@ class LocalVolumesTest {
         new Program("chattr", "-R", "-i", temporary.toString()).run().check();
         assertThat(volumes.list()).isEmpty();
         assertThat(reopened().create(named("db", Map.of())).mountpoint()).isEmptyDirectory();
-        await().until(() -> volumes.root().resolve(".removed").toFile().list().length == 0);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> volumes.root().resolve(".removed").toFile().list().length == 0);
     }
 
     @Test

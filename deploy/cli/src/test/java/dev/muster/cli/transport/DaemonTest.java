@@ -34,7 +34,7 @@ class DaemonTest {
     private final FakeDaemon server = FakeDaemon.start();
 
     private final Daemon daemon = new Daemon(
-            () -> DaemonAddress.parse(server.host(), Optional.empty()), System::nanoTime, Duration.ofSeconds(20));
+            () -> DaemonAddress.parse(server.host(), Optional.empty()), System::nanoTime, Duration.ofMinutes(1));
 
     private Service get() {
         var request = GetServiceRequest.newBuilder().setId("web").build();

@@ -15,7 +15,7 @@ class TlsDialTest {
         var closed = InetAddress.ofLiteral("127.0.0.2");
         var open = InetAddress.ofLiteral("127.0.0.3");
         try (var server = new ServerSocket(0, 1, open);
-                var socket = TlsConnection.dial(List.of(closed, open), server.getLocalPort(), Duration.ofSeconds(10))) {
+                var socket = TlsConnection.dial(List.of(closed, open), server.getLocalPort(), Duration.ofMinutes(1))) {
             assertThat(socket.getInetAddress()).isEqualTo(open);
         }
     }

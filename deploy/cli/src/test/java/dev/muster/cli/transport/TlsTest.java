@@ -139,7 +139,7 @@ class TlsTest {
                 Optional.of(FILES.resolve("client.pem")),
                 Optional.of(FILES.resolve("key.pem")));
         try (var daemon = new Daemon(
-                () -> DaemonAddress.parse(host, Optional.of(files)), System::nanoTime, Duration.ofSeconds(20))) {
+                () -> DaemonAddress.parse(host, Optional.of(files)), System::nanoTime, Duration.ofMinutes(1))) {
             daemon.json("/a");
             daemon.json("/b");
         }

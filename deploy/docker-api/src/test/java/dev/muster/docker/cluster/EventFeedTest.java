@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class EventFeedTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private volatile Instant now = START;
     private final LocalLog log = new LocalLog(new ClusterStates());

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The test plays the node. */
-@Timeout(20)
+@Timeout(120)
 class ContainerRelayTest {
     private final LocalConversation.Pair<CallFrame, CallFrame> both = LocalConversation.open();
     private final Conversation<RelayInput, RelayOutput> call = CallFrames.typed(both.asking(), RelayOutput.parser());

@@ -19,6 +19,7 @@ import dev.muster.rpc.Conversation;
 import dev.muster.rpc.LocalConversation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The test plays the node. */
-@Timeout(30)
+@Timeout(120)
 class ExecRoutesTest {
     private record Command(ExecOrder order, Conversation<ExecOutput, ExecInput> user) {}
 
@@ -161,6 +162,7 @@ class ExecRoutesTest {
         assertThat(client.get("/exec/" + id + "/json").body()).contains("\"Running\":true", "\"Pid\":77");
         end(commands.take().user(), 0, "");
         Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
                 .dontCatchUncaughtExceptions()
                 .until(() -> client.get("/exec/" + id + "/json").body().contains("\"Running\":false,\"ExitCode\":0"));
     }

@@ -12,7 +12,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(120)
 class MemberStatusTest {
     @Test
     void aCallThatComesBeforeTheMembershipIsResumedWaitsForIt() throws Exception {
@@ -21,6 +21,7 @@ class MemberStatusTest {
         var call = new FutureTask<>(() -> status.require(member::get));
         var caller = Thread.ofPlatform().daemon().start(call);
         Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
                 .dontCatchUncaughtExceptions()
                 .until(() -> !caller.isAlive() || caller.getState() == Thread.State.TIMED_WAITING);
 

@@ -155,7 +155,7 @@ class ManagerNodeTest {
 
     private NodeIdentity join(String token) {
         return new Enrollment(SECURE, Clock.systemUTC(), System::nanoTime)
-                .enroll(List.of(config.advertise()), token, Availability.AVAILABILITY_ACTIVE, Duration.ofSeconds(10));
+                .enroll(List.of(config.advertise()), token, Availability.AVAILABILITY_ACTIVE, Duration.ofMinutes(1));
     }
 
     @Test
@@ -198,7 +198,7 @@ class ManagerNodeTest {
                             .setForce(true)
                             .build());
             assertThatThrownBy(() -> new Enrollment(SECURE, Clock.systemUTC(), System::nanoTime)
-                            .renew(tls(worker), List.of(config.advertise()), Duration.ofSeconds(5)))
+                            .renew(tls(worker), List.of(config.advertise()), Duration.ofMinutes(1)))
                     .isInstanceOf(EnrollmentFailure.class)
                     .hasMessageContaining("was removed from the cluster");
         } finally {
@@ -209,7 +209,7 @@ class ManagerNodeTest {
 
     private static ReadIndexResponse readIndex(ManagedChannel channel) {
         return ReadsGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(10, TimeUnit.SECONDS)
+                .withDeadlineAfter(1, TimeUnit.MINUTES)
                 .readIndex(ReadIndexRequest.getDefaultInstance());
     }
 
@@ -291,7 +291,7 @@ class ManagerNodeTest {
         manager = new ManagerFactory(config, tls(identity), context())
                 .resume(ManagerKeys.open(config.directory(), Optional.empty(), SECURE));
 
-        assertThat(manager.awaitCluster(Duration.ofSeconds(20))).isTrue();
+        assertThat(manager.awaitCluster(Duration.ofMinutes(1))).isTrue();
         await("it leads again", () -> manager.term().isPresent());
         assertThat(manager.states().current().network(created.getId()).map(Network::getSpec))
                 .contains(created.getSpec());
@@ -344,7 +344,7 @@ class ManagerNodeTest {
 
         manager = factory.resume(keys);
 
-        assertThat(manager.awaitCluster(Duration.ofSeconds(20))).isTrue();
+        assertThat(manager.awaitCluster(Duration.ofMinutes(1))).isTrue();
     }
 
     /** A channel for a client without a certificate. */

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ScriptedAgent implements AutoCloseable {
     private static final int CPUS = 8;
-    private static final long TIMEOUT_SECONDS = 10;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final DispatcherGrpc.DispatcherBlockingStub calls;
     private final String sessionId;

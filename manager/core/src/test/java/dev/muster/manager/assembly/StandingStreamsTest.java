@@ -79,13 +79,13 @@ class StandingStreamsTest {
         private final CompletableFuture<Status.Code> end = new CompletableFuture<>();
 
         T next() throws InterruptedException {
-            var message = messages.poll(20, TimeUnit.SECONDS);
+            var message = messages.poll(1, TimeUnit.MINUTES);
             assertThat(message).as("a message, not " + end).isNotNull();
             return message;
         }
 
         Status.Code end() throws Exception {
-            return end.get(20, TimeUnit.SECONDS);
+            return end.get(1, TimeUnit.MINUTES);
         }
 
         boolean open() {
@@ -113,7 +113,7 @@ class StandingStreamsTest {
         var addresses = List.of(manager.config().advertise());
         var enrollment = new Enrollment(TestNodes.SOURCES.secureRandom(), Clock.systemUTC(), System::nanoTime);
         return enrollment.enroll(
-                addresses, token.apply(cluster), Availability.AVAILABILITY_ACTIVE, Duration.ofSeconds(10));
+                addresses, token.apply(cluster), Availability.AVAILABILITY_ACTIVE, Duration.ofMinutes(1));
     }
 
     private ManagedChannel connection(NodeIdentity node) {

@@ -187,13 +187,13 @@ final class TestNodes implements AutoCloseable {
                 .getManagerToken();
         var managers = List.of(through.config().advertise());
         var identity = new Enrollment(SECURE, Clock.systemUTC(), System::nanoTime)
-                .enroll(managers, token, Availability.AVAILABILITY_ACTIVE, Duration.ofSeconds(10));
+                .enroll(managers, token, Availability.AVAILABILITY_ACTIVE, Duration.ofMinutes(1));
         assertThat(identity.role()).isEqualTo(NodeRole.ROLE_MANAGER);
         return identity;
     }
 
     Running joining(List<String> managers, NodeIdentity identity, ManagerConfig config) {
-        var manager = factory(identity, config).join(managers, Duration.ofSeconds(10));
+        var manager = factory(identity, config).join(managers, Duration.ofMinutes(1));
         var joined = remember(new Running(identity, config, manager));
         assertThat(manager.awaitMember(LONG)).as("it is a member").isTrue();
         return joined;

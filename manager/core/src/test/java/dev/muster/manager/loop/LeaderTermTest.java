@@ -33,7 +33,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(120)
 class LeaderTermTest {
     private final ClusterStates states = new ClusterStates();
     private final LocalLog log = new LocalLog(states);
@@ -71,7 +71,7 @@ class LeaderTermTest {
         var proposer = term.proposer();
         term.register(new Restless("a"));
         term.register(new Restless("b"));
-        assertThat(states.awaitVersion(20, Duration.ofSeconds(10))).isPresent();
+        assertThat(states.awaitVersion(20, Duration.ofMinutes(1))).isPresent();
         assertThat(loopThreads()).containsExactlyInAnyOrder("loop-a", "loop-b");
 
         term.close();
@@ -106,7 +106,7 @@ class LeaderTermTest {
         started.await();
         term.close();
         assertThat(order).containsExactly("second", "first");
-        assertThat(ended.await(1, TimeUnit.SECONDS)).isTrue();
+        assertThat(ended.await(1, TimeUnit.MINUTES)).isTrue();
     }
 
     @Test

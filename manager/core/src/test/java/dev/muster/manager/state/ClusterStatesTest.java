@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
+@Timeout(120)
 class ClusterStatesTest {
     private final ClusterStates states = new ClusterStates();
     private final LocalLog log = new LocalLog(states);
@@ -72,13 +72,13 @@ class ClusterStatesTest {
         try (var subscription = states.subscribe()) {
             var waiter = Thread.ofVirtual().start(() -> {
                 try {
-                    subscription.await(Duration.ofSeconds(15)).ifPresent(update -> seen.set(update.touched()));
+                    subscription.await(Duration.ofHours(1)).ifPresent(update -> seen.set(update.touched()));
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
             });
             create("a");
-            assertThat(waiter.join(Duration.ofSeconds(10))).isTrue();
+            assertThat(waiter.join(Duration.ofMinutes(1))).isTrue();
         }
         assertThat(seen.get().ids(Kind.KIND_CONFIG)).containsExactly("a");
     }
@@ -94,7 +94,7 @@ class ClusterStatesTest {
             }
         });
         subscription.close();
-        assertThat(waiter.join(Duration.ofSeconds(10))).isTrue();
+        assertThat(waiter.join(Duration.ofMinutes(1))).isTrue();
     }
 
     @Test

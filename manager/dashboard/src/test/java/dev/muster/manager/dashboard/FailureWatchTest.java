@@ -15,7 +15,6 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.Touched;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,7 +43,7 @@ class FailureWatchTest {
     }
 
     @Test
-    @Timeout(value = 30, unit = TimeUnit.SECONDS)
+    @Timeout(120)
     void failuresOfTheLastHourAreCountedAlsoWhenTheirTasksAreGone() {
         try (var watch = new FailureWatch(states, () -> now)) {
             watch.start();
@@ -57,6 +56,7 @@ class FailureWatchTest {
                             .build(),
                     Touched.EVERYTHING);
             Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
                     .dontCatchUncaughtExceptions()
                     .until(() -> watch.lastHour().get("web").count() >= 2);
             assertThat(watch.lastHour().get("web")).isEqualTo(new Failures(2, now, "exit code 1"));

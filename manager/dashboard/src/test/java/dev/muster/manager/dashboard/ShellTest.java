@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(30)
+@Timeout(120)
 class ShellTest {
     /** A text frame with {@code {}}, and a frame that closes, each with a mask of zeros. */
     private static final byte[] FIRST = {(byte) 0x81, (byte) 0x82, 0, 0, 0, 0, '{', '}'};

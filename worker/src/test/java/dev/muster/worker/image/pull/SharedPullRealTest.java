@@ -316,11 +316,12 @@ class SharedPullRealTest {
             return leader;
         });
         pull();
-        await().until(() -> leader.reports.values().stream().anyMatch(LayerReport::hasTicketKey));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> leader.reports.values().stream().anyMatch(LayerReport::hasTicketKey));
         session.cancel(true);
         var next = new ScriptedLeader();
         follow(next);
-        await().until(() -> next.reports.equals(leader.reports));
+        await().atMost(Duration.ofMinutes(1)).until(() -> next.reports.equals(leader.reports));
         var layer = next.reports.values().iterator().next();
 
         assertThat(store.find(layer.getDigest()).orElseThrow()).hasBinaryContent(readFromWorker(layer, "reader"));

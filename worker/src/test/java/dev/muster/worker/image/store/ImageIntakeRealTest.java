@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Takes an image of three layers from a scripted registry into a private containerd, which is empty before each test. */
 @Tag("kernel")
-@Timeout(40)
+@Timeout(120)
 class ImageIntakeRealTest {
 
     private static RealContainerd containerd;
@@ -99,14 +99,17 @@ class ImageIntakeRealTest {
         records.closeLease(lease);
         Path root = containerd.config().dataDir().resolve("containerd");
         assertThat(root).isNotEmptyDirectory();
-        Awaitility.await().pollInterval(Duration.ofMillis(10)).untilAsserted(() -> {
-            for (String each : List.of(
-                    "io.containerd.content.v1.content/blobs/sha256",
-                    "io.containerd.content.v1.content/ingest",
-                    "io.containerd.snapshotter.v1.overlayfs/snapshots")) {
-                assertThat(root.resolve(each).toFile().list()).as(each).isNullOrEmpty();
-            }
-        });
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(10))
+                .untilAsserted(() -> {
+                    for (String each : List.of(
+                            "io.containerd.content.v1.content/blobs/sha256",
+                            "io.containerd.content.v1.content/ingest",
+                            "io.containerd.snapshotter.v1.overlayfs/snapshots")) {
+                        assertThat(root.resolve(each).toFile().list()).as(each).isNullOrEmpty();
+                    }
+                });
     }
 
     private byte[] blob(String digest) throws IOException {

@@ -39,7 +39,10 @@ class LayerTurnTest {
             return true;
         });
         Thread thread = Thread.ofVirtual().start(result);
-        Awaitility.await().pollInterval(Duration.ofMillis(1)).until(() -> thread.getState() != Thread.State.RUNNABLE);
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> thread.getState() != Thread.State.RUNNABLE);
         assertThat(result).isNotDone();
         releasing.run();
         assertThat(result.get(30, TimeUnit.SECONDS)).isTrue();

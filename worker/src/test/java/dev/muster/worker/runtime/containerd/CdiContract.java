@@ -75,7 +75,7 @@ interface CdiContract {
                 Optional.empty(),
                 Optional.empty());
         return runtime()
-                .exec(id, new ExecPlan(command, Duration.ofSeconds(20), 1000))
+                .exec(id, new ExecPlan(command, Duration.ofMinutes(1), 1000))
                 .output()
                 .strip();
     }

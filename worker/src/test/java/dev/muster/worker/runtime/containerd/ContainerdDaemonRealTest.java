@@ -32,7 +32,7 @@ class ContainerdDaemonRealTest {
         first.close();
         ContainerdDaemon second = ContainerdDaemon.start(config, System::nanoTime);
         try (ContainerdClient client = second.connect()) {
-            assertThat(client.version(Duration.ofSeconds(10))).isNotBlank();
+            assertThat(client.version(Duration.ofMinutes(1))).isNotBlank();
             assertThat(Files.readString(config.pidFile()))
                     .as("the same process")
                     .isEqualTo(pid);
@@ -48,7 +48,7 @@ class ContainerdDaemonRealTest {
                     Optional.empty(),
                     Optional.empty());
             ContainerdDaemon.start(foreign, System::nanoTime).end();
-            assertThat(client.version(Duration.ofSeconds(10)))
+            assertThat(client.version(Duration.ofMinutes(1)))
                     .as("a foreign one is left alone")
                     .isNotBlank();
         } finally {

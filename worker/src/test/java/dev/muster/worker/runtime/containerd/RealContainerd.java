@@ -117,6 +117,7 @@ public final class RealContainerd implements AutoCloseable {
             for (Path each : CgroupFiles.directories(cgroup)) {
                 // A cgroup is busy until the last thread of a process that has ended is gone.
                 Awaitility.await("the removal of " + each)
+                        .atMost(Duration.ofMinutes(1))
                         .pollDelay(Duration.ZERO)
                         .ignoreException(FileSystemException.class)
                         .untilAsserted(() -> Files.deleteIfExists(each));

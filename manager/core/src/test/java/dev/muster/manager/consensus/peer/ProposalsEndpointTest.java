@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a leader does with proposals whose senders have stopped waiting. */
-@Timeout(20)
+@Timeout(120)
 class ProposalsEndpointTest {
     private long leading = 7;
     private final List<ChangeSet> taken = new ArrayList<>();

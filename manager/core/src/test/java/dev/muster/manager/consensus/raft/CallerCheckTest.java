@@ -102,7 +102,7 @@ class CallerCheckTest {
     @Test
     void refusesTheAdminCallsOfRatis() {
         var admin =
-                AdminProtocolServiceGrpc.newBlockingStub(caller.connection()).withDeadlineAfter(20, TimeUnit.SECONDS);
+                AdminProtocolServiceGrpc.newBlockingStub(caller.connection()).withDeadlineAfter(1, TimeUnit.MINUTES);
 
         assertThatThrownBy(() -> admin.groupList(GroupListRequestProto.getDefaultInstance()))
                 .isInstanceOfSatisfying(

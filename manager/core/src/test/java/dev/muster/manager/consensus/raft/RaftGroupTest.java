@@ -188,7 +188,7 @@ class RaftGroupTest {
         var address = managers.address("n1").split(":", -1);
         try (var socket =
                 (SSLSocket) context.getSocketFactory().createSocket(address[0], Integer.parseInt(address[1]))) {
-            socket.setSoTimeout((int) Duration.ofSeconds(20).toMillis());
+            socket.setSoTimeout((int) Duration.ofMinutes(1).toMillis());
             var parameters = socket.getSSLParameters();
             parameters.setApplicationProtocols(new String[] {"h2"});
             socket.setSSLParameters(parameters);

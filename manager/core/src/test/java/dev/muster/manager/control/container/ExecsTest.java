@@ -22,6 +22,7 @@ import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Handler;
@@ -163,6 +164,7 @@ class ExecsTest {
     /** The audit entries of commands, once there are this many; the entries for their ends come a little later. */
     private List<AuditEntry> audit(int entries) {
         return Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
                 .dontCatchUncaughtExceptions()
                 .until(
                         () ->

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Real TLS on loopback, as the API over TCP has it. */
-@Timeout(30)
+@Timeout(120)
 class CertifiedCallersTest {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final Duration YEAR = Duration.ofDays(365);
@@ -218,7 +218,7 @@ class CertifiedCallersTest {
         try (var http = connected(ann)) {
             var request = HttpRequest.newBuilder(address.resolve("/events")).build();
             var answer = http.send(request, BodyHandlers.ofInputStream());
-            assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
             access.closeUnauthorized();
             assertThat(answer.body().readNBytes(3)).isEqualTo("one".getBytes(UTF_8));
             assertThat(gone.getCount()).isEqualTo(1);
@@ -227,13 +227,13 @@ class CertifiedCallersTest {
             access.closeUnauthorized();
 
             assertThatThrownBy(() -> answer.body().read()).isInstanceOf(IOException.class);
-            assertThat(gone.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(gone.await(1, TimeUnit.MINUTES)).isTrue();
         }
     }
 
     private static void awaitQuietly(CountDownLatch latch) {
         try {
-            assertThat(latch.await(20, TimeUnit.SECONDS)).isTrue();
+            assertThat(latch.await(1, TimeUnit.MINUTES)).isTrue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

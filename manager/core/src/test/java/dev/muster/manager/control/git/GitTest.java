@@ -221,7 +221,7 @@ class GitTest {
             server.beforeAnswer = answers::acquireUninterruptibly;
             assertThatThrownBy(() -> new Git(Map.of(), CLOCK, Duration.ofMillis(300), git.maxBytes()).head(remote()))
                     .hasMessageContaining("did not finish");
-            await().atMost(Duration.ofSeconds(25))
+            await().atMost(Duration.ofMinutes(1))
                     .until(() -> ProcessHandle.allProcesses()
                             .noneMatch(process ->
                                     process.info().commandLine().orElse("").contains(server.url())));

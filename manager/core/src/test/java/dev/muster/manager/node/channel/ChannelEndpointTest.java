@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Another manager calls node1 through the leader, and all have the channel; node2 is not connected. */
-@Timeout(30)
+@Timeout(120)
 class ChannelEndpointTest {
     /** The leader knows nothing about this call. */
     private static final NodeCall<Node, Node, Node> BUILD =

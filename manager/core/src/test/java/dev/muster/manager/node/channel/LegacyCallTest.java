@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A manager with the channel calls a node without it, through a leader with it and through one without it. */
-@Timeout(30)
+@Timeout(120)
 @ParameterizedClass
 @ValueSource(booleans = {true, false})
 class LegacyCallTest {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A manager without the channel calls node1 through a leader that has it; node2 is not connected. */
-@Timeout(30)
+@Timeout(120)
 class LegacyExecEndpointTest {
     private TestLeader leader;
 

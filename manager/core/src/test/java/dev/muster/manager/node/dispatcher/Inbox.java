@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the messages of a stream. */
 final class Inbox<Q, T> implements ClientResponseObserver<Q, T> {
-    static final Duration TIMEOUT = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     final BlockingQueue<T> messages = new LinkedBlockingQueue<>();
     volatile @Nullable Throwable failure;

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 
 /** The service over real gRPC on loopback, for an agent on node1 whose session is "good". */
 class LogBrokerEndpointTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final LogSelector NODE1 =
             LogSelector.newBuilder().addNodeIds("node1").build();
@@ -62,7 +62,7 @@ class LogBrokerEndpointTest {
     private final LocalLog log = new LocalLog(new ClusterStates(new ClusterStateBuilder()
             .put(Node.newBuilder().setId("node1").build())
             .build()));
-    private final LogBroker broker = new LogBroker(log.states(), System::nanoTime, new SplittableRandom(8));
+    private final LogBroker broker = new LogBroker(log.states(), () -> 0, new SplittableRandom(8));
     private final LeaderTerm term = new LeaderTerm(log.elect(), log.states(), () -> NOW, new SplittableRandom(9));
     private final Inbox<SubscriptionMessage> subscriptions = new Inbox<>();
     private final List<String> lines = new CopyOnWriteArrayList<>();

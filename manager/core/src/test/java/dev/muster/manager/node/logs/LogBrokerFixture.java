@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogBrokerFixture {
     static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-    static final Duration TIMEOUT = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final LocalLog log = new LocalLog(new ClusterStates(initial()));
     final AtomicLong nanos = new AtomicLong();

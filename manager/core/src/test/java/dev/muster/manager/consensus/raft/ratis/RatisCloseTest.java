@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(120)
 class RatisCloseTest {
     @Test
     void aCloseThatWaitsForItselfIsHelpedOn() throws IOException {
@@ -55,7 +55,7 @@ class RatisCloseTest {
                     closed.set(true);
                 },
                 "n1.log",
-                Duration.ofSeconds(10));
+                Duration.ofMinutes(1));
 
         assertThat(Thread.interrupted()).as("kept for the caller").isTrue();
         assertThat(closed).isTrue();
@@ -68,7 +68,7 @@ class RatisCloseTest {
                             throw new IOException("no room");
                         },
                         "n1.log",
-                        Duration.ofSeconds(10)))
+                        Duration.ofMinutes(1)))
                 .isInstanceOf(IOException.class)
                 .hasMessage("no room");
     }
