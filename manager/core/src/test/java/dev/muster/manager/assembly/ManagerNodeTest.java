@@ -32,6 +32,7 @@ import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerKeys;
+import dev.muster.manager.address.TestPorts;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.security.access.AnonymousLimits;
 import dev.muster.pki.Enrollment;
@@ -56,8 +57,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,11 +70,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ManagerNodeTest {
     private static final SecureRandom SECURE = new SecureRandom();
-    private static final TimeAndRandomness SOURCES = new TimeAndRandomness(
-            Clock.systemUTC(),
-            System::nanoTime,
-            (RandomGenerator.SplittableGenerator) RandomGenerator.of("L64X128MixRandom"),
-            SECURE);
+    private static final TimeAndRandomness SOURCES =
+            new TimeAndRandomness(Clock.systemUTC(), System::nanoTime, new SplittableRandom(1), SECURE);
 
     @TempDir
     Path directory;
@@ -84,9 +82,9 @@ class ManagerNodeTest {
     private ManagerNode manager;
 
     @BeforeEach
-    void foundCluster() throws IOException {
-        var grpc = freePort();
-        var raft = freePort();
+    void foundCluster() {
+        var grpc = TestPorts.reserve();
+        var raft = TestPorts.reserve();
         config = ManagerConfig.standard(
                 directory.resolve("raft"),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), grpc),
@@ -138,12 +136,6 @@ class ManagerNodeTest {
                         NodeDescription.getDefaultInstance()),
                 SOURCES,
                 Proxies.NONE);
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private String workerToken() {

@@ -21,6 +21,7 @@ import dev.muster.dial.Proxies;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerKeys;
+import dev.muster.manager.address.TestPorts;
 import dev.muster.manager.consensus.raft.Closing;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
@@ -31,10 +32,8 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -42,20 +41,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import org.awaitility.Awaitility;
 
 /** Whole managers of one cluster on loopback, for tests: real Raft with its files, real TLS, real gRPC. */
 final class TestNodes implements AutoCloseable {
     private static final SecureRandom SECURE = new SecureRandom();
-    static final TimeAndRandomness SOURCES = new TimeAndRandomness(
-            Clock.systemUTC(),
-            System::nanoTime,
-            (RandomGenerator.SplittableGenerator) RandomGenerator.of("L64X128MixRandom"),
-            SECURE);
+    static final TimeAndRandomness SOURCES =
+            new TimeAndRandomness(Clock.systemUTC(), System::nanoTime, new SplittableRandom(1), SECURE);
     private static final ImageResolver NO_REGISTRY = (image, auth) -> new ImageResolver.Unresolved("no registry here");
     static final Duration LONG = Duration.ofSeconds(40);
 
@@ -121,17 +117,9 @@ final class TestNodes implements AutoCloseable {
         throw new AssertionError("a manager cannot go on", cause);
     }
 
-    private static int freePort() {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
     ManagerConfig config(String name) {
-        int grpc = freePort();
-        int raft = freePort();
+        int grpc = TestPorts.reserve();
+        int raft = TestPorts.reserve();
         return ManagerConfig.standard(
                 directory.resolve(name),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), grpc),

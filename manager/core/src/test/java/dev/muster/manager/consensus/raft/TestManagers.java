@@ -6,6 +6,7 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.Config;
 import dev.muster.api.ConfigSpec;
 import dev.muster.api.NodeRole;
+import dev.muster.manager.address.TestPorts;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.Leadership;
@@ -14,10 +15,8 @@ import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.PeerIdentity;
 import dev.muster.pki.TlsContexts;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -254,12 +253,6 @@ final class TestManagers implements AutoCloseable {
     }
 
     int port(String id) {
-        return ports.computeIfAbsent(id, _ -> {
-            try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (IOException e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        return ports.computeIfAbsent(id, _ -> TestPorts.reserve());
     }
 }

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import dev.muster.api.AcmeSettings;
+import dev.muster.manager.address.TestPorts;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.NodeKeys;
 import dev.muster.pki.Pem;
@@ -13,7 +14,6 @@ import dev.muster.pki.RouteCertificates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
@@ -38,19 +38,12 @@ final class Pebble implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
     private final CertificateAuthority root = CertificateAuthority.create("test", new SecureRandom(), Instant.now());
     private final Path directory;
-    private final int port;
-    private final int dnsPort;
-    private final int recordsPort;
+    private final int port = TestPorts.reserve();
+    private final int dnsPort = TestPorts.reserve();
+    private final int recordsPort = TestPorts.reserve();
 
     Pebble(Path directory) throws IOException {
         this.directory = directory;
-        try (var one = new ServerSocket(0, 1, LOOPBACK);
-                var two = new ServerSocket(0, 1, LOOPBACK);
-                var three = new ServerSocket(0, 1, LOOPBACK)) {
-            port = one.getLocalPort();
-            dnsPort = two.getLocalPort();
-            recordsPort = three.getLocalPort();
-        }
     }
 
     void start() throws IOException {
