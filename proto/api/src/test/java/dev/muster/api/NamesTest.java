@@ -53,11 +53,12 @@ class NamesTest {
         assertThat(Names.problemOfSecret("a".repeat(65))).isPresent();
     }
 
+    /** A check in quadratic time would take hours. */
     @Test
-    @Timeout(5)
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void refusesAHugeNameQuickly() {
-        assertThat(Names.problemOfService("a".repeat(20_000) + "!")).isPresent();
-        assertThat(Names.problemOfService("a-".repeat(20_000))).isPresent();
+        assertThat(Names.problemOfService("a".repeat(2_000_000) + "!")).isPresent();
+        assertThat(Names.problemOfService("a-".repeat(2_000_000))).isPresent();
     }
 
     @Test

@@ -366,7 +366,8 @@ class AgentConnectionTest {
         assertThat(node.heard.connections).containsExactly(true, false);
         int beats = manager.heartbeats.get();
         assertThat(node.lab.runtime.list()).hasSize(1);
-        java.util.concurrent.locks.LockSupport.parkNanos(Duration.ofMillis(600).toNanos());
-        assertThat(manager.heartbeats.get()).isEqualTo(beats);
+        java.util.concurrent.locks.LockSupport.parkNanos(Duration.ofMillis(800).toNanos());
+        // One may have been on its way.
+        assertThat(manager.heartbeats.get()).isBetween(beats, beats + 1);
     }
 }

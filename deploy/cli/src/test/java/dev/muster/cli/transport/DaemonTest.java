@@ -21,10 +21,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -198,16 +199,19 @@ class DaemonTest {
     }
 
     @Test
+    @Timeout(120)
     void doesNotWaitForever() {
         var impatient = new Daemon(
                 () -> DaemonAddress.parse(server.host(), Optional.empty()), System::nanoTime, Duration.ofMillis(50));
+        var answer = new Semaphore(0);
         server.raw(ControlCalls.getService(), _ -> {
-            LockSupport.parkNanos(Duration.ofSeconds(2).toNanos());
+            answer.acquireUninterruptibly();
             return new byte[0];
         });
         assertThatThrownBy(() -> impatient.call(ControlCalls.getService(), GetServiceRequest.getDefaultInstance()))
                 .isInstanceOf(UnreachableFailure.class)
                 .hasMessageContaining("no response within 50 ms");
+        answer.release();
     }
 
     @Test

@@ -10,14 +10,12 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class MembershipUpdaterTest {
-    private static final Duration LONG = Duration.ofSeconds(20);
+    private static final Duration LONG = Duration.ofHours(3);
 
     private final ClusterStates states = new ClusterStates();
     private final LocalLog log = new LocalLog(states);
@@ -25,23 +23,19 @@ class MembershipUpdaterTest {
 
     /** Constant writes to objects other than nodes must not keep the updater from checking again. */
     @Test
-    void itIsTimeToLookHoweverMuchElseIsWritten() {
+    @Timeout(60)
+    void itIsTimeToLookHoweverMuchElseIsWritten() throws InterruptedException {
         try (var updates = states.subscribe()) {
-            var waiter = CompletableFuture.runAsync(() -> {
-                try {
-                    MembershipUpdater.awaitNodes(updates, Duration.ofMillis(200), System::nanoTime);
-                } catch (InterruptedException e) {
-                    throw new CompletionException(e);
+            // Each reading of the clock is an hour later, and brings a write until the time is up.
+            MembershipUpdater.awaitNodes(updates, LONG, () -> {
+                var now = Duration.ofHours(written.get());
+                if (now.compareTo(LONG) < 0) {
+                    write();
                 }
+                return now.toNanos();
             });
-            long end = System.nanoTime() + LONG.toNanos();
-            while (!waiter.isDone() && System.nanoTime() < end) {
-                write();
-                LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-            }
-            assertThat(waiter).as("with %s configs written meanwhile", written).isCompleted();
         }
-        assertThat(written).hasValueGreaterThan(2);
+        assertThat(written).hasValue(3);
     }
 
     private void write() {

@@ -18,20 +18,15 @@ class RatisCloseTest {
         var never = new CountDownLatch(1);
         var closed = new AtomicBoolean();
 
-        RatisClose.close(
-                () -> {
-                    // As Ratis does it: in a thread of its own, which is waited for.
-                    var thread = Thread.ofPlatform().name("n1.log-impl-thread1").start(() -> {
-                        try {
-                            never.await();
-                        } catch (InterruptedException e) {
-                            closed.set(true);
-                        }
-                    });
-                    join(thread);
-                },
-                "n1.log",
-                Duration.ofMillis(200));
+        // As Ratis does it: in a thread of its own, which is waited for.
+        var thread = Thread.ofPlatform().name("n1.log-impl-thread1").start(() -> {
+            try {
+                never.await();
+            } catch (InterruptedException e) {
+                closed.set(true);
+            }
+        });
+        RatisClose.close(() -> join(thread), "n1.log", Duration.ofSeconds(2));
 
         assertThat(closed).isTrue();
     }
