@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -91,8 +92,9 @@ class CertificateRenewerTest {
 
     @Test
     void thePointIsBetweenHalfAndFourFifthsOfTheLifetime() {
+        var random = new SplittableRandom(1);
         for (int i = 0; i < 100; i++) {
-            assertThat(CertificateRenewer.renewalPoint(identity(NOW), NOW, RANDOM))
+            assertThat(CertificateRenewer.renewalPoint(identity(NOW), NOW, random))
                     .isBetween(NOW.plus(Duration.ofDays(45)), NOW.plus(Duration.ofDays(72)));
         }
     }
