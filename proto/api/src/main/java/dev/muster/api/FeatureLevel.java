@@ -18,7 +18,7 @@ public final class FeatureLevel {
 
     public static final int V0_2_0 = 12;
 
-    /** The level of this version. */
+    /** The level of this version. It is a released one, so the next feature that needs a level adds a new one. */
     public static final int CURRENT = V0_2_0;
 
     private FeatureLevel() {}

@@ -33,6 +33,11 @@ class FeatureLevelsTest {
             11 | certificate { }
             11 | cluster { dashboard { } backup_target { } }
             12 | deploy { }
+            12 | cluster { floating_addresses { } }
+            12 | cluster { stack_key_seeds: 's' }
+            12 | network { mtu: 1400 }
+            12 | service { spec { task { container { image_id: 'i' } } } }
+            12 | cluster { spec { routes { proxy_protocol: '10.0.0.0/8' } } }
             12 | service { spec { task { container { device_requests { count: -1 } } } } }
             12 | cluster { spec { routes { max_header_bytes: 1 } } }
             12 | cluster { trust_rules { } spec { routes { acme { eab_secret: 's' } } } }
