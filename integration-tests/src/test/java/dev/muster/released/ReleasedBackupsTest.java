@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,27 +28,47 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Restores from the backup target that a release has filled, with real restic, and opens that release's shared image. */
 @Timeout(120)
+@ParameterizedClass(name = "{0}")
+@MethodSource("releases")
 @Tag("slow")
 class ReleasedBackupsTest {
-    private static final Release RELEASE = Release.THIRD;
+    @Parameter(0)
+    private Release release;
+
+    @Parameter(1)
+    private ReleasedShop shop;
+
+    /** The name of the manager's own copy of the state. */
+    @Parameter(2)
+    private String saved;
 
     @TempDir
     private Path directory;
 
     private String target;
 
+    static List<Arguments> releases() {
+        return List.of(
+                Arguments.of(Release.THIRD, ReleasedShop.THIRD, "20261230T111227Z-v13.backup"),
+                Arguments.of(Release.FOURTH, ReleasedShop.FOURTH, "20270102T145131Z-v15.backup"));
+    }
+
     @BeforeEach
     void copy() throws Exception {
-        RELEASE.copyTo(directory);
+        release.copyTo(directory);
         target = directory.resolve("backup-target").toString();
     }
 
     @Test
     void aVolumeIsRestored() throws Exception {
-        var repository = new TargetAddress(target).volumes(ReleasedStates.VOLUMES_PASSWORD, Map.of());
+        var repository = new TargetAddress(target).volumes(shop.volumesPassword(), Map.of());
         var restic = new Restic(repository, directory.resolve("host"), "");
         var volumes = directory.resolve("host/volumes");
 
@@ -56,12 +77,12 @@ class ReleasedBackupsTest {
 
         assertThat(snapshots)
                 .extracting(Restic.Snapshot::id, Restic.Snapshot::series, Restic.Snapshot::node)
-                .containsExactly(tuple(ReleasedStates.SNAPSHOT, "shop_data", "node-2"));
+                .containsExactly(tuple(shop.snapshot(), "shop_data", "node-2"));
         assertThat(volumes.resolve("shop_data/_data/f")).hasBinaryContent("kept\n".getBytes(UTF_8));
-        assertThat(LocalVolumes.open(volumes, RELEASE.sources().clock(), new HostEvents())
+        assertThat(LocalVolumes.open(volumes, release.sources().clock(), new HostEvents())
                         .list())
                 .extracting(Volume::name, Volume::labels)
-                .containsExactly(tuple("shop_data", ReleasedStates.VOLUME_LABELS));
+                .containsExactly(tuple("shop_data", ReleasedShop.VOLUME_LABELS));
     }
 
     @Test
@@ -70,14 +91,14 @@ class ReleasedBackupsTest {
         var repositories = new ResticRepositories(host);
         var source = TargetSource.newBuilder()
                 .setAddress(target)
-                .setPassword(ReleasedStates.STATE_PASSWORD)
+                .setPassword(shop.statePassword())
                 .build();
 
         var backup = read(repositories.fetch(source, Files.createDirectory(directory.resolve("fetched"))));
         var warning = repositories.fetchImages(
                 source, backup.state(), Timestamps.instant(backup.header().getCreatedAt()));
 
-        RELEASE.assertWhole(backup.state());
+        release.assertWhole(backup.state());
         assertThat(warning).isEmpty();
         assertHasTheImage(host);
     }
@@ -90,22 +111,21 @@ class ReleasedBackupsTest {
     /** The manager has saved it before the first deploy. */
     @Test
     void aManagersOwnCopyOfTheStateOpens() {
-        var state = read(directory.resolve("node-1/manager/saved/20261230T111227Z-v13.backup"))
-                .state();
+        var state = read(directory.resolve("node-1/manager/saved/" + saved)).state();
 
-        assertThat(state.version()).isEqualTo(13);
+        assertThat(saved).endsWith("-v" + state.version() + ".backup");
         assertThat(state.nodes().values())
                 .extracting(node -> node.getDescription().getHostname())
                 .containsExactlyInAnyOrder("node-1", "node-2");
     }
 
-    private static ManagerBackup read(Path file) {
-        return ManagerBackup.read(file, Optional.empty(), RELEASE.sources());
+    private ManagerBackup read(Path file) {
+        return ManagerBackup.read(file, Optional.empty(), release.sources());
     }
 
-    private static void assertHasTheImage(Path host) throws Exception {
+    private void assertHasTheImage(Path host) throws Exception {
         var store = new BlobStore(ManagerConfig.imagesBeside(host.resolve("manager")), 0);
-        for (String digest : ReleasedStates.BLOBS) {
+        for (String digest : shop.blobs()) {
             byte[] content = Files.readAllBytes(store.find(digest).orElseThrow());
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(content);
             assertThat("sha256:" + HexFormat.of().formatHex(hash)).isEqualTo(digest);

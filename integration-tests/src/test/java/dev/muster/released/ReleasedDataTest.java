@@ -1,6 +1,7 @@
 package dev.muster.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.muster.api.ClusterSpec;
@@ -41,7 +42,9 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -163,7 +166,7 @@ class ReleasedDataTest {
     }
 
     @Test
-    void nodesRememberWhatTheyHad() throws InterruptedException {
+    void nodesRememberWhatTheyHad() throws InterruptedException, URISyntaxException {
         for (var node : List.of("node-1", "node-2")) {
             assertThat(new IdentityDirectory(directory.resolve(node)).load()).isPresent();
             var journal = Journal.open(directory.resolve(node).resolve("journal"));
@@ -176,7 +179,14 @@ class ReleasedDataTest {
                 // It had no stand-alone containers.
             }
             case SECOND -> assertSecondWorker(directory.resolve("node-2"));
-            case THIRD -> assertThirdWorker(directory.resolve("node-2"));
+            case THIRD -> {
+                assertShopWorker(directory.resolve("node-2"));
+                assertThat(contents(directory.resolve("node-2"))).containsOnlyKeys("shop_data");
+            }
+            case FOURTH -> {
+                assertShopWorker(directory.resolve("node-2"));
+                assertFourthVolumes(directory.resolve("node-1"), directory.resolve("node-2"));
+            }
         }
     }
 
@@ -187,7 +197,7 @@ class ReleasedDataTest {
         assertThat(logLines(node)).containsExactly("hello");
     }
 
-    private void assertThirdWorker(Path node) throws InterruptedException {
+    private void assertShopWorker(Path node) throws InterruptedException {
         var networks = new Records<>(node.resolve("networks"), Network.parser(), Network::getId).all();
         assertThat(networks).singleElement().satisfies(network -> {
             assertThat(network.getSpec().getAnnotations().getName()).isEqualTo("local");
@@ -209,9 +219,34 @@ class ReleasedDataTest {
         });
         assertThat(volumes(node))
                 .extracting(Volume::name, Volume::labels)
-                .containsExactly(tuple("shop_data", ReleasedStates.VOLUME_LABELS));
+                .contains(tuple("shop_data", ReleasedShop.VOLUME_LABELS));
         assertThat(node.resolve("volumes/shop_data/_data/f")).hasContent("kept");
         assertThat(logLines(node)).containsExactly("migrated");
+    }
+
+    private void assertFourthVolumes(Path manager, Path worker) throws URISyntaxException {
+        assertThat(contents(manager)).isEqualTo(Map.of("copied", "copied", "plain", "plain-2", "slot-2", "slot-2"));
+        assertThat(contents(worker))
+                .isEqualTo(Map.of("moved", "moved", "plain", "plain-1", "shop_data", "kept", "slot-1", "slot-1"));
+
+        // StorageLayoutTest checks that a node looks for its copies in these places.
+        var records = release.backedUpState().volumes();
+        int standby = records.get("copied").getStandby().getDirectory();
+        assertThat(worker.resolve("volumes/.storage/standby/copied/" + standby + "/_data/f"))
+                .hasContent("copied");
+        var aside = records.get("moved").getOldCopy().getAside();
+        assertThat(manager.resolve("volumes/.storage/aside/" + aside + "/moved/_data/f"))
+                .hasContent("moved");
+    }
+
+    /** The line in the file {@code f}, by the name of its volume. */
+    private Map<String, String> contents(Path node) {
+        var contents = new TreeMap<String, String>();
+        for (var volume : volumes(node)) {
+            var file = node.resolve("volumes/" + volume.name() + "/_data/f");
+            contents.put(volume.name(), contentOf(file.toFile()).strip());
+        }
+        return contents;
     }
 
     private static List<StandaloneContainer> containers(Path node) {

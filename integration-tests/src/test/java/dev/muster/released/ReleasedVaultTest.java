@@ -1,0 +1,48 @@
+package dev.muster.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.muster.api.DecryptFileRequest;
+import dev.muster.cluster.CondaPackage;
+import dev.muster.manager.control.sops.Sops;
+import java.nio.file.Files;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Users keep files that are encrypted for a stack's key, so every version must derive the same key from a state. */
+@Tag("slow")
+class ReleasedVaultTest {
+    private static final Release RELEASE = Release.FOURTH;
+    private static final String PUBLIC_KEY = "age1xjfwrnn55svx2vnt37mnw70j28fuqmt96dt69rnwqp8wmx5thesq86l0py";
+
+    @Test
+    void theStacksKeyOpensItsFile() throws Exception {
+        var programs = CondaPackage.file("go-sops", "bin/sops").getParent();
+        var sops = new Sops(Map.of("PATH", programs.toString()));
+
+        var opened = sops.decrypt(RELEASE.backedUpState(), tokenFor(PUBLIC_KEY));
+
+        assertThat(opened.getContent().toStringUtf8()).isEqualTo("gamma\n");
+    }
+
+    /** This needs no sops. */
+    @Test
+    void theAdviceForAnotherFileNamesTheSameKey() {
+        var sops = new Sops(Map.of());
+
+        assertThatThrownBy(() -> sops.decrypt(RELEASE.backedUpState(), tokenFor("age1other")))
+                .hasMessageContaining("add " + PUBLIC_KEY);
+    }
+
+    private static DecryptFileRequest tokenFor(String recipient) throws Exception {
+        var text = Files.readString(RELEASE.resources().resolve("token.txt"));
+        return DecryptFileRequest.newBuilder()
+                .setName("vault")
+                .setPath("token.txt")
+                .setContent(ByteString.copyFromUtf8(text.replace(PUBLIC_KEY, recipient)))
+                .build();
+    }
+}
