@@ -37,6 +37,7 @@ final class RaftMember {
     static final class Disk {
         private final List<Entry> log = new ArrayList<>();
         private long term;
+        private long readNumbers; // Never reused: an answer can arrive after a restart.
         private @Nullable String vote;
     }
 
@@ -83,7 +84,6 @@ final class RaftMember {
     private int commit;
     private int applied;
     private long rounds;
-    private long readNumbers;
     private long electionNanos;
 
     /** An entry of this leader, and who waits for it. */
@@ -149,8 +149,8 @@ final class RaftMember {
             }
         } else {
             leader.ifPresent(known -> {
-                askedReads.put(++readNumbers, answer);
-                transport.accept(known, new ReadRequest(disk.term, readNumbers));
+                askedReads.put(++disk.readNumbers, answer);
+                transport.accept(known, new ReadRequest(disk.term, disk.readNumbers));
             });
         }
     }
@@ -182,6 +182,7 @@ final class RaftMember {
     private void enterTerm(long term) {
         disk.term = term;
         disk.vote = null;
+        votes.clear();
         leader = Optional.empty();
         stepDown();
     }
@@ -220,7 +221,6 @@ final class RaftMember {
     private void stand() {
         enterTerm(disk.term + 1);
         disk.vote = host.name();
-        votes.clear();
         votes.add(host.name());
         others.forEach(other -> transport.accept(other, new VoteRequest(disk.term, disk.log.size(), lastTerm())));
         leadIfChosen();
@@ -243,7 +243,8 @@ final class RaftMember {
     }
 
     private void count(String from, Vote vote) {
-        if (vote.granted() && vote.term() == disk.term && !leads && host.name().equals(disk.vote)) {
+        // Only a candidate has its own vote here: late votes must not elect a member twice in one term.
+        if (vote.granted() && vote.term() == disk.term && votes.contains(host.name())) {
             votes.add(from);
             leadIfChosen();
         }
@@ -253,12 +254,12 @@ final class RaftMember {
         if (votes.size() < (others.size() + 1) / 2 + 1) {
             return;
         }
+        votes.clear();
         leads = true;
         leader = Optional.of(host.name());
         others.forEach(other -> followers.put(other, new Follower(disk.log.size() + 1, host.nanoTime())));
         disk.log.add(new Entry(disk.term, Optional.empty()));
-        long term = disk.term;
-        beat(term);
+        beat(disk.term);
         commitWhatMostHave();
     }
 
