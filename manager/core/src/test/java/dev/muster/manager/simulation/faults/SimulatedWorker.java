@@ -106,7 +106,7 @@ final class SimulatedWorker {
         host.start();
         hint = Optional.empty();
         pause = FIRST_PAUSE;
-        for (var task : tasks.values()) {
+        for (var task : List.copyOf(tasks.values())) {
             boolean began = !TaskStates.before(task.state(), TaskState.TASK_STARTING);
             if (began && !task.ended() && !containers.runs(task.task().getId())) {
                 reach(task, TaskState.TASK_FAILED);
