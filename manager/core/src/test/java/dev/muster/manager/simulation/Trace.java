@@ -46,8 +46,12 @@ public final class Trace {
         return String.join("\n", lines) + "\n";
     }
 
+    @SuppressWarnings("ReferenceEquality") // Most steps change nothing, and leave the very same state.
     void collect(Instant now) {
         var current = states.current();
+        if (current == seen) {
+            return;
+        }
         int first = lines.size();
         for (var task : current.tasks().values()) {
             var before = seen.tasks().get(task.getId());
