@@ -6,6 +6,7 @@ import dev.muster.api.Availability;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
 import java.time.Duration;
@@ -57,6 +58,11 @@ class TightUpdateScenarioTest {
                 }));
     }
 
+    /** A stopping task keeps its ports and reservations, but does not count as a replica. */
+    static Stream<Named<UnaryOperator<ServiceSpec.Builder>>> heldWhileStopping() {
+        return tight().filter(limit -> !limit.getName().equals("replicas per node"));
+    }
+
     @ParameterizedTest
     @MethodSource("tight")
     void theOldTaskStopsFirstWhereTheNewOneHasNoOtherPlace(UnaryOperator<ServiceSpec.Builder> tight) {
@@ -76,6 +82,48 @@ class TightUpdateScenarioTest {
         web.updateTo("v2");
         assertThat(web.images()).containsExactly("v2", "v2", "v2");
         assertThat(web.status()).isEqualTo(UpdateStatus.State.COMPLETED);
+    }
+
+    @ParameterizedTest
+    @MethodSource("heldWhileStopping")
+    void theSuccessorOfAWaitingTaskWaitsForTheTaskThatStillStops(UnaryOperator<ServiceSpec.Builder> tight) {
+        replaceSlowly(tight);
+
+        web.updateTo("v2");
+
+        assertThat(web.images()).containsExactly("v2");
+    }
+
+    @ParameterizedTest
+    @MethodSource("heldWhileStopping")
+    void itAlsoWaitsIfTheWaitingTaskFails(UnaryOperator<ServiceSpec.Builder> tight) {
+        replaceSlowly(tight);
+        var waiting = cluster.state().taskQueries().tasksDesired(TaskState.TASK_READY).iterator().next();
+        cluster.agents().image("v2", new ToyAgents.Behaviour.Hangs());
+        cluster.update("web", spec -> Specs.image(spec, "v2"));
+        cluster.run(Duration.ofSeconds(1));
+
+        cluster.crash(waiting);
+        cluster.agents().image("v2", new ToyAgents.Behaviour.Runs());
+        cluster.run(Web.LONG);
+
+        assertThat(web.images()).containsExactly("v2");
+    }
+
+    /** Leaves one task stopping and its replacement waiting. From then on, two tasks must never run together. */
+    private void replaceSlowly(UnaryOperator<ServiceSpec.Builder> tight) {
+        cluster.removeNode("node2");
+        cluster.removeNode("node3");
+        cluster.agents().times(Duration.ofSeconds(1), Duration.ofSeconds(30));
+        cluster.create(tight.apply(Specs.global("web").setUpdate(startFirst())));
+        cluster.run(Duration.ofSeconds(5));
+        cluster.replace(web.running().getFirst().toBuilder().setReplaceRequested(true).build());
+        cluster.run(Duration.ofSeconds(1));
+        cluster.always(() -> assertThat(cluster.tasks("web").stream()
+                        .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING)
+                        .count())
+                .as("running tasks")
+                .isLessThan(2));
     }
 
     @Test

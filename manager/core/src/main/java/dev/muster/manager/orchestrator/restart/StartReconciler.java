@@ -90,11 +90,12 @@ public final class StartReconciler implements ControlLoop {
                 continue;
             }
             if (old.isPresent()) {
-                changeSets.add(new ChangeSetBuilder(now, name())
-                        .require(service.get())
-                        .require(task)
-                        .update(NewTasks.desire(old.get(), TaskState.TASK_SHUTDOWN))
-                        .build());
+                changeSets.add(takeOver(state, service.get(), task, old.get(), now));
+                continue;
+            }
+            var waiting = state.task(task.getReplaces()).flatMap(replaced -> inheritingWait(state, task, replaced));
+            if (waiting.isPresent()) {
+                changeSets.add(new ChangeSetBuilder(now, name()).update(waiting.get()).build());
                 continue;
             }
             if (VolumeHolder.against(state, task, task.getNodeId()).isPresent()) {
@@ -106,6 +107,27 @@ public final class StartReconciler implements ControlLoop {
                     .build());
         }
         return new Decision(changeSets, Optional.ofNullable(wakeup));
+    }
+
+    private ChangeSet takeOver(ClusterState state, Service service, Task task, Task old, Instant now) {
+        var changes = new ChangeSetBuilder(now, name()).require(service);
+        inheritingWait(state, task, old).ifPresentOrElse(changes::update, () -> changes.require(task));
+        return changes.update(NewTasks.desire(old, TaskState.TASK_SHUTDOWN)).build();
+    }
+
+    /**
+     * The task, changed to wait for the stopping task on its node that the old one was waiting for, if there is one.
+     * All three may have been placed into the same resources, which the old task's end does not free.
+     */
+    private static Optional<Task> inheritingWait(ClusterState state, Task task, Task old) {
+        boolean mayRun = old.getDesiredState() != TaskState.TASK_READY && !TaskStates.ended(old);
+        if (mayRun || !old.hasStopsFirstSince() || !old.hasStartNotBefore()) {
+            return Optional.empty();
+        }
+        return state.task(old.getReplaces())
+                .filter(first -> TaskStates.holds(first) && !TaskStates.active(first))
+                .filter(first -> first.getNodeId().equals(task.getNodeId()))
+                .map(first -> task.toBuilder().setReplaces(first.getId()).build());
     }
 
     /** Whether the task is prepared, and is not left over from an update that another one has replaced. */
