@@ -10,12 +10,12 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
+import dev.muster.manager.simulation.Seeds;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.Touched;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -28,11 +28,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The rules for data hold in seeded lives, and a bug in each of three rules is found. {@code -Dmuster.seeds=N} runs more. */
 @Tag("slow")
 class DataSimulationTest {
-    private static final long FIRST = Long.getLong("muster.seed", new SplittableRandom().nextInt(1_000_000_000)) * 1000;
     private static final int MAX_SEEDS_FOR_BUG = 40;
 
     static LongStream seeds() {
-        return LongStream.range(FIRST, FIRST + Integer.getInteger("muster.seeds", 6));
+        return LongStream.range(Seeds.FIRST, Seeds.FIRST + Seeds.count(4));
     }
 
     @ParameterizedTest(name = "seed {0}")

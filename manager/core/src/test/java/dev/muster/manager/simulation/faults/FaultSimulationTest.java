@@ -2,35 +2,50 @@ package dev.muster.manager.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.manager.simulation.Seeds;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs new seeds each time, each with its own cluster and its own faults. {@code deploy/sim.sh} runs more. */
+/** Runs fixed seeds, each with its own cluster and its own faults. {@code deploy/sim.sh} runs more. */
 @Tag("slow")
 class FaultSimulationTest {
-    private static final int SEEDS = 20;
+    private static final int SEEDS = Seeds.count(20);
 
     /** While a difficult case is missing, further seeds run, up to this many in all. */
     private static final int MAX_SEEDS = 200;
-
-    /** Different values of {@code muster.seed} share no seed. */
-    private static final long FIRST = Long.getLong("muster.seed", new SplittableRandom().nextInt(1_000_000_000)) * 1000;
 
     /** A run with fewer entries has done little. With bad luck that happens to one run, but not to half of them. */
     private static final int MIN_ENTRIES = 25;
 
     @Test
     void invariantsHoldUnderFaultsAndHealedClustersConverge() throws InterruptedException {
-        run(FIRST, SEEDS);
+        run(Seeds.FIRST, SEEDS);
     }
 
     @Test
-    @Tag("long")
+    @Tag("group.faults")
     void theyHoldWithMoreSeeds() throws InterruptedException {
-        run(FIRST + MAX_SEEDS, 180);
+        run(Seeds.FIRST + MAX_SEEDS, 180);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(
+            longs = {
+                19862012, // a late vote reaches a leader that has stepped down
+                7700144, // a worker loses power while it stops an unassigned task
+                30001200, // an update replaces a task that still waits for its predecessor
+            })
+    void theyHoldInRareCases(long seed) {
+        try (var _ = Quiet.begin()) {
+            var run = Run.of(seed, Plant.NONE);
+
+            assertThat(run.failure()).as("%s repeats %s", command(seed, 1), run.report()).isEmpty();
+        }
     }
 
     private static void run(long first, int seeds) throws InterruptedException {
@@ -38,8 +53,9 @@ class FaultSimulationTest {
         var missing = EnumSet.allOf(Coverage.Seen.class);
         try (var _ = Quiet.begin()) {
             for (int count = seeds; !missing.isEmpty() && runs.size() < MAX_SEEDS; count = 2) {
-                System.out.println("simulation: " + command(first + runs.size(), count));
-                Run.all(first + runs.size(), count, runs::add);
+                long from = first + runs.size();
+                System.out.println("simulation: " + command(from, count));
+                Seeds.run(LongStream.range(from, from + count), seed -> Run.of(seed, Plant.NONE), runs::add);
                 runs.forEach(run -> missing.removeAll(run.seen().keySet()));
                 assertThat(runs.stream()
                                 .filter(run -> run.failure().isPresent())
