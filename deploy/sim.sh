@@ -2,8 +2,10 @@
 # Simulates clusters under faults: managers and workers that crash, are cut off or suspended, clocks that jump, networks that
 # delay, duplicate and reorder, and users who keep working meanwhile. Then checks that the guarantees held and that the
 # healed cluster converges.
-#   sim.sh --seeds N [--from S] [--no-build]
+#   sim.sh [--data] (--seeds N | --minutes M) [--from S] [--no-build]
+#   --data       simulate a volume instead: moves, backups, restores and standby copies under faults
 #   --seeds N    the number of clusters, each made from one seed
+#   --minutes M  run one seed after the other until the time is over
 #   --from S     the first seed (default: 1); to repeat a failed seed S, use --seeds 1 --from S
 #   --no-build   use the classes of the last build
 # Prints each failed seed with the rule that was broken and what happened last; exits with 1 if there is one.
@@ -21,17 +23,23 @@ usage() {
     exit 2
 }
 
-seeds='' from=1 build=yes
+unit='' count='' from=1 build=yes main=simulation.faults.SimulationMain many=300
 while [ $# -gt 0 ]; do
     case $1 in
-    --seeds) number --seeds "${2:-}"; seeds=$2; shift ;;
+    --data) main=storage.DataSimulationMain many=50 ;;
+    --seeds | --minutes)
+        number "$1" "${2:-}"
+        [ -z "$unit" ] || [ "--$unit" = "$1" ] || die "use either --seeds or --minutes"
+        unit=${1#--} count=$2
+        shift
+        ;;
     --from) number --from "${2:-}"; from=$2; shift ;;
     --no-build) build=no ;;
     *) usage ;;
     esac
     shift
 done
-[ -n "$seeds" ] || usage
+[ -n "$unit" ] || usage
 find_jdk
 manager=$tree/manager/core/target
 if [ "$build" = yes ]; then
@@ -40,8 +48,10 @@ if [ "$build" = yes ]; then
         -Dmdep.outputFile=target/test.classpath -pl manager/core -am >&2)
 fi
 [ -f "$manager/test.classpath" ] || die "there is no build to take: run it without --no-build"
-step "$seeds seeds from $from"
-# A run is over before C2 would have paid off.
-"$JAVA_HOME/bin/java" --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
+step "$count $unit from seed $from"
+# The optimizing compiler pays off only after about three minutes.
+if [ "$unit" = minutes ]; then many=3; fi
+if [ "$count" -ge "$many" ]; then level=4; else level=1; fi
+exec "$JAVA_HOME/bin/java" --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Xmn256m -XX:TieredStopAtLevel="$level" \
     -cp "$manager/test-classes:$manager/classes:$(cat "$manager/test.classpath")" \
-    dev.muster.manager.simulation.faults.SimulationMain "$seeds" "$from"
+    "dev.muster.manager.$main" "$from" "--$unit" "$count"

@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
@@ -98,6 +99,12 @@ final class DataSimulation {
                             + String.join("\n", journal.subList(Math.max(0, journal.size() - 25), journal.size())),
                     broken);
         }
+    }
+
+    /** Equal for equal runs. */
+    long digest() {
+        var state = cluster.state();
+        return Objects.hash(journal, simulation.trace().text(), state.version(), List.copyOf(state.tasks().keySet()));
     }
 
     private void act() {

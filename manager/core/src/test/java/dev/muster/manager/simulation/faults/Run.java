@@ -3,12 +3,6 @@ package dev.muster.manager.simulation.faults;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.function.Consumer;
-import java.util.stream.LongStream;
 
 /**
  * The result of one seed.
@@ -44,28 +38,6 @@ record Run(
         // The events of successful runs are not kept: there are too many such runs.
         var lastEvents = failure.isPresent() ? world.lastEvents() : List.<String>of();
         return new Run(seed, failure, world.entries(), world.digest(), world.seen(), lastEvents);
-    }
-
-    /**
-     * Runs many seeds, as many in parallel as there are processors.
-     *
-     * @param each told of each run, in order
-     */
-    static void all(long first, int count, Consumer<Run> each) throws InterruptedException {
-        // Virtual threads: what a run's fibers hand to each other stays on one carrier for the most part.
-        try (var threads = Executors.newFixedThreadPool(
-                Runtime.getRuntime().availableProcessors(),
-                Thread.ofVirtual().name("run-", 0).factory())) {
-            List<Callable<Run>> runs = LongStream.range(first, first + count)
-                    .<Callable<Run>>mapToObj(seed -> () -> of(seed, Plant.NONE))
-                    .toList();
-            var results = runs.stream().map(threads::submit).toList();
-            for (Future<Run> result : results) {
-                each.accept(result.get());
-            }
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e.getCause());
-        }
     }
 
     /** A human-readable report with all that is needed for debugging. */

@@ -1,40 +1,26 @@
 package dev.muster.manager.simulation.faults;
 
-import java.util.ArrayList;
-import java.util.EnumMap;
+import dev.muster.manager.simulation.Exploration;
+import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Runs seeds from the command line, for {@code deploy/sim.sh}: {@code SimulationMain COUNT FIRST}. Exits with 1 if one fails. */
+/** Runs seeds for {@code deploy/sim.sh}, with the arguments of {@link Exploration#run}. Exits with 1 if one fails. */
 public final class SimulationMain {
-    private static final int PROGRESS = 50;
-
     private SimulationMain() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        int count = Integer.parseInt(arguments[0]);
-        long first = Long.parseLong(arguments[1]);
-        long begin = System.nanoTime();
-        var failed = new ArrayList<Long>();
-        var seen = new EnumMap<Coverage.Seen, Integer>(Coverage.Seen.class);
+        var seen = new ConcurrentSkipListMap<Coverage.Seen, Integer>();
+        boolean passed;
         try (var _ = Quiet.begin()) {
-            Run.all(first, count, run -> {
+            passed = Exploration.run("deploy/sim.sh", arguments, seed -> {
+                var run = Run.of(seed, Plant.NONE);
                 run.seen().forEach((what, times) -> seen.merge(what, times, Integer::sum));
-                if (run.failure().isPresent()) {
-                    failed.add(run.seed());
-                    System.out.println(run.report());
-                    run.failure().get().cause().printStackTrace(System.out);
-                } else if (count == 1) {
-                    System.out.println(run.report());
-                }
-                long done = run.seed() - first + 1;
-                if (done % PROGRESS == 0) {
-                    System.err.println(done + " of " + count + " seeds, " + failed.size() + " failed");
-                }
+                return new Exploration.Outcome(
+                        seed,
+                        run.digest(),
+                        run.failure().map(failure -> new AssertionError(run.report(), failure.cause())));
             });
         }
         System.out.println("met: " + seen);
-        long seconds = (System.nanoTime() - begin) / 1_000_000_000;
-        System.out.println(count + " seeds from " + first + " in " + seconds + " s, " + failed.size() + " failed"
-                + (failed.isEmpty() ? "" : ": " + failed));
-        System.exit(failed.isEmpty() ? 0 : 1);
+        System.exit(passed ? 0 : 1);
     }
 }
