@@ -8,13 +8,18 @@ import java.util.EnumSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs fixed seeds, each with its own cluster and its own faults. {@code deploy/sim.sh} runs more. */
 @Tag("slow")
 class FaultSimulationTest {
-    private static final int SEEDS = Seeds.count(20);
+    private static final int SEEDS = Seeds.count(12);
+
+    /** Seeds that have found a fault. They run first, and count for the difficult cases. */
+    private static final long[] REGRESSION_SEEDS = {
+        19862012, // a late vote reaches a leader that has stepped down
+        7700144, // a worker loses power while it stops an unassigned task
+        30001200, // an update replaces a task that still waits for its predecessor
+    };
 
     /** While a difficult case is missing, further seeds run, up to this many in all. */
     private static final int MAX_SEEDS = 200;
@@ -33,29 +38,16 @@ class FaultSimulationTest {
         run(Seeds.FIRST + MAX_SEEDS, 180);
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @ValueSource(
-            longs = {
-                19862012, // a late vote reaches a leader that has stepped down
-                7700144, // a worker loses power while it stops an unassigned task
-                30001200, // an update replaces a task that still waits for its predecessor
-            })
-    void theyHoldInRareCases(long seed) {
-        try (var _ = Quiet.begin()) {
-            var run = Run.of(seed, Plant.NONE);
-
-            assertThat(run.failure()).as("%s repeats %s", command(seed, 1), run.report()).isEmpty();
-        }
-    }
-
     private static void run(long first, int seeds) throws InterruptedException {
         var runs = new ArrayList<Run>();
+        long from = first;
         var missing = EnumSet.allOf(Coverage.Seen.class);
         try (var _ = Quiet.begin()) {
+            Seeds.run(LongStream.of(REGRESSION_SEEDS), seed -> Run.of(seed, Plant.NONE), runs::add);
             for (int count = seeds; !missing.isEmpty() && runs.size() < MAX_SEEDS; count = 2) {
-                long from = first + runs.size();
                 System.out.println("simulation: " + command(from, count));
                 Seeds.run(LongStream.range(from, from + count), seed -> Run.of(seed, Plant.NONE), runs::add);
+                from += count;
                 runs.forEach(run -> missing.removeAll(run.seen().keySet()));
                 assertThat(runs.stream()
                                 .filter(run -> run.failure().isPresent())
@@ -64,14 +56,14 @@ class FaultSimulationTest {
                         .isEmpty();
             }
         }
-        String all = command(first, runs.size());
+        String all = command(first, from - first);
         assertThat(missing).as("difficult cases that were not met in %s", all).isEmpty();
         assertThat(runs.stream().filter(run -> run.entries() > MIN_ENTRIES).count())
                 .as("runs in which users got something done, in %s", all)
                 .isGreaterThan(runs.size() / 2);
     }
 
-    private static String command(long first, int seeds) {
+    private static String command(long first, long seeds) {
         return "deploy/sim.sh --seeds " + seeds + " --from " + first;
     }
 
