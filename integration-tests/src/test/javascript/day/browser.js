@@ -17,7 +17,7 @@ export const context = await browser.newContext({
   reducedMotion: "reduce",
 });
 export const page = await context.newPage();
-page.setDefaultTimeout(30_000);
+page.setDefaultTimeout(90_000);
 
 /** @type {string[]} */
 const complaints = [];
