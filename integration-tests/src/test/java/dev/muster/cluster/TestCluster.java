@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * A cluster that {@code deploy/cluster.sh} has started: real daemons on hosts in namespaces. Hosts are numbered from 1,
- * managers first. Closing it removes everything, unless {@code MUSTER_KEEP_CLUSTER} is set, which keeps the cluster for
- * debugging.
+ * managers first. Closing it removes everything, and so does the end of the JVM, unless {@code MUSTER_KEEP_CLUSTER} is
+ * set, which keeps the cluster for debugging.
  */
 public final class TestCluster implements AutoCloseable {
     private static final Duration START = Duration.ofMinutes(8);
@@ -80,6 +80,7 @@ public final class TestCluster implements AutoCloseable {
         }
         try {
             TestCluster cluster = new TestCluster(Files.createTempDirectory(Path.of("/tmp"), "mu"), empty);
+            Runtime.getRuntime().addShutdownHook(new Thread(cluster::remove));
             if (!daemons.isEmpty()) {
                 Files.writeString(cluster.daemonOptions(), daemons);
             }
@@ -273,7 +274,8 @@ public final class TestCluster implements AutoCloseable {
             return words;
         }
         words.addAll(List.of("--pid", "--wdns=" + Path.of("").toAbsolutePath(), "--", "env"));
-        words.add("PATH=" + repository().resolve("deploy/bin") + ":" + SYSTEM_PATH + ":" + System.getenv("PATH"));
+        String commands = System.getenv("MUSTER_PACKAGE") == null ? repository().resolve("deploy/bin") + ":" : "";
+        words.add("PATH=" + commands + SYSTEM_PATH + ":" + System.getenv("PATH"));
         words.add("JAVA_HOME=" + System.getProperty("java.home"));
         words.add("DOCKER_CONFIG=" + dir.resolve("client"));
         if (!where.equals(OUTSIDE)) {
@@ -320,8 +322,8 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Removes the cluster, whatever its logs say: for a test that has failed already. */
-    public void remove() {
-        if (System.getenv("MUSTER_KEEP_CLUSTER") == null) {
+    public synchronized void remove() {
+        if (System.getenv("MUSTER_KEEP_CLUSTER") == null && Files.exists(dir)) {
             Run down = script(COMMAND, "down");
             if (down.exit() != 0) {
                 throw new AssertionError(down + "");
