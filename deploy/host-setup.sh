@@ -2,8 +2,10 @@
 # Installs what is missing to build Muster and to run its demo images and test clusters: a JDK, and the distribution's packages.
 #   host-setup.sh               what quickstart.sh needs
 #   host-setup.sh --package     only what dist/build.sh needs
-#   host-setup.sh --tests       also what test.sh needs
-#   host-setup.sh --all-tests   also what test.sh --all needs
+#   host-setup.sh --lint        only what lint.sh needs
+#   host-setup.sh --usual-tests also what the usual run of test.sh needs
+#   host-setup.sh --tests       also the linters, and what the groups of tests need, except Traefik and OpenTofu
+#   host-setup.sh --all-tests   also these two. With MUSTER_NEED_ALL=yes, it fails if it cannot install conda-forge's programs
 #   host-setup.sh --vm          also what vm-test.sh needs
 # Starts and enables no service: the units that come with the packages (containerd, nginx, ...) are not needed.
 set -euo pipefail
@@ -23,22 +25,24 @@ wanted=(
 )
 wanted_by_package=(maven:mvn git:git curl:curl binutils:strip binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip
     binutils-x86-64-linux-gnu:x86_64-linux-gnu-strip debian-archive-keyring:/usr/share/doc/debian-archive-keyring)
-wanted_by_tests=(docker.io:dockerd patchelf:patchelf busybox-static:busybox apparmor:apparmor_parser shellcheck:shellcheck iputils-ping:ping zsh:zsh
-    binutils:strip lintian:lintian openssh-server:sshd sudo:sudo python3:python3 python3-docker:/usr/lib/python3/dist-packages/docker black:black
-    mypy:mypy pylint:pylint nodejs:node npm:npm chromium:chromium prometheus:promtool prometheus-node-exporter:prometheus-node-exporter
+wanted_by_linters=(maven:mvn git:git shellcheck:shellcheck black:black mypy:mypy pylint:pylint nodejs:node npm:npm prometheus:promtool
+    python3-docker:/usr/lib/python3/dist-packages/docker)
+wanted_by_usual_tests=(busybox-static:busybox apparmor:apparmor_parser iputils-ping:ping openssh-server:sshd python3:python3 nodejs:node npm:npm
+    chromium:chromium ethtool:ethtool libusrsctp-examples:/usr/share/doc/libusrsctp-examples
+    restic:restic rsync:rsync rclone:rclone fuse3:fusermount3 xfsprogs:mkfs.xfs btrfs-progs:mkfs.btrfs e2fsprogs:mke2fs zstd:zstd
+    haproxy:haproxy keepalived:keepalived pebble:pebble lego:lego buildah:buildah)
+wanted_by_groups=(docker.io:dockerd patchelf:patchelf zsh:zsh binutils:strip lintian:lintian sudo:sudo prometheus-node-exporter:prometheus-node-exporter
     rsyslog:rsyslogd rsyslog-openssl:/usr/share/doc/rsyslog-openssl systemd:journalctl iptables:iptables dnsperf:dnsperf
-    ufw:ufw firewalld:firewalld ethtool:ethtool libusrsctp-examples:/usr/share/doc/libusrsctp-examples
-    restic:restic rsync:rsync rclone:rclone fuse3:fusermount3 xfsprogs:mkfs.xfs btrfs-progs:mkfs.btrfs e2fsprogs:mke2fs sqlite3:sqlite3 zstd:zstd
-    haproxy:haproxy keepalived:keepalived pebble:pebble lego:lego nghttp2-client:h2load buildah:buildah mkdocs:mkdocs
+    ufw:ufw firewalld:firewalld sqlite3:sqlite3 nghttp2-client:h2load mkdocs:mkdocs
     gcc-x86-64-linux-gnu:x86_64-linux-gnu-gcc gcc-aarch64-linux-gnu:aarch64-linux-gnu-gcc libc6-dev-amd64-cross:/usr/x86_64-linux-gnu/include/sys
     libc6-dev-arm64-cross:/usr/aarch64-linux-gnu/include/sys libseccomp-dev:/usr/share/doc/libseccomp-dev libnftables-dev:/usr/include/nftables
     binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip binutils-x86-64-linux-gnu:x86_64-linux-gnu-strip)
 wanted_by_vm=(binutils:strip qemu-system-x86:qemu-system-x86_64 mmdebstrap:mmdebstrap e2fsprogs:mke2fs openssh-client:ssh
     binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip qemu-system-arm:qemu-system-aarch64 qemu-user-static:qemu-aarch64-static arch-test:arch-test)
 # Programs that Debian lacks, or has in an old version only. CondaPackage in the tests knows their folder too.
-conda_folder=/opt/muster-tests
+programs_folder=/opt/muster-tests
 conda_for_tests=(docker-compose=5.5.1 cosign=3.0.4 rclone=1.73.3 go-sops=3.13.1)
-conda_for_long_tests=(traefik=3.7.1 opentofu=1.11.5 terraform-provider-docker=4.2.0)
+conda_for_all_tests=(traefik=3.7.1 opentofu=1.11.5 terraform-provider-docker=4.2.0)
 micromamba=${MAMBA_EXE:-micromamba}
 
 # shellcheck disable=SC2154 # set in lib/jdk.sh
@@ -106,11 +110,13 @@ conda_create() {
 install_conda_packages() {
     local package prefix
     for package in "$@"; do
-        prefix=$conda_folder/${package%=*}
+        prefix=$programs_folder/${package%=*}
         if compgen -G "$prefix/conda-meta/${package/=/-}-*.json" >/dev/null; then continue; fi
         if command -v "$micromamba" >/dev/null; then
             rm -rf "$prefix"
             conda_create "$prefix" "$package"
+        elif [ -n "${MUSTER_NEED_ALL:-}" ]; then
+            die "needs conda-forge's $package: install micromamba, and run this again"
         else
             say "cannot install conda-forge's $package without micromamba: the tests that need it are skipped"
         fi
@@ -149,6 +155,21 @@ install_packages() {
     [ "$status" -eq 0 ] || die "apt-get install $* failed, see above"
 }
 
+# Debian 12 and Ubuntu have Docker's client only in the engine's package, so this unpacks the one file. test.sh knows its folder too.
+install_docker_client() {
+    local folder=$programs_folder/docker-client
+    if command -v docker >/dev/null || [ -x "$folder/bin/docker" ]; then return; fi
+    say "unpacking Docker's client in $folder"
+    update_package_lists
+    rm -rf "$folder"
+    mkdir -p "$folder"
+    (cd "$folder" && { apt-get -qq download docker-cli 2>/dev/null || apt-get -qq -o APT::Sandbox::User=root download docker.io; }) ||
+        die "cannot download Docker's client, see above"
+    dpkg-deb --fsys-tarfile "$folder"/*.deb | tar -xC "$folder" ./usr/bin/docker
+    mv "$folder/usr/bin" "$folder/bin"
+    rm -r "${folder:?}"/{usr,*.deb}
+}
+
 # Docker's client for Node.js, in the versions of the lock file, and the linters for the tests that use it.
 install_node_packages() {
     local folder=$deploy/../integration-tests/src/test/javascript
@@ -168,9 +189,11 @@ load_modules() {
 case "${1:-}" in
 "") ;;
 --package) wanted=("${wanted_by_package[@]}") ;;
---tests | --all-tests) wanted+=("${wanted_by_tests[@]}") ;;
+--lint) wanted=("${wanted_by_linters[@]}") ;;
+--usual-tests) wanted+=("${wanted_by_usual_tests[@]}") ;;
+--tests | --all-tests) wanted+=("${wanted_by_linters[@]}" "${wanted_by_usual_tests[@]}" "${wanted_by_groups[@]}") ;;
 --vm) wanted+=("${wanted_by_vm[@]}") ;;
-*) die "unknown argument '$1'; usage: host-setup.sh [--package | --tests | --all-tests | --vm]" ;;
+*) die "unknown argument '$1'; usage: host-setup.sh [--package | --lint | --usual-tests | --tests | --all-tests | --vm]" ;;
 esac
 need_root
 mkdir -p "${lock%/*}"
@@ -180,11 +203,10 @@ mapfile -t missing < <(missing_packages "${wanted[@]}")
 if ! usable_jdk >/dev/null && distribution_has_jdk; then missing+=("$jdk_package"); fi
 if [ "${#missing[@]}" -gt 0 ]; then install_packages "${missing[@]}"; fi
 if ! usable_jdk >/dev/null; then install_conda_jdk; fi
-if [[ ${1:-} == --*tests ]]; then
-    install_node_packages
-    install_conda_packages "${conda_for_tests[@]}"
-fi
-if [ "${1:-}" = --all-tests ]; then install_conda_packages "${conda_for_long_tests[@]}"; fi
+if [[ ${1:-} == --@(*tests|lint) ]]; then install_node_packages; fi
+if [[ ${1:-} == --*tests ]]; then install_docker_client; fi
+if [[ ${1:-} == --?(all-)tests ]]; then install_conda_packages "${conda_for_tests[@]}"; fi
+if [ "${1:-}" = --all-tests ]; then install_conda_packages "${conda_for_all_tests[@]}"; fi
 load_modules
 find_jdk
 say "host is ready: JDK $(jdk_version "$JAVA_HOME") in $JAVA_HOME"
