@@ -70,7 +70,7 @@
 
         <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</errorprone.plugin>
         <errorprone.generated>.*/target/generated-(test-)?sources/.*</errorprone.generated>
-        <!-- The test sources that Error Prone leaves out. deploy/test.sh names those that are the same as in the last release. -->
+        <!-- The test sources that Error Prone leaves out. deploy/lint.sh names those that are the same as in the last release. -->
         <errorprone.skippedTests>${errorprone.generated}</errorprone.skippedTests>
         <!-- With a commit, the formatter looks only at the files that have changed since. -->
         <spotless.since>NONE</spotless.since>

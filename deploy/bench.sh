@@ -139,7 +139,7 @@ take_package() {
 prepare() {
     find_jdk
     if [ "$build" = yes ]; then
-        build_tests package
+        build_tests
     fi
 }
 

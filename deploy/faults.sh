@@ -55,7 +55,7 @@ need_root
 find_jdk
 classpath=$tree/integration-tests/target/test.classpath
 if [ "$build" = yes ]; then
-    build_tests package
+    build_tests
 fi
 [ -f "$classpath" ] || die "there is no build to take: run it without --no-build"
 if [ -z "$dir" ]; then

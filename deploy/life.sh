@@ -37,7 +37,7 @@ need_root
 find_jdk
 if [ "$build" = yes ]; then
     "$deploy/host-setup.sh" --tests
-    build_tests package
+    build_tests
 fi
 cd "$deploy/../integration-tests"
 [ -f target/test.classpath ] || die "there is no build to take: run it without --no-build"

@@ -21,6 +21,6 @@ if [ $# -lt 3 ]; then
 fi
 find_jdk
 classpath=$tree/integration-tests/target/test.classpath
-build_tests package
+build_tests
 "$JAVA_HOME/bin/java" -cp "$tree/integration-tests/target/test-classes:$(cat "$classpath")" \
     dev.muster.differential.RecordMain "$tree/integration-tests/src/test/resources/differential" "$@"

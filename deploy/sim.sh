@@ -40,11 +40,12 @@ while [ $# -gt 0 ]; do
     shift
 done
 [ -n "$unit" ] || usage
+[ "$count" -gt 0 ] || die "--$unit must be at least 1"
 find_jdk
 manager=$tree/manager/core/target
 if [ "$build" = yes ]; then
     step "build"
-    (cd "$tree" && mvn -B -q -ntp test-compile dependency:build-classpath -DskipTests -Dspotless.check.skip \
+    (cd "$tree" && mvn -B -q -ntp test-compile dependency:build-classpath -DskipTests -DskipLinters \
         -Dmdep.outputFile=target/test.classpath -pl manager/core -am >&2)
 fi
 [ -f "$manager/test.classpath" ] || die "there is no build to take: run it without --no-build"

@@ -39,13 +39,42 @@ build_muster() {
     build_with package -Dmaven.test.skip=true -DskipLinters
 }
 
-# With these arguments, each module's target/test.classpath names what its tests need.
-write_classpaths=(dependency:build-classpath -Dmdep.outputFile=target/test.classpath)
+# The paths of the source, from its top, each with a NUL at its end. It may be an archive, without git.
+source_files() {
+    (cd "$(source_tree)" && find ./* .mvn \( -name target -o -name node_modules -o -name __pycache__ \) -prune -o -type f -print0 | LC_ALL=C sort -z)
+}
 
-# build_tests PHASE: also compiles tests and benchmarks, but runs none.
+# source_digest [PATTERN]: changes with every file whose path matches.
+source_digest() { source_files | grep -zE "${1:-.}" | (cd "$(source_tree)" && xargs -0 sha256sum) | sha256sum | cut -c1-16; }
+
+# The modules that have tests.
+modules() { (cd "$(source_tree)" && printf '%s\n' {*,*/*}/src/test/java | sed 's#/src/test/java$##'); }
+
+tests_stamp=$deploy/target/built-with-tests
+maven_inputs='/src/(main|test/(java|resources))/|pom[.]xml$|^[.]mvn/'
+
+tests_are_built() {
+    local module
+    if needs_build || [ "$(cat "$tests_stamp" 2>/dev/null)" != "$(source_digest "$maven_inputs")" ]; then return 1; fi
+    for module in $(modules); do [ -e "$(source_tree)/$module/target/test.classpath" ] || return 1; done
+}
+
+# Also compiles tests and benchmarks, but runs none.
 build_tests() {
+    if tests_are_built; then
+        step "build: up to date"
+        return
+    fi
     step "build: Maven, with the tests' classes"
-    build_with "$1" -DskipTests -DskipLinters "${write_classpaths[@]}"
+    build_with_tests package -DskipLinters
+}
+
+# build_with_tests MAVEN-ARGUMENTS…: then each module's target/test.classpath names what its tests need.
+build_with_tests() {
+    local digest
+    digest=$(source_digest "$maven_inputs")
+    build_with "$@" -DskipTests dependency:build-classpath -Dmdep.outputFile=target/test.classpath
+    printf '%s\n' "$digest" >"$tests_stamp"
 }
 
 # build_with MAVEN-ARGUMENTS…
@@ -53,6 +82,7 @@ build_with() {
     local tree started commit time
     tree=$(source_tree)
     mkdir -p "$tree/deploy/target"
+    rm -f "$tests_stamp" "$tree/deploy/target/built-by-scripts"
     # Maven only adds jars there, and one of an earlier version or of a renamed module would hide current classes.
     rm -f "$tree"/deploy/{cli,node}/target/{,lib/}muster-*.jar
     started=$(mktemp)

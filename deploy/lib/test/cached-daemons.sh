@@ -1,9 +1,9 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
 # The cluster tests start dozens of daemons. They share a cache of classes that is recorded from a real daemon: unlike
-# the users' cache (lib/daemon-cache.sh), it also has what runs containers and networks. The daemons of the package and
-# the quickstart have none. Needs $deploy and $results; sourced after tally.sh.
+# the users' cache (lib/daemon-cache.sh), it also has what runs containers and networks. The usual run and the group package
+# do without it, and have the users' JVM flags. Needs $deploy; sourced after say.sh.
 
-daemon_cache=$results/musterd.aot
+daemon_cache=$deploy/target/musterd-tests.aot
 
 # These daemons end before the optimizing compiler or a concurrent collector would pay off. The heap must have room for the
 # cache's objects.
@@ -40,13 +40,17 @@ record_daemon() {
 
 build_daemon_cache() {
     local dir status=0
-    step "the daemons' class cache"
+    # The JVM would run old classes from an old cache.
+    if [ -s "$daemon_cache" ] && [ -z "$(find "$deploy/node/target" -name '*.jar' -cnewer "$daemon_cache")" ] &&
+        with_cached_daemons "$deploy/bin/musterd" --version; then return; fi
+    rm -f "$daemon_cache"
     dir=$(mktemp -d /tmp/muster-cache.XXXX)
+    trap '"$deploy/cluster.sh" down --dir "$dir"; exit 143' TERM
     record_daemon "$dir" >/dev/null || status=$?
     "$deploy/cluster.sh" down --dir "$dir"
     if [ "$status" -ne 0 ] ||
         ! MUSTERD_JAVA_OPTS="$short_lived -XX:AOTMode=create -XX:AOTConfiguration=$dir/classes -XX:AOTCache=$daemon_cache" \
-            "$deploy/bin/musterd" >"$results/daemon-cache.log"; then
+            "$deploy/bin/musterd"; then
         rm -f "$daemon_cache"
         say "the daemons' class cache could not be made; the tests run without it, and take longer"
     fi

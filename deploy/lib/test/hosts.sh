@@ -45,7 +45,9 @@ leftovers() {
 
 # check_daemon_logs DIR: no daemon of the cluster in DIR has logged an uncaught exception or a stack trace.
 check_daemon_logs() {
-    if grep -m 10 -B 3 -E '^Exception in thread|^\s+at \S+\(.*\)$' "$1"/node-*/log >&2; then fail "a stack trace in the logs of $1"; else pass; fi
+    local traces
+    traces=$(grep -m 10 -B 3 -E '^Exception in thread|^\s+at \S+\(.*\)$' "$1"/node-*/log) || true
+    if [ -z "$traces" ]; then pass; else fail "a stack trace in the logs of $1" "$traces"; fi
 }
 
 test_hosts() {
@@ -53,10 +55,11 @@ test_hosts() {
     step "cluster.sh: hosts come and go"
     dir=$(mktemp -d /tmp/muster-hosts.XXXX)
     before=$(leftovers)
-    if "$deploy/cluster.sh" up --dir "$dir" --bare && hosts_behave "$dir"; then pass; else fail "cluster.sh, hosts in $dir"; fi
-    if neighbours_live "$dir"; then pass; else fail "cluster.sh, a second cluster beside $dir"; fi
-    if refuses_long_directory; then pass; else fail "cluster.sh, a directory too long for sockets"; fi
-    "$deploy/cluster.sh" down --dir "$dir" || fail "cluster.sh down --dir $dir"
+    check "$deploy/cluster.sh" up --dir "$dir" --bare
+    check hosts_behave "$dir"
+    check neighbours_live "$dir"
+    check refuses_long_directory
+    check "$deploy/cluster.sh" down --dir "$dir"
     compare_leftovers "$before" "cluster.sh down"
 }
 
@@ -143,31 +146,24 @@ compare_leftovers() {
     if [ "$1" = "$now" ]; then
         pass
     else
-        fail "$2 left something behind:"
-        diff <(printf '%s\n' "$1") <(printf '%s\n' "$now") >&2 || true
+        fail "$2 left something behind" "$(diff <(printf '%s\n' "$1") <(printf '%s\n' "$now"))"
     fi
 }
 
-test_quickstart_again() {
-    step "quickstart.sh again, with a newer build"
-    touch "$tree/pom.xml"
-    # Each build writes the dashboard's generated sources anew. They are the same here, so the manager is not compiled again.
-    if MAVEN_OPTS="${MAVEN_OPTS:-} -DlastModGranularityMs=86400000" "$deploy/quickstart.sh" >&2; then
-        pass
-    else
-        fail "quickstart.sh, run again"
-    fi
-}
-
+# test_quickstart [again]: also a second time, with a newer build.
 test_quickstart() {
     local before
-    step "quickstart.sh, and quickstart.sh --down"
     before=$(leftovers)
-    export MUSTER_QUICKSTART_DIR=/tmp/muster-quickstart-test
-    if "$deploy/quickstart.sh" >&2; then pass; else fail "quickstart.sh"; fi
-    if in_group guide; then test_quickstart_again; fi
+    local -x MUSTER_QUICKSTART_DIR=/tmp/muster-quickstart-$$
+    trap '"$deploy/quickstart.sh" --down; exit 143' TERM
+    check "$deploy/quickstart.sh"
+    if [ "${1:-}" = again ]; then
+        touch "$tree/pom.xml"
+        # Each build writes the dashboard's generated sources anew. They are the same here, so the manager is not compiled again.
+        MAVEN_OPTS="${MAVEN_OPTS:-} -DlastModGranularityMs=86400000" check "$deploy/quickstart.sh"
+    fi
     check_daemon_logs "$MUSTER_QUICKSTART_DIR"
-    "$deploy/quickstart.sh" --down || fail "quickstart.sh --down"
+    check "$deploy/quickstart.sh" --down
     compare_leftovers "$before" "quickstart.sh --down"
-    if [ ! -e "$MUSTER_QUICKSTART_DIR" ]; then pass; else fail "quickstart.sh --down left $MUSTER_QUICKSTART_DIR"; fi
+    check test ! -e "$MUSTER_QUICKSTART_DIR"
 }

@@ -1,45 +1,109 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
-# Runs jobs side by side: a cluster test spends much of its time waiting. Needs $results; sourced after tally.sh.
+# Runs jobs side by side: a cluster test spends much of its time waiting. A job has begun when its folder in $results exists, and
+# has ended when that has the file times. Sourced after tally.sh.
+
+report_every=45
+
+# Prints nothing if jobs can make namespaces and mount in them.
+why_no_namespaces() {
+    if [ "$(id -u)" -ne 0 ]; then
+        echo "they need root"
+    elif ! unshare --net --mount --pid --fork true 2>/dev/null; then
+        echo "they need namespaces, which are not allowed here"
+    fi
+}
+
+unfinished_jobs() {
+    local folder
+    for folder in "$results"/*/; do
+        if [ -d "$folder" ] && [ ! -e "$folder/times" ]; then basename "$folder"; fi
+    done
+}
+
+report_progress() {
+    local names
+    while sleep "$report_every" && kill -0 $$ 2>/dev/null; do
+        names=$(unfinished_jobs | xargs)
+        step "still running${names:+: $names}"
+    done
+}
+
+# in_background COMMAND…: in a process group of its own, which stop_jobs can signal.
+in_background() {
+    set -m
+    "$@" </dev/null &
+    set +m
+}
+
+group_has_ended() { ! pgrep --pgroup "$1" --runstates D,R,S >/dev/null; }
+
+# Tests remove their clusters when they get the signal.
+stop_jobs() {
+    local leaders leader
+    leaders=$(jobs -p)
+    disown -a
+    for leader in $leaders; do kill -- "-$leader" 2>/dev/null || true; done
+    for leader in $leaders; do wait_until 60 group_has_ended "$leader" || kill -9 -- "-$leader"; done
+}
+
+# The jobs that have ended in $results count, passed or failed, and do not run again.
+start_run() {
+    local name
+    mkdir -p "$results"
+    for name in $(unfinished_jobs); do rm -rf "${results:?}/$name"; done
+    trap stop_jobs EXIT
+    trap 'step "stopping"; exit 130' INT TERM HUP
+    in_background report_progress
+}
 
 # record_processor_time PROCESS: its own, and that of the processes that it has waited for.
 record_processor_time() {
     awk -v hertz="$(getconf CLK_TCK)" '{ sub(/.*[)] /, ""); print ($12 + $13 + $14 + $15) / hertz }' "/proc/$1/stat" >>"$MUSTER_CPU_FILE"
 }
 
-# job FUNCTION: its output is printed in one piece, when it has ended. Its processor time is that of its own processes
-# and of its clusters' hosts.
-job() {
-    local began=$SECONDS log=$results/$1.log
-    local -x MUSTER_CPU_FILE=$results/$1.cpu
-    step "begins: $1"
+# run_job COMMAND…: as $job. Its processor time is that of its own processes and of its clusters' hosts.
+run_job() {
+    local began=$SECONDS folder=$results/$job passed
+    local -x MUSTER_CPU_FILE=$folder/cpu
+    touch "$folder"/{passed,cpu}
     # In the background, because `set -e` has no effect in a function on the left of ||.
     (
         trap 'record_processor_time $BASHPID' EXIT
-        "$1"
-    ) >"$log" 2>&1 &
-    wait $! || fail "$1 ended with status $?"
-    printf '%5d %5d  %s\n' "$(sum "$MUSTER_CPU_FILE")" $((SECONDS - began)) "$1" >>"$results/times"
-    flock "$results/times" cat "$log" >&2
+        "$@"
+    ) >"$folder/log" 2>&1 &
+    wait $! || fail "$job ended with status $?" "$(tail -40 "$folder/log")"
+    printf '%5d %5d  %s\n' "$(sum <"$MUSTER_CPU_FILE")" $((SECONDS - began)) "$job" >"$folder/times"
+    passed=$(wc -l <"$folder/passed")
+    if [ -s "$folder/failed" ]; then
+        step "$job: FAILED: $(paste -sd ' ' "$folder/failed" | cut -c1-300)"
+    elif [ "$passed" -gt 0 ]; then
+        step "$job: $passed passed"
+    else
+        step "$job: done"
+    fi
 }
 
-# For a job that only computes: it gets the processor time that the others leave.
-lower_priority() { renice -n 15 -p "$BASHPID" >/dev/null; }
-
-# Takes, in their order, the jobs that no other lane has taken.
+# lane "NAME COMMAND…"…: takes, in their order, the jobs that no other lane has taken.
 lane() {
-    local name
-    for name in "$@"; do
-        if mkdir "$results/$name.taken" 2>/dev/null; then job "$name"; fi
+    local line words job
+    for line in "$@"; do
+        read -ra words <<<"$line"
+        job=${words[0]}
+        if mkdir "$results/$job" 2>/dev/null; then
+            run_job "${words[@]:1}"
+        elif [ ! -d "$results/$job" ]; then
+            die "cannot create $results/$job"
+        fi
     done
 }
 
-# side_by_side "FUNCTION…" "FUNCTION…" …: one lane for each list. A job that is in several lists runs once.
-side_by_side() {
-    local names lanes=() pid
-    for names in "$@"; do
-        # shellcheck disable=SC2086 # split into words on purpose
-        lane $names &
+# run_jobs LANES <LINES: each line is NAME COMMAND…
+run_jobs() {
+    local lines lanes=() pid
+    mapfile -t lines
+    for _ in $(seq "$1"); do
+        in_background lane "${lines[@]}"
         lanes+=($!)
     done
-    for pid in "${lanes[@]}"; do wait "$pid" || fail "a lane of jobs ended with status $?"; done
+    for pid in "${lanes[@]}"; do wait "$pid" || die "a lane of jobs ended with status $?"; done
 }

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
-# Tests of the Debian packages and of the archives. Needs $deploy, $tree and $all; sourced after tally.sh.
+# Tests of the Debian packages and of the archives. Needs $deploy, $tree and leave_out; sourced after tally.sh.
 
 # shellcheck source=../architecture.sh
 . "$deploy/lib/architecture.sh"
@@ -7,19 +7,27 @@ dist=$deploy/dist/target
 own=$(own_architecture)
 
 build_package() {
-    in_group install || in_group upgrade || return 0
-    lower_priority
-    step "dist/build.sh"
     rm -rf "$dist"
-    if "$deploy/dist/build.sh" && (cd "$dist" && sha256sum muster*.deb muster*.tar.gz >sums); then pass; else fail "dist/build.sh"; fi
-    if [ -n "$all" ]; then test_second_build; fi
+    "$deploy/dist/build.sh"
+    (cd "$dist" && sha256sum muster*.deb muster*.tar.gz >sums)
 }
 
-# The packages from which a cluster is upgraded. Without the history, the test that needs them says that it is skipped.
+# The packages from which a cluster is upgraded.
 build_release() {
-    in_group upgrade || return 0
-    lower_priority
-    "$deploy/dist/released.sh" || [ $? -eq 3 ]
+    local status=0
+    "$deploy/dist/released.sh" || status=$?
+    if [ "$status" -ne 3 ]; then return "$status"; fi
+    leave_out "the upgrade from the last release" "it needs the git history"
+}
+
+# with_package COMMAND…: its clusters run the package as users do, with its runtime, its flags and its start-up cache.
+with_package() {
+    local -x MUSTER_PACKAGE
+    MUSTER_PACKAGE=$(mktemp -d /tmp/muster-package.XXXX)
+    dpkg-deb -x "$dist"/muster_*_"$own".deb "$MUSTER_PACKAGE"
+    "$MUSTER_PACKAGE/usr/sbin/musterd" --make-cache
+    "$@"
+    rm -rf "$MUSTER_PACKAGE"
 }
 
 test_second_build() {
@@ -61,7 +69,7 @@ test_other_architecture() {
     other=$(other_architecture "$own")
     step "dist/build.sh --arch $other"
     if ! "$deploy/dist/fetch-jdk.sh" "$other" >/dev/null; then
-        skip "the package for $other" "its JDK could not be fetched, see above"
+        leave_out "the package for $other" "its JDK could not be fetched"
     elif "$deploy/dist/build.sh" --arch "$other"; then
         check_package "$other"
         if (cd "$dist" && sha256sum --quiet -c sums >&2); then pass; else fail "the build for $other changes the files for $own"; fi
@@ -89,23 +97,20 @@ test_laptop_archive() {
 
 # Uses what build_package has made.
 test_packages() {
-    in_group install || return 0
     step "lintian"
-    if lintian --fail-on error "$dist"/muster*_{"$own",all}.deb >&2; then pass; else fail "lintian"; fi
+    check lintian --fail-on error "$dist"/muster*_{"$own",all}.deb
     check_package "$own"
     test_other_architecture
     step "the archive for laptops"
     test_laptop_archive
     step "install.sh of the archive"
-    if installs "$dist"/muster-*-linux-"$own".tar.gz; then pass; else fail "install.sh"; fi
+    check installs "$dist"/muster-*-linux-"$own".tar.gz
     step "the package on a host that had the archive"
-    if unshare --mount "$deploy/lib/dpkg-proof.sh" "$dist"/muster_*_"$own".deb "$dist"/muster-docker_*.deb; then pass; else fail "dpkg-proof.sh"; fi
-    if [ -n "$all" ]; then test_packaged_quickstart; fi
+    check unshare --mount "$deploy/lib/dpkg-proof.sh" "$dist"/muster_*_"$own".deb "$dist"/muster-docker_*.deb
 }
 
 # The package's daemon makes its start-up cache without root and without a network, and never depends on it.
 test_daemon_cache() {
-    in_group upgrade || return 0
     local root directory cache options
     step "musterd --make-cache"
     root=$(mktemp -d /tmp/muster-package.XXXX)
@@ -134,17 +139,6 @@ test_daemon_cache() {
     else
         fail "musterd --make-cache"
     fi
-    rm -rf "$root"
-}
-
-test_packaged_quickstart() {
-    local root
-    step "the guide's stack on hosts that have the package, and no JDK"
-    root=$(mktemp -d /tmp/muster-package.XXXX)
-    dpkg-deb -x "$dist"/muster_*_"$own".deb "$root"
-    if MUSTER_PACKAGE=$root MUSTER_QUICKSTART_DIR=$root/hosts "$deploy/quickstart.sh" >&2; then pass; else fail "quickstart.sh, package"; fi
-    check_daemon_logs "$root/hosts"
-    MUSTER_QUICKSTART_DIR=$root/hosts "$deploy/quickstart.sh" --down || fail "quickstart.sh --down, package"
     rm -rf "$root"
 }
 

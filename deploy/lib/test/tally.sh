@@ -1,48 +1,49 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
-# Counts what passed, failed and was skipped. The counts are files in $results, because jobs are processes of their own.
+# Counts what passed, failed and was skipped. Jobs are processes of their own, so the counts are files in $results/$job: passed,
+# failed and skipped have a line for each test, and failures has the texts. Needs repeat_command; sourced after say.sh.
 
-# pass [NUMBER]
-pass() { printf '%d\n' "${1:-1}" >>"$results/passed"; }
+pass() { echo >>"$results/$job/passed"; }
 
+# fail WHAT [DETAILS]
 fail() {
-    printf '%s\n' "$*" >>"$results/failed"
-    say "FAILED: $*"
+    printf '%s\n' "${1%%$'\n'*}" >>"$results/$job/failed"
+    {
+        printf '\nFAILED: %s\n' "$1"
+        if [ -n "${2:-}" ]; then sed 's/^/    /' <<<"$2"; fi
+        printf '  repeat: %s\n' "$(repeat_command)"
+    } >>"$results/$job/failures"
 }
 
 # skip WHAT REASON
-skip() { printf '%s: %s\n' "$1" "$2" >>"$results/skipped"; }
+skip() { printf '%s: %s\n' "$1" "$2" >>"$results/$job/skipped"; }
 
-# sum FILE: of its numbers, one in each line.
-sum() { awk '{ sum += $1 } END { printf "%d\n", sum }' "$1"; }
-
-# The processor time that this machine has used since it started.
-busy_seconds() { awk -v hertz="$(getconf CLK_TCK)" '$1 == "cpu" { printf "%d\n", ($2 + $3 + $4 + $7 + $8) / hertz }' /proc/stat; }
-
-start_tally() {
-    rm -rf "$results"
-    mkdir -p "$results"
-    touch "$results"/{passed,failed,skipped,repeated,again,times}
-    busy_at_start=$(busy_seconds)
+# check COMMAND…: a test that passes if the command succeeds.
+check() {
+    local output=$results/$job/output
+    if "$@" >"$output" 2>&1; then pass; else fail "$*" "$(tail -40 "$output")"; fi
+    cat "$output"
 }
 
-# list FILE TITLE
-list() {
-    if [ ! -s "$results/$1" ]; then return; fi
-    say "$2:"
-    sed 's/^/  /' "$results/$1" >&2
-}
+# of_all_jobs FILE
+of_all_jobs() { find "$results" -mindepth 2 -maxdepth 2 -name "$1" -print0 | sort -z | xargs -0 -r cat; }
+
+# The sum of the numbers with which the lines of standard input begin.
+sum() { awk '{ sum += $1 } END { printf "%d\n", sum }'; }
+
+# list TITLE <LINES
+list() { sed "s/^/  /; 1i $1:" >&2; }
 
 # Fails if a test has failed.
 print_tally() {
-    sort -rn -o "$results/times" "$results/times"
-    list times "seconds of each job: processor time, duration"
-    say "processor time: $(sum "$results/times") s in all jobs, $(($(busy_seconds) - busy_at_start)) s on the whole machine"
-    list slowest "seconds of the ten slowest classes"
-    list skipped skipped
-    list repeated "REPEATED (failed in a way that deploy/lib/test/unsteady.txt names, and ran again alone)"
-    list failed FAILED
+    local failures
+    of_all_jobs times | sort -rn | list "seconds of each job: processor time, duration"
+    say "processor time: $(of_all_jobs times | sum) s in all jobs"
+    of_all_jobs classes | sort -rn | sed -n 1,10p | list "seconds of the ten slowest classes"
+    of_all_jobs skipped | list skipped
+    for failures in "$results"/*/failures; do
+        if [ -s "$failures" ]; then say "$(<"$failures")"$'\n'"  log: ${failures%/*}/log"$'\n'; fi
+    done
     step "done; the logs are in $results"
-    printf '%d passed, %d failed, %d skipped\n' "$(sum "$results/passed")" \
-        "$(wc -l <"$results/failed")" "$(wc -l <"$results/skipped")"
-    [ ! -s "$results/failed" ]
+    printf '%d passed, %d failed, %d skipped\n' "$(of_all_jobs passed | wc -l)" "$(of_all_jobs failed | wc -l)" "$(of_all_jobs skipped | wc -l)"
+    [ -z "$(of_all_jobs failed)" ]
 }

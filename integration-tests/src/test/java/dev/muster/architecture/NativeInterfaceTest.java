@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * with libraries. Nothing that they compile is run. {@code deploy/host-setup.sh --tests} installs them.
  */
 @Tag("kernel")
+@Tag("group.install")
 class NativeInterfaceTest {
     /** The code that {@link ArchitectureTest} allows to make native calls, and the BPF programs. */
     private static final Pattern NATIVE = Pattern.compile(

@@ -7,11 +7,13 @@ import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.TestCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A daemon crashes while it connects a container to a bridge network. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(145)
+@Tag("group.networks")
 class BridgeCrashIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int WORKER = 4;

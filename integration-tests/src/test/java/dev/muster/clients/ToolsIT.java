@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** The real Traefik, Prometheus and OpenTofu, with the socket of the first manager. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(95)
-@Tag("long")
+@Tag("group.clients")
 class ToolsIT {
     private final TestCluster cluster;
     private final Transcript transcript;

@@ -145,7 +145,6 @@ class GuideComposeIT {
 
     @Test
     @Order(4)
-    @Tag("long")
     void theOtherStacksRunToo() {
         deploy("elk", "elasticsearch", "logstash", "kibana");
         deploy("registry", "registry", "nginx");

@@ -94,7 +94,6 @@ class GuideHostIT {
 
     @Test
     @Order(4)
-    @Tag("long")
     void composeRunsEachFileOnTheOtherKindsOfHost() throws IOException {
         cluster.restart(MANAGER, "--allow-privileged");
         cluster.restart(WORKER, "--allow-privileged");

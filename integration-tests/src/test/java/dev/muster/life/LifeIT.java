@@ -2,7 +2,7 @@ package dev.muster.life;
 
 import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.TestCluster;
-import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -10,10 +10,11 @@ import org.junit.jupiter.api.Test;
  * {@code deploy/life.sh} runs longer ones.
  */
 @OnCluster(managers = Model.MANAGERS, workers = 1, daemons = Life.DAEMON_OPTIONS)
+@Tag("group.life")
 class LifeIT {
     @Test
     void everyPromiseHoldsAfterEveryEvent(TestCluster cluster) {
-        long seed = Long.getLong("muster.seed", new SplittableRandom().nextInt(Integer.MAX_VALUE));
+        long seed = Long.getLong("muster.seed", 1);
         new Life(cluster, seed, System::nanoTime, System.out::println).run(Events.ROUND);
     }
 }

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(180)
+@Tag("group.managers")
 class ManagersIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int HOSTS = 4;
@@ -178,7 +179,6 @@ class ManagersIT {
 
     @Test
     @Order(4)
-    @Tag("group.managers")
     void aLeaderThatIsStoppedHandsOverFirst() {
         int leader = swarm.leader(1);
         int other = otherThan(leader);
@@ -205,7 +205,6 @@ class ManagersIT {
 
     @Test
     @Order(5)
-    @Tag("group.managers")
     void promotionAndDemotionRestartNoContainer() {
         assertThat(type(2, "muster node promote node-4").ok())
                 .isEqualTo("Node node-4 promoted to a manager in the swarm.");
@@ -241,7 +240,6 @@ class ManagersIT {
 
     @Test
     @Order(6)
-    @Tag("group.managers")
     void aManagerThatLostItsLogComesBackAsANewMember() {
         int leader = swarm.leader(1);
         int lost = otherThan(leader);
@@ -267,7 +265,6 @@ class ManagersIT {
 
     @Test
     @Order(7)
-    @Tag("group.managers")
     void refusesChangesThatWouldLoseTheMajority() {
         int leader = swarm.leader(1);
         int dead = otherThan(leader);
@@ -309,7 +306,6 @@ class ManagersIT {
 
     @Test
     @Order(8)
-    @Tag("group.managers")
     void aManagerThatLeavesByForceIsMissedByNobody() {
         int leader = swarm.leader(otherThanWorker());
         int staying = swarm.managers(leader).stream()
@@ -338,7 +334,6 @@ class ManagersIT {
     /** From one manager to three: the second to join needs the vote of the first before it can vote itself. */
     @Test
     @Order(9)
-    @Tag("group.managers")
     void twoManagersJoinAtOnce() throws Exception {
         int first = swarm.leader(otherThanWorker());
         for (int host : swarm.managers(first)) {

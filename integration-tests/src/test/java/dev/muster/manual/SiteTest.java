@@ -15,12 +15,14 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Builds the manual with MkDocs, and checks the HTML. */
+@Tag("group.guide")
 class SiteTest {
 
     private static final Path MKDOCS = Path.of("/usr/bin/mkdocs");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Migrations under faults. Each test makes its own services and removes them, so it can also run alone. */
 @OnCluster(managers = 1, workers = 2, docker = true)
-@Tag("long")
+@Tag("group.migration")
 class MigrationFaultsIT {
     private static final String RUN = "muster migrate run --yes";
     private static final String BACK = "muster migrate back --yes";

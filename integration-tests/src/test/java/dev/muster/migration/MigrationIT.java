@@ -7,10 +7,12 @@ import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.TestCluster;
 import java.io.IOException;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A stack with a database under writes moves from Docker Swarm to Muster, back, and there again. */
 @OnCluster(managers = 1, workers = 1, docker = true)
+@Tag("group.migration")
 class MigrationIT {
     private final TestCluster cluster;
     private final Side swarm;

@@ -19,6 +19,7 @@ class ReleasedVaultTest {
     private static final String PUBLIC_KEY = "age1xjfwrnn55svx2vnt37mnw70j28fuqmt96dt69rnwqp8wmx5thesq86l0py";
 
     @Test
+    @Tag("group.upgrade")
     void theStacksKeyOpensItsFile() throws Exception {
         var programs = CondaPackage.file("go-sops", "bin/sops").getParent();
         var sops = new Sops(Map.of("PATH", programs.toString()));

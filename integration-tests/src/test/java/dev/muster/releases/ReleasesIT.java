@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Releases as containers and clients see them. What takes a minute begins in the first step, and is checked last. */
-@Tag("group.routes")
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(197)
+@Tag("group.routes")
 class ReleasesIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final Duration AFTER_FIVE_MINUTES = Duration.ofMinutes(8);
@@ -250,7 +250,6 @@ class ReleasesIT {
 
     @Test
     @Order(10)
-    @Tag("long")
     void aLostNodeIsReportedAndGetsTasksBackWhileAnIdleServiceShrinks() {
         type("docker service update -d --label-add muster.rebalance=true spread");
         cluster.host("poweroff", WORKER);

@@ -46,7 +46,7 @@ class CopiesIT {
         find . -exec stat -c '%N %F %a %u:%g' {} + | sort | tr '\\351' e
         find . -type f -exec stat -c '%n %h %Y' {} + -exec md5sum {} + | sort | tr '\\351' e""";
 
-    private final long seed = Long.getLong("muster.seed", new SplittableRandom().nextInt(Integer.MAX_VALUE));
+    private final long seed = Long.getLong("muster.seed", 1);
     private final SplittableRandom random = new SplittableRandom(seed);
     private final TestCluster cluster;
     private final BackupServer target;

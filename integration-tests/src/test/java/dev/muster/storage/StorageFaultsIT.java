@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * other btrfs, or what {@code MUSTER_FILE_SYSTEM} names, such as xfs.
  */
 @OnCluster(managers = 1, workers = 2)
-@Tag("long")
+@Tag("group.storage")
 class StorageFaultsIT {
     private final TestCluster cluster;
     private final Shop shop;

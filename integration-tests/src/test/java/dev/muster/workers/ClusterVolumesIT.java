@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The life of a cluster volume, with {@link LoopDriverMain} as a service. */
 @OnCluster(managers = 1, workers = 1, daemons = "--allow-privileged")
-@Tag("long")
+@Tag("group.storage")
 class ClusterVolumesIT {
     private static final String STACK = """
         services:

@@ -9,10 +9,12 @@ import dev.muster.cluster.Transcript;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A manager and a worker behind NAT, on a VPN with Tailscale's MTU. */
 @OnCluster(managers = 1, workers = 1, swarm = false, vpn = 1280)
+@Tag("group.networks")
 class VpnIT {
     private final TestCluster cluster;
 

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -151,6 +152,7 @@ final class BridgeKernelTest {
     }
 
     @Test
+    @Tag("group.networks")
     void aFirewallThatDropsIsNamedAndOpened() {
         Lab.shell(host, "iptables -P FORWARD DROP");
         overlay().check();

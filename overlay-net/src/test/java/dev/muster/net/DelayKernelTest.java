@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On host a, rules like Docker's send the ports 80 and 8080 to a container, and a process listens on 9090. */
 @InLab
+@Tag("group.networks")
 final class DelayKernelTest {
     private static final String A = "10.88.0.1";
     private static final Duration LONG = Duration.ofMinutes(5);

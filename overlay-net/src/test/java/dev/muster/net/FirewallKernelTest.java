@@ -7,12 +7,14 @@ import dev.muster.net.lb.Nftables;
 import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The overlay beside firewall rules like those of Docker, ufw and firewalld. */
 @InLab
+@Tag("group.networks")
 final class FirewallKernelTest {
     private static final String BY_POLICY = "iptables -P FORWARD DROP; iptables -P INPUT DROP";
     private static final String BY_LAST_RULE = "iptables -A FORWARD -j REJECT; iptables -A INPUT -j DROP";

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The overlay beside ufw and firewalld themselves. They run on host "a", with a copy of their default settings. */
 @InLab
+@Tag("group.networks")
 final class RealFirewallsKernelTest {
     private static final String HOST = "10.88.0.1";
 

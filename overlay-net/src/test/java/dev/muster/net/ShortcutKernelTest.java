@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Busy connections skip the bridge, and nobody can tell the difference. */
@@ -199,6 +200,7 @@ final class ShortcutKernelTest {
     }
 
     @Test
+    @Tag("group.networks")
     void tunnelsAreTrackedOnlyOnceAnotherFirewallMayNeedIt() {
         var host = cluster.hosts.get("b");
         assertThat(Traffic.ask(inner, "10.0.1.12", 8080)).startsWith("web2");
@@ -214,6 +216,7 @@ final class ShortcutKernelTest {
     }
 
     @Test
+    @Tag("group.networks")
     void rulesOfLegacyIptablesTurnTrackingOnToo() {
         var host = cluster.hosts.get("b");
         Lab.shell(host, "iptables-legacy -A INPUT -p udp -m state --state UNTRACKED -j DROP");

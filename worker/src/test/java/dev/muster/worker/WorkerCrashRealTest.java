@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** A worker process that is killed at any moment, over and over; the next process finishes its work. Needs root. */
 @Tag("kernel")
+@Tag("group.faults")
 class WorkerCrashRealTest {
     private static final int TASKS = 6;
 
@@ -181,7 +182,6 @@ class WorkerCrashRealTest {
     }
 
     @Test
-    @Tag("long")
     void recoversFromCrashesDuringARecovery() throws Exception {
         startStopAndRemove(3);
     }

@@ -153,7 +153,7 @@ class WorkerNodeRealTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("group.containers")
     void runsHooksWithTheTasksSecretsAndVolumes() throws Exception {
         var spec = demo.web();
         var hooks = spec.getHooksBuilder();

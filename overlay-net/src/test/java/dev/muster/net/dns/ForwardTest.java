@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which of several servers' answers is used. */
@@ -75,6 +76,7 @@ final class ForwardTest {
     }
 
     @Test
+    @Tag("group.networks")
     void aSlowServerIsHeardThoughTheNextOneIsAsked() throws InterruptedException {
         try (var lab = Lab.open();
                 var outside = OutsideDns.start(lab.outside(), Lab.GATEWAY)) {

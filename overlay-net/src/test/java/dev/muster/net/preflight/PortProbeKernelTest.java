@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A new host and a node probe each other, as they do before a join. */
@@ -68,6 +69,7 @@ class PortProbeKernelTest {
     }
 
     @Test
+    @Tag("group.networks")
     void aFirewallBehindMustersRuleStillDropsThem() {
         try (var cluster = new ThreeHosts()) {
             cluster.program();

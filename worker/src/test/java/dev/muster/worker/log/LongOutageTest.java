@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Log servers that are gone for a minute, so that retries reach their longest pause. All drivers share that minute. */
 @Tag("slow")
-@Tag("long")
+@Tag("group.faults")
 class LongOutageTest {
     private static final Duration OUTAGE = Duration.ofMinutes(1);
     private static final Duration BETWEEN_LINES = Duration.ofMillis(500);

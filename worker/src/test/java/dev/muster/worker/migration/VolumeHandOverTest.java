@@ -100,6 +100,7 @@ class VolumeHandOverTest {
     }
 
     @Test
+    @Tag("group.migration")
     void aFileThatKeepsShrinkingIsLeftToTheLastPass() throws IOException, InterruptedException {
         try (var lab = new DockerLab(directory, "-t tmpfs none")) {
             lab.volume("db", FILES);

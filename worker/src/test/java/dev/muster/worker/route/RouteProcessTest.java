@@ -185,7 +185,7 @@ class RouteProcessTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("group.routes")
     void aFrozenProcessHoldsUpNoAcknowledgementAndIsReplaced() throws Exception {
         lab.acknowledgementTimeout = Duration.ofMillis(100);
         lab.proxy = lab.newProxy();

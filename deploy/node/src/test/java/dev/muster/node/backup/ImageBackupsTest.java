@@ -154,7 +154,7 @@ class ImageBackupsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("group.copies")
     void aMissingLayerIsReportedAndMissingOrDamagedOnesComeFromAnotherSnapshot() throws Exception {
         var missing = layer(0);
         var damaged = layer(1);

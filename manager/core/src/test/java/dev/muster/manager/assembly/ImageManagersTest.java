@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Shared images on whole managers, with their threads, Raft and TLS. */
 @Timeout(180)
 @Tag("slow")
-@Tag("long")
+@Tag("group.copies")
 class ImageManagersTest {
     @Test
     void anImageSharedThroughAFollowerReachesANewManagerAndIsPrunedEverywhere(@TempDir Path directory) {

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole managers of one cluster: what they do for each other. */
 @Timeout(180)
 @Tag("slow")
+@Tag("group.raft")
 class ManagersTest {
     @TempDir
     private Path directory;

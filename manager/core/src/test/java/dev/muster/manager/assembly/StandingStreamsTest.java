@@ -51,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What happens to the open streams of a node at a manager when the node is removed or demoted. */
 @Timeout(90)
 @Tag("slow")
+@Tag("group.raft")
 class StandingStreamsTest {
     @TempDir
     private Path directory;

@@ -66,7 +66,7 @@ class AutoscaleScenarioTest {
     }
 
     @Tag("slow")
-    @Tag("long")
+    @Tag("group.faults")
     @ParameterizedTest
     @CsvSource({"cpu=0.5, 4, 0", "cpu=0.5, 1, 0", "cpu=0.5, 0.6, 600000000", "requests=200, 1, 0"})
     void servesFourfoldLoadAtManySizes(String aim, double capacity, long limit) {

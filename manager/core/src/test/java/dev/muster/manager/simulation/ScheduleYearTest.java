@@ -35,7 +35,7 @@ class ScheduleYearTest {
 
     @Test
     @Tag("slow")
-    @Tag("long")
+    @Tag("group.faults")
     void anHourlyJobRunsOnceInEachHour() {
         runsExactlyAt(
                 "@hourly",

@@ -127,6 +127,7 @@ class StackInputsTest {
 
     @Test
     @Tag("kernel")
+    @Tag("group.stacks")
     void uploadsAreDecryptedAndAWrongKeyDoesNotLeaveTheKeptValuesInForce() {
         giveAll();
         fields.keySet().removeIf(field -> field.startsWith("variable."));

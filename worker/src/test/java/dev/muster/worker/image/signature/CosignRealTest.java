@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Signatures that the real cosign has put into Debian's registry, and what a node does with them. */
 @Tag("kernel")
+@Tag("group.containers")
 class CosignRealTest {
     private static final String COSIGN = "/opt/muster-tests/cosign/bin/cosign";
 
@@ -141,7 +142,6 @@ class CosignRealTest {
         assertThatThrownBy(() -> signer(image, key)).hasMessageContaining("has no signature");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"EC", "RSA", "Ed25519"})
     void acceptsImportedKeys(String algorithm) throws Exception {

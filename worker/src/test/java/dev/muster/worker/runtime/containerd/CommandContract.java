@@ -129,7 +129,7 @@ interface CommandContract {
     }
 
     @Test
-    @Tag("long")
+    @Tag("group.containers")
     default void aFreezeEndsWhileItsProcessHangs() {
         String id = started(ContainerSpec.getDefaultInstance());
         try (var hanging = reopened()) {

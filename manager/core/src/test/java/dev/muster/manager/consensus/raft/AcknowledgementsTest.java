@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A follower acknowledges only what it has on its disk, and its leader learns of all that it has. */
 @Timeout(120)
 @Tag("slow")
+@Tag("group.raft")
 class AcknowledgementsTest {
     /** So many entries that the next request arrives while they are still being written. */
     private static final int LAST = 200;

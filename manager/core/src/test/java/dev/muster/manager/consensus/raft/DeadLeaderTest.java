@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Elections that wait for no timeout. The name of n2 gives it the first turn. */
 @Timeout(120)
 @Tag("slow")
+@Tag("group.raft")
 class DeadLeaderTest {
     @TempDir
     private Path directory;

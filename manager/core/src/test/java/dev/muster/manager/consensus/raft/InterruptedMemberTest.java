@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A member that was interrupted while it received a snapshot, or that Ratis has closed. */
 @Timeout(120)
 @Tag("slow")
+@Tag("group.raft")
 class InterruptedMemberTest {
     @TempDir
     private Path directory;

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Another data key comes into use in a group of real members, around snapshots and restarts. */
 @Timeout(180)
 @Tag("slow")
+@Tag("group.raft")
 class KeyRotationTest {
     private static final long SNAPSHOT_ENTRIES = 60;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A new group from what one member of an old one has on its disk. */
 @Timeout(180)
 @Tag("slow")
+@Tag("group.raft")
 class NewGroupTest {
     private static final RandomGenerator RANDOM = RandomGenerator.getDefault();
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What follower n2 has answered is on its block device. Killing a process cannot show this: it loses no unsynced byte. */
 @Timeout(180)
 @Tag("kernel")
+@Tag("group.raft")
 class PowerCutTest {
     private static final int MAX_COPIES = 40;
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(180)
 @Tag("slow")
+@Tag("group.raft")
 class RaftGroupTest {
     private static final long SNAPSHOT_ENTRIES = 60;
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Faults of Ratis that stall a member or hide its metrics. Each test fails without its work-around. */
 @Timeout(120)
 @Tag("slow")
+@Tag("group.raft")
 class RatisFaultsTest {
     @TempDir
     private Path directory;

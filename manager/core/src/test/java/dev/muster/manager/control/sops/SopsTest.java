@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Files of the real sops, as people save them. */
 @Tag("kernel")
+@Tag("group.stacks")
 class SopsTest {
     private final ControlFixture cluster = new ControlFixture();
     private final String key = key("shop");

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A followed stack with encrypted files, and the keys that open them. */
 @Tag("kernel")
+@Tag("group.stacks")
 class StackKeysTest {
     private static final String STACK = """
             services:

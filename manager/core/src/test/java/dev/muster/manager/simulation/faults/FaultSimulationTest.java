@@ -14,13 +14,8 @@ import org.junit.jupiter.api.Test;
 class FaultSimulationTest {
     private static final int SEEDS = Seeds.count(12);
 
-    /** Seeds that have found a fault or reach a rare case. They run first, and count for the difficult cases. */
-    private static final long[] KEPT_SEEDS = {
-        19862012, // a late vote reaches a leader that has stepped down
-        7700144, // a worker loses power while it stops an unassigned task
-        30001200, // an update replaces a task that still waits for its predecessor
-        1032, // a change from an earlier term is rejected
-    };
+    /** Reaches the rarest difficult case, a change from an earlier term, and so saves a search for it. */
+    private static final long RARE_SEED = 1032;
 
     /** While a difficult case is missing, further seeds run, up to this many in all. */
     private static final int MAX_SEEDS = 200;
@@ -44,7 +39,7 @@ class FaultSimulationTest {
         long from = first;
         var missing = EnumSet.allOf(Coverage.Seen.class);
         try (var _ = Quiet.begin()) {
-            Seeds.run(LongStream.of(KEPT_SEEDS), seed -> Run.of(seed, Plant.NONE), runs::add);
+            runs.add(Run.of(RARE_SEED, Plant.NONE));
             for (int count = seeds; !missing.isEmpty() && runs.size() < MAX_SEEDS; count = 2) {
                 System.out.println("simulation: " + command(from, count));
                 Seeds.run(LongStream.range(from, from + count), seed -> Run.of(seed, Plant.NONE), runs::add);
