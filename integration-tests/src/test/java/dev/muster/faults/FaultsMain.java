@@ -58,6 +58,8 @@ public final class FaultsMain {
         if (!outcome.wrong().isEmpty()) {
             outcome.wrong().forEach(System.out::println);
             System.out.println("WRONG: seed " + seed);
+            System.out.println(
+                    "to repeat the failed seed: deploy/faults.sh --minutes " + faults.toMinutes() + " --seed " + seed);
             return false;
         }
         var missing = coverage.missing(List.of(outcome));

@@ -12,7 +12,6 @@ public final class LifeMain {
         int events = Integer.parseInt(args[1]);
         long start = System.nanoTime();
         var cluster = TestCluster.swarm(Model.MANAGERS, 1, Life.DAEMON_OPTIONS);
-        Runtime.getRuntime().addShutdownHook(new Thread(cluster::remove));
         System.err.println("the cluster is in " + cluster.dir());
         try {
             var life = new Life(
@@ -28,6 +27,9 @@ public final class LifeMain {
         } catch (AssertionError broken) {
             System.out.println(cluster.logs());
             System.out.println("WRONG: " + broken.getMessage());
+            System.out.printf(
+                    "to repeat the failed seed: deploy/life.sh%s --events %s --seed %s%n",
+                    args.length > 2 ? " --ledger" : "", events, seed);
             System.exit(1);
         }
         System.out.println("right: seed " + seed + ", " + events + " events");
