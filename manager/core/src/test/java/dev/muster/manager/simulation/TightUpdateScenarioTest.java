@@ -98,7 +98,11 @@ class TightUpdateScenarioTest {
     @MethodSource("heldWhileStopping")
     void itAlsoWaitsIfTheWaitingTaskFails(UnaryOperator<ServiceSpec.Builder> tight) {
         replaceSlowly(tight);
-        var waiting = cluster.state().taskQueries().tasksDesired(TaskState.TASK_READY).iterator().next();
+        var waiting = cluster.state()
+                .taskQueries()
+                .tasksDesired(TaskState.TASK_READY)
+                .iterator()
+                .next();
         cluster.agents().image("v2", new ToyAgents.Behaviour.Hangs());
         cluster.update("web", spec -> Specs.image(spec, "v2"));
         cluster.run(Duration.ofSeconds(1));
@@ -117,7 +121,8 @@ class TightUpdateScenarioTest {
         cluster.agents().times(Duration.ofSeconds(1), Duration.ofSeconds(30));
         cluster.create(tight.apply(Specs.global("web").setUpdate(startFirst())));
         cluster.run(Duration.ofSeconds(5));
-        cluster.replace(web.running().getFirst().toBuilder().setReplaceRequested(true).build());
+        cluster.replace(
+                web.running().getFirst().toBuilder().setReplaceRequested(true).build());
         cluster.run(Duration.ofSeconds(1));
         cluster.always(() -> assertThat(cluster.tasks("web").stream()
                         .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING)

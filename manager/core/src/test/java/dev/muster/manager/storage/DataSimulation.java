@@ -104,7 +104,11 @@ final class DataSimulation {
     /** Equal for equal runs. */
     long digest() {
         var state = cluster.state();
-        return Objects.hash(journal, simulation.trace().text(), state.version(), List.copyOf(state.tasks().keySet()));
+        return Objects.hash(
+                journal,
+                simulation.trace().text(),
+                state.version(),
+                List.copyOf(state.tasks().keySet()));
     }
 
     private void act() {

@@ -95,7 +95,8 @@ public final class StartReconciler implements ControlLoop {
             }
             var waiting = state.task(task.getReplaces()).flatMap(replaced -> inheritingWait(state, task, replaced));
             if (waiting.isPresent()) {
-                changeSets.add(new ChangeSetBuilder(now, name()).update(waiting.get()).build());
+                changeSets.add(
+                        new ChangeSetBuilder(now, name()).update(waiting.get()).build());
                 continue;
             }
             if (VolumeHolder.against(state, task, task.getNodeId()).isPresent()) {
