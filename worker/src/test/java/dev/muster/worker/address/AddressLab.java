@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -158,6 +159,9 @@ final class AddressLab implements AutoCloseable {
         try (var namespace = namespace(host)) {
             var opening = new FutureTask<>(socket);
             namespace.run(opening);
+            if (opening.state() == Future.State.FAILED) {
+                throw new AssertionError("host " + host + ": " + opening.exceptionNow(), opening.exceptionNow());
+            }
             sockets.add(opening.resultNow());
             return opening.resultNow();
         }
