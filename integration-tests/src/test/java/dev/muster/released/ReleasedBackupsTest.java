@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.muster.api.TargetSource;
 import dev.muster.api.Timestamps;
 import dev.muster.blob.BlobStore;
+import dev.muster.host.SearchPath;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.assembly.recovery.ManagerBackup;
 import dev.muster.manager.control.backup.TargetAddress;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -38,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(name = "{0}")
 @MethodSource("releases")
 @Tag("slow")
+@EnabledIf(value = "hasRestic", disabledReason = "restic is not installed")
 class ReleasedBackupsTest {
     @Parameter(0)
     private Release release;
@@ -130,5 +133,9 @@ class ReleasedBackupsTest {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(content);
             assertThat("sha256:" + HexFormat.of().formatHex(hash)).isEqualTo(digest);
         }
+    }
+
+    static boolean hasRestic() {
+        return SearchPath.ofProcess().find("restic").isPresent();
     }
 }

@@ -12,6 +12,7 @@ import dev.muster.api.ExecOutput;
 import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeBackup;
 import dev.muster.host.Program;
+import dev.muster.host.SearchPath;
 import dev.muster.worker.backup.ResticWatch.Limits;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.volume.LocalVolumes;
@@ -32,11 +33,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@EnabledIf(value = "hasRestic", disabledReason = "restic is not installed")
 class BackupWorksTest {
     private BackupLab lab;
 
@@ -292,5 +295,9 @@ class BackupWorksTest {
         assertThat(file).doesNotExist();
         lab.fetch(volume("copy").setSeries("logs"), Optional.empty());
         assertThat(fetched("copy")).hasContent("line");
+    }
+
+    static boolean hasRestic() {
+        return SearchPath.ofProcess().find("restic").isPresent();
     }
 }

@@ -10,6 +10,7 @@ import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
 import dev.muster.api.TargetSource;
 import dev.muster.blob.BlobStore;
+import dev.muster.host.SearchPath;
 import dev.muster.manager.control.backup.TargetAddress;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
@@ -30,10 +31,12 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With real restic. The repository's key is cheap to derive, as in the worker's tests. */
 @Tag("slow")
+@EnabledIf(value = "hasRestic", disabledReason = "restic is not installed")
 class ImageBackupsTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00.123456Z");
     private static final int LAYER_BYTES = 100_000;
@@ -170,5 +173,9 @@ class ImageBackupsTest {
         assertThat(damaged.getDigest()).endsWith(hash(Files.readAllBytes(restored)));
         var huge = sharing(layer(2).toBuilder().setSize(1L << 60).build());
         assertThat(on("new").fetchImages(source, huge, START)).get().asString().contains("not restored", "free space");
+    }
+
+    static boolean hasRestic() {
+        return SearchPath.ofProcess().find("restic").isPresent();
     }
 }
