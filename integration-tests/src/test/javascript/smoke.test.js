@@ -12,3 +12,13 @@ test("an operator finds a service and scales it", async () => {
   await page.getByRole("button", { name: "Scale", exact: true }).click();
   await page.getByText("shop_web is scaled to 2 tasks.").waitFor();
 });
+
+test("its live logs go on after an interruption", async () => {
+  let sockets = 0;
+  await page.routeWebSocket(/follow=1/, (socket) => {
+    if (++sockets === 1) socket.send(Buffer.from('{"interrupted": "the manager lost its leadership"}\n'));
+    else socket.connectToServer();
+  });
+  await open("/services/shop_web/logs");
+  await page.locator("#log li", { hasText: "serving" }).first().waitFor();
+});

@@ -48,8 +48,17 @@ export async function live(address, signal, take) {
   }
   const decoder = new TextDecoder();
   const parse = parser(take);
-  socket.onmessage = ({ data }) => parse(decoder.decode(data, { stream: true }));
   signal.addEventListener('abort', () => socket.close());
   if (signal.aborted) socket.close();
-  await new Promise(resolve => socket.addEventListener('close', resolve));
+  await new Promise((resolve, reject) => {
+    socket.onclose = resolve;
+    socket.onmessage = ({ data }) => {
+      try {
+        parse(decoder.decode(data, { stream: true }));
+      } catch (error) {
+        reject(error);
+        socket.close();
+      }
+    };
+  });
 }

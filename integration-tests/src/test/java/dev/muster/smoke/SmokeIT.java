@@ -120,7 +120,7 @@ class SmokeIT {
 
     @Test
     @Order(5)
-    void theDashboardScalesAService() {
+    void theDashboardScalesAServiceAndShowsItsLogs() {
         var test = TestCluster.repository().resolve("integration-tests/src/test/javascript/smoke.test.js");
 
         cluster.outside("env", "DASHBOARD_LINK=" + type("muster dashboard"), "node", "--test", "" + test)
