@@ -56,6 +56,7 @@ skip_clusters() { skip "faults.sh and life.sh" "$why_no_cluster"; }
 
 why_no_cluster=$(why_no_namespaces)
 if [ "$minutes" -lt 15 ]; then why_no_cluster="they need --minutes 15 or more"; fi
+lock_checkout
 rm -rf "$results"
 start_run
 if [ -z "$why_no_cluster" ]; then "$deploy/host-setup.sh" --tests; fi

@@ -67,6 +67,7 @@ lint_python() {
 
 lint_javascript() { check npm run --silent --prefix "$tree/integration-tests/src/test/javascript" check; }
 
+lock_checkout
 rm -rf "$results"
 start_run
 if [ "$(id -u)" -eq 0 ]; then "$deploy/host-setup.sh" --lint; fi

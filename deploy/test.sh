@@ -84,7 +84,7 @@ run_stage() {
     local lines name
     lines=$(sed -n "s/^$1 //p" <<<"$jobs")
     if [ -z "$lines" ]; then return; fi
-    step "$1: $(cut -d ' ' -f 1 <<<"$lines" | xargs)"
+    step "next: $(cut -d ' ' -f 1 <<<"$lines" | xargs)"
     run_jobs "$2" <<<"$lines"
     while read -r name _; do
         if [[ $name != *.* && -s $results/$name/failed ]]; then
@@ -132,11 +132,13 @@ why_no_cluster=${why_no_kernel:-$why_no_cluster}
 if [ -n "$why_no_cluster" ]; then
     left_out=$(awk '$1 != "units" && $2 ~ /[.]/ { print $2 }' <<<"$jobs" | xargs)
     jobs=$(without_clusters)
+    grep -q '^units ' <<<"$jobs" || die "none of these tests can run: $why_no_cluster"
 fi
 jobs="setup setup set_up"$'\n'$jobs
 
-# A long run keeps its results while shorter ones look into its failures.
+# A stopped run of all groups keeps its results while shorter runs look into its failures.
 results=$deploy/target/test-results${all:+-all}
+lock_checkout
 run="$(source_digest) $seed $only_test $why_no_kernel $jobs"
 if [ -z "$continued" ]; then
     rm -rf "$results"

@@ -31,7 +31,7 @@ report_progress() {
 # in_background COMMAND…: in a process group of its own, which stop_jobs can signal.
 in_background() {
     set -m
-    "$@" </dev/null &
+    "$@" </dev/null 8>&- &
     set +m
 }
 
@@ -44,6 +44,13 @@ stop_jobs() {
     disown -a
     for leader in $leaders; do kill -- "-$leader" 2>/dev/null || true; done
     for leader in $leaders; do wait_until 60 group_has_ended "$leader" || kill -9 -- "-$leader"; done
+}
+
+# A second run would replace the first one's results, or its jars.
+lock_checkout() {
+    mkdir -p "${results%/*}"
+    exec 8>"${results%/*}/lock"
+    flock --nonblock 8 || die "test.sh, lint.sh or explore.sh is already running in this checkout"
 }
 
 # The jobs that have ended in $results count, passed or failed, and do not run again.
