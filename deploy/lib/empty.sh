@@ -26,7 +26,7 @@ make_ssh_keys() {
 # systemd_await I: waits until the host has started its services, and links to its sockets from where other hosts have them.
 systemd_await() {
     local socket
-    wait_until 60 host_run "node-$1" systemctl --quiet is-active ssh copy-log 2>/dev/null ||
+    wait_until 300 host_run "node-$1" systemctl --quiet is-active ssh copy-log 2>/dev/null ||
         die "systemd on node-$1 does not start: $(tail -3 "$dir/hosts/node-$1/init.log")"
     host_run "node-$1" timeout 120 systemctl start multi-user.target ssh copy-log || die "the services of node-$1 do not start"
     for socket in muster.sock docker.sock; do

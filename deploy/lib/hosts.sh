@@ -45,7 +45,7 @@ host_boot() {
         exec setsid -f unshare --net --mount --uts --pid --fork -- bash "$lib/host-init.sh" "$dir/hosts/$name" "$@" \
             </dev/null >>"$dir/hosts/$name/init.log" 2>&1
     )
-    wait_until 20 host_is_up "$name" || die "$name did not boot: $(tail -3 "$dir/hosts/$name/init.log")"
+    wait_until 120 host_is_up "$name" || die "$name did not boot: $(tail -3 "$dir/hosts/$name/init.log")"
 }
 
 # host_enter NAME CMD…: enters all four namespaces and replaces the shell with CMD, so call it in a subshell or last.

@@ -165,9 +165,9 @@ outside_up() {
     host_spawn outside "$out/registry.pid" "$out/registry.log" docker-registry serve "$out/registry.yml"
     host_spawn outside "$out/dns.pid" "$out/dns.log" dnsmasq -C "$out/dnsmasq.conf"
     host_spawn outside "$out/web.pid" "$out/web.log" nginx -c "$out/web.conf"
-    wait_until 20 port_answers "$(registry_address)" 443 || die "the registry does not start: $(tail -3 "$out/registry.log")"
-    wait_until 20 port_answers "$net.1" 53 || die "the DNS server does not start: $(tail -3 "$out/dns.log")"
-    wait_until 20 port_answers "$web_address" 80 || die "the web server does not start: $(tail -3 "$out/web.log")"
+    wait_until 120 port_answers "$(registry_address)" 443 || die "the registry does not start: $(tail -3 "$out/registry.log")"
+    wait_until 120 port_answers "$net.1" 53 || die "the DNS server does not start: $(tail -3 "$out/dns.log")"
+    wait_until 120 port_answers "$web_address" 80 || die "the web server does not start: $(tail -3 "$out/web.log")"
 }
 
 # push_images MADE: pushes every image that integration-tests/images/build.sh made, under its real name. The registry's

@@ -37,7 +37,7 @@ daemon_spawn() {
 }
 
 daemon_await() {
-    wait_until 90 daemon_answers "$1" ||
+    wait_until 180 daemon_answers "$1" ||
         die "musterd on node-$1 does not answer; the end of $dir/node-$1/log: $(tail -5 "$dir/node-$1/log")"
 }
 
@@ -78,5 +78,5 @@ form_swarm() {
         joins+=($!)
     done
     for i in "${joins[@]}"; do wait "$i" || die "not every worker joined"; done
-    wait_until 60 nodes_are_ready || die "not every node is ready: $(muster_on 1 node ls 2>&1)"
+    wait_until 180 nodes_are_ready || die "not every node is ready: $(muster_on 1 node ls 2>&1)"
 }
