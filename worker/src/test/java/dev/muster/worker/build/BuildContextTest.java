@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class BuildContextTest {
     }
 
     @Test
+    @Tag("kernel")
     void linksLeadOnlyToFilesOfTheContext() throws IOException {
         Files.writeString(directory.resolve("outside"), "secret");
         var out = entry("out", TarEntry.FileType.SYMBOLIC_LINK, directory.toString());
