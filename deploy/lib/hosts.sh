@@ -50,10 +50,12 @@ host_boot() {
 
 # host_enter NAME CMD…: enters all four namespaces and replaces the shell with CMD, so call it in a subshell or last.
 host_enter() {
-    local pid
+    local pid directory=$PWD
     pid=$(host_pid "$1") || die "$1 is off"
     shift
-    exec nsenter --target "$pid" --net --mount --uts --pid --wdns="$PWD" -- "$@"
+    # An empty host has its own /home, /root and /tmp.
+    [ -d "/proc/$pid/root$directory" ] || directory=/
+    exec nsenter --target "$pid" --net --mount --uts --pid --wdns="$directory" -- "$@"
 }
 
 host_run() { (host_enter "$@"); }
