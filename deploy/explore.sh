@@ -13,6 +13,7 @@ for part in say jdk build test/{tally,jobs}; do
     . "$deploy/lib/$part.sh"
 done
 
+if [ "$*" = --help ]; then show_help; fi
 [[ $* =~ ^--minutes\ 0*([2-9]|[1-9][0-9]{1,4})$ ]] || die "usage: explore.sh --minutes N, with N from 2 to 99999"
 minutes=${BASH_REMATCH[1]}
 seed=$((RANDOM * 32768 + RANDOM))
@@ -64,4 +65,5 @@ find_jdk
 build_tests
 step "seeds from $seed"
 run_jobs 1 < <(plan)
+of_all_jobs output | sed -n '/(digest \|^right: /p' | list tried
 print_tally

@@ -16,6 +16,7 @@ done
 
 case $* in
 '' | --all) all=$* ;;
+--help) show_help ;;
 *) die "unknown argument '$*'; usage: lint.sh [--all]" ;;
 esac
 

@@ -2,7 +2,7 @@
 # Installs what the tests need, builds, and runs them. The same source gets the same tests and seeds.
 #   test.sh                 the usual run: the tests without a cluster, a short path through each part of Muster on a real
 #                           cluster, and the quickstart
-#   test.sh --group NAME…   only these groups of tests: see CONTRIBUTING.md
+#   test.sh --group NAME…   only these groups of tests, or 'all': see CONTRIBUTING.md
 #   test.sh --all           the usual run and all groups. Fails if anything that they need is missing
 # Options:
 #   --continue              keep the results of the same command, which was stopped, and run the remaining jobs
@@ -22,8 +22,6 @@ for part in say jdk cgroups build test/{tally,jobs,junit,plan,hosts,package,cach
     . "$deploy/lib/$part.sh"
 done
 
-usage() { sed -n '2,/^$/s/^# \{0,1\}//p' "$0"; }
-
 # choose GROUP
 choose() {
     if [ "$1" = all ]; then
@@ -31,7 +29,7 @@ choose() {
     elif [[ $1 != *' '* && " usual ${groups[*]} " == *" $1 "* ]]; then
         chosen+=("$1")
     else
-        die "there is no group '$1'. The groups are: $(printf '%s\n' "${groups[@]}" | sort | xargs)"
+        die "there is no group '$1'. The groups are: ${groups[*]}"
     fi
 }
 
@@ -52,22 +50,24 @@ without_clusters() { grep -E '^(units|build build|prepare sid) ' <<<"$jobs"; }
 
 # Keeps the job that --test names, or those that may have its class, and what they need.
 keep_only_test() {
-    local class=${only_test%#*} wanted file
+    local class=${only_test%#*} wanted file files group
     if [[ $jobs == *" $only_test "* && $only_test == *.* ]]; then
         wanted=" $only_test " only_test=''
     else
-        wanted=$(source_files | grep -z "/src/test/java/.*/${class//.//}[.]java$" | while read -r -d '' file; do
-            file=${file#./}
+        files=$(source_files | tr '\0' '\n' | grep "/src/test/java/.*/${class//.//}[.]java$") || die "there is no test class or job '$class'"
+        group=$(sed -n 's/^@Tag("group[.]\(.*\)")/\1/p' "$tree/${files%%$'\n'*}")
+        [[ -z $group || ${chosen[*]} != usual ]] || die "$class is not in the usual run: add --group $group"
+        wanted=$(for file in ${files//.\//}; do
             if [[ $file == *IT.java ]]; then echo 'IT$'; else echo "^units .* junit ${file%/src/test/*} "; fi
-        done) || die "there is no test class or job '$class'"
+        done)
     fi
     jobs=$(grep -E -e '^(build|prepare) ' -e "$wanted" <<<"$jobs")
     if ! grep -qE '^(clusters|alone|machine) ' <<<"$jobs"; then jobs=$(without_clusters); fi
 }
 
 set_up() {
-    if [ -n "$why_no_kernel" ]; then leave_out "the tests with the tag kernel" "$why_no_kernel"; fi
-    if [ -n "$left_out" ]; then skip "$left_out" "$why_no_cluster"; fi
+    if [ -n "$why_no_kernel" ]; then skip "the tests with the tag kernel" "$why_no_kernel"; fi
+    if [ -n "$left_out" ]; then skip "the tests of $left_out" "$why_no_cluster"; fi
     if [ "$(id -u)" -ne 0 ]; then
         command -v mvn >/dev/null || die "needs Maven, and cannot install it without root"
     elif [ "${chosen[*]}" = usual ]; then
@@ -99,18 +99,19 @@ while [ $# -gt 0 ]; do
     case $1 in
     --all) all=yes chosen=(usual "${groups[@]}") ;;
     --group)
-        [[ ${2:--} != -* ]] || choose ''
+        [[ ${2:--} != -* ]] || die "--group needs a name. The groups are: ${groups[*]}"
         while [[ ${2:--} != -* ]]; do choose "$2"; shift; done
         ;;
     --test)
         [[ ${2:-} =~ ^[[:alpha:]][[:alnum:]_.-]*(#[[:alnum:]_]+)?$ ]] || die "--test needs a CLASS, a CLASS#METHOD or a job, not '${2:-}'"
+        [ -z "$only_test" ] || die "--test can be given only once"
         only_test=$2
         shift
         ;;
     --continue) continued=yes ;;
     --no-cluster) why_no_cluster="--no-cluster was given" ;;
     --list) only_list=yes ;;
-    --help) usage; exit ;;
+    --help) show_help ;;
     *) die "unknown argument '$1'; see test.sh --help" ;;
     esac
     shift
@@ -121,6 +122,8 @@ seed=${MUSTER_SEED:-1}
 number MUSTER_SEED "$seed"
 seed=$((10#$seed))
 
+# A run keeps its results while shorter ones look into its failures.
+results=$deploy/target/test-results${all:+-all}${only_test:+-one}
 jobs=$(plan "${chosen[@]}")
 if [ -n "$only_test" ]; then keep_only_test; fi
 if [ -n "$only_list" ]; then
@@ -128,6 +131,7 @@ if [ -n "$only_list" ]; then
     exit
 fi
 why_no_kernel=$(why_no_namespaces)
+[[ -z $all || -z $why_no_kernel ]] || die "--all cannot leave out the tests with the tags kernel and cluster, and $why_no_kernel"
 why_no_cluster=${why_no_kernel:-$why_no_cluster}
 if [ -n "$why_no_cluster" ]; then
     left_out=$(awk '$1 != "units" && $2 ~ /[.]/ { print $2 }' <<<"$jobs" | xargs)
@@ -136,8 +140,6 @@ if [ -n "$why_no_cluster" ]; then
 fi
 jobs="setup setup set_up"$'\n'$jobs
 
-# A stopped run of all groups keeps its results while shorter runs look into its failures.
-results=$deploy/target/test-results${all:+-all}
 lock_checkout
 run="$(source_digest) $seed $only_test $why_no_kernel $jobs"
 if [ -z "$continued" ]; then
@@ -145,6 +147,7 @@ if [ -z "$continued" ]; then
 elif [ "$(cat "$results/run" 2>/dev/null)" = "$run" ]; then
     # What the tests need may be gone since.
     find "$results" -mindepth 1 -maxdepth 1 ! -name '*.*' -exec rm -rf {} +
+    say "keeping the results of $(of_all_jobs times | wc -l) jobs"
 else
     die "there is no run to continue with this source and these options: run it without --continue"
 fi
@@ -154,4 +157,4 @@ run_stage setup 1
 find_jdk
 for stage in "${stages[@]}"; do run_stage "${stage%:*}" "${stage#*:}"; done
 print_tally
-[ "$(of_all_jobs passed | wc -l)" -gt 0 ] || die "no test has run${only_test:+. If $only_test is in a group, name that with --group}"
+[ -n "$(of_all_jobs passed)" ] || die "no test has run${only_test:+: $only_test is skipped, misspelled, or not among the tests of ${chosen[*]}}"

@@ -11,6 +11,12 @@ die() {
     exit 1
 }
 
+# Prints the comment at the top of the script, and ends it.
+show_help() {
+    sed -n '2,/^$/s/^# \{0,1\}//p' "$0"
+    exit
+}
+
 need_root() {
     [ "$(id -u)" -eq 0 ] || die "must run as root: it makes namespaces, mounts and cgroups"
 }

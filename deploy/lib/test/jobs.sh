@@ -85,6 +85,8 @@ run_job() {
         step "$job: FAILED: $(paste -sd ' ' "$folder/failed" | cut -c1-300)"
     elif [ "$passed" -gt 0 ]; then
         step "$job: $passed passed"
+    elif [ -s "$folder/skipped" ]; then
+        step "$job: skipped $(paste -sd ';' "$folder/skipped" | cut -c1-300)"
     else
         step "$job: done"
     fi

@@ -2,7 +2,7 @@
 # Counts what passed, failed and was skipped. Jobs are processes of their own, so the counts are files in $results/$job: passed,
 # failed and skipped have a line for each test, and failures has the texts. Needs repeat_command; sourced after say.sh.
 
-pass() { echo >>"$results/$job/passed"; }
+pass() { echo "$job" >>"$results/$job/passed"; }
 
 # fail WHAT [DETAILS]
 fail() {
