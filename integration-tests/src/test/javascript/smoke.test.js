@@ -1,4 +1,5 @@
 /** The dashboard's part of SmokeIT. */
+import assert from "node:assert/strict";
 import { test } from "node:test";
 import { open, page } from "./day/browser.js";
 import { choose } from "./pages.js";
@@ -16,9 +17,10 @@ test("an operator finds a service and scales it", async () => {
 test("its live logs go on after an interruption", async () => {
   let sockets = 0;
   await page.routeWebSocket(/follow=1/, (socket) => {
-    if (++sockets === 1) socket.send(Buffer.from('{"interrupted": "the manager lost its leadership"}\n'));
-    else socket.connectToServer();
+    const server = socket.connectToServer();
+    if (++sockets === 1) server.onMessage(() => socket.send(Buffer.from('{"interrupted": "no leader"}\n')));
   });
   await open("/services/shop_web/logs");
   await page.locator("#log li", { hasText: "serving" }).first().waitFor();
+  assert.ok(sockets > 1);
 });
