@@ -35,6 +35,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -86,17 +87,20 @@ class ReleasedDataTest {
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
     }
 
-    private static int freePort() {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    private static int freePort(int from) {
+        try (var socket = new ServerSocket(from, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
+        } catch (BindException _) {
+            return freePort(from + 1);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     private static ManagerConfig config(Path manager) {
-        int grpc = freePort();
-        int raft = freePort();
+        // Below the ephemeral ports, which any connection can take meanwhile, and below those of the other tests.
+        int grpc = freePort(11_000);
+        int raft = freePort(grpc + 1);
         return ManagerConfig.standard(
                 manager,
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), grpc),

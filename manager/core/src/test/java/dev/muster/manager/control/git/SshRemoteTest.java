@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.muster.host.Program;
 import dev.muster.host.RunningProgram;
+import dev.muster.manager.address.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,10 +66,7 @@ class SshRemoteTest {
 
     @Test
     void fetchesWithTheKeyAndOnlyFromTheKnownServer(@TempDir Path repository) throws IOException {
-        int port;
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = TestPorts.reserve();
         var _ = key("host");
         String client = key("client");
         String other = key("other");
