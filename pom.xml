@@ -93,6 +93,12 @@
             </dependency>
             <dependency>
                 <groupId>dev.muster</groupId>
+                <artifactId>muster-host</artifactId>
+                <version>${project.version}</version>
+                <type>test-jar</type>
+            </dependency>
+            <dependency>
+                <groupId>dev.muster</groupId>
                 <artifactId>muster-api</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -45,6 +45,13 @@
             <groupId>com.google.re2j</groupId>
             <artifactId>re2j</artifactId>
         </dependency>
+        <!-- Free ports for the tests' servers. -->
+        <dependency>
+            <groupId>dev.muster</groupId>
+            <artifactId>muster-host</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -20,7 +20,7 @@ import dev.muster.api.ProxyStatus;
 import dev.muster.api.TaskState;
 import dev.muster.api.table.KnownTables;
 import dev.muster.api.table.TablePart;
-import dev.muster.worker.route.ProxyLab;
+import dev.muster.host.TestPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -171,8 +171,8 @@ class ReturningAgentTest {
         var settings = AssignmentChange.newBuilder();
         settings.getSetBuilder()
                 .getProxyBuilder()
-                .setHttpPort(ProxyLab.freePort())
-                .setHttpsPort(ProxyLab.freePort());
+                .setHttpPort(TestPorts.reserve())
+                .setHttpsPort(TestPorts.reserve());
         return settings.build();
     }
 

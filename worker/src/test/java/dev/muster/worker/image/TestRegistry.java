@@ -1,9 +1,9 @@
 package dev.muster.worker.image;
 
 import dev.muster.api.ImageReference;
+import dev.muster.host.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,10 +57,7 @@ public final class TestRegistry implements AutoCloseable {
 
     private static TestRegistry start(Path directory, boolean tls) throws IOException, InterruptedException {
         Files.createDirectories(directory.resolve("certs"));
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = TestPorts.reserve();
         run(List.of(
                 "openssl",
                 "req",

@@ -9,6 +9,7 @@ import dev.muster.api.ProxyStatus;
 import dev.muster.api.Route;
 import dev.muster.api.VirtualHost;
 import dev.muster.host.SearchPath;
+import dev.muster.host.TestPorts;
 import dev.muster.net.OverlayTables;
 import dev.muster.pki.Pem;
 import java.io.DataInputStream;
@@ -58,13 +59,10 @@ public final class ProxyLab implements AutoCloseable {
     /** Nearly the most headers that the manual promises, with 60 kB. */
     static final String LARGE_HEADERS = ("x-large: " + "a".repeat(109) + "\r\n").repeat(490);
 
-    private static final AtomicInteger NEXT_PORT =
-            new AtomicInteger(20_000 + (int) (ProcessHandle.current().pid() % 90) * 100);
-
     final Path directory;
     final ProxySettings.Builder settings =
-            ProxySettings.newBuilder().setHttpPort(freePort()).setHttpsPort(freePort());
-    final int taskPort = freePort();
+            ProxySettings.newBuilder().setHttpPort(TestPorts.reserve()).setHttpsPort(TestPorts.reserve());
+    final int taskPort = TestPorts.reserve();
     final Map<String, VirtualHost> hosts = new TreeMap<>();
     final Map<Integer, NetworkEndpoint> tasks = new TreeMap<>();
     final AtomicInteger dropped = new AtomicInteger();
@@ -120,15 +118,6 @@ public final class ProxyLab implements AutoCloseable {
             return true;
         } catch (IOException e) {
             return false;
-        }
-    }
-
-    /** Below the ephemeral ports, of which any connection could take one. */
-    public static int freePort() {
-        try (var socket = new ServerSocket(NEXT_PORT.getAndIncrement())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            return freePort();
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Route;
 import dev.muster.host.SearchPath;
+import dev.muster.host.TestPorts;
 import dev.muster.host.Tool;
 import dev.muster.worker.mount.Mounts;
 import java.io.IOException;
@@ -166,7 +167,7 @@ class RouteProcessTest {
         lab.reload();
         try (var other = new ServerSocket()) {
             other.setOption(StandardSocketOptions.SO_REUSEPORT, true);
-            other.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), ProxyLab.freePort()));
+            other.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), TestPorts.reserve()));
             lab.settings.setHttpsPort(other.getLocalPort());
             lab.assign();
             lab.await(() -> lab.status().getProblem().startsWith("port " + other.getLocalPort() + " is in use"));

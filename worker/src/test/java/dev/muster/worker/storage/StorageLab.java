@@ -11,6 +11,7 @@ import dev.muster.api.StorageReport;
 import dev.muster.api.StorageWork;
 import dev.muster.api.TaskState;
 import dev.muster.api.WorkVolume;
+import dev.muster.host.TestPorts;
 import dev.muster.worker.agent.FakeManager;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.runtime.ContainerSummary;
@@ -22,7 +23,6 @@ import io.netty.channel.epoll.EpollIoHandler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,9 +53,7 @@ final class StorageLab implements AutoCloseable {
         this.tasks = new TaskLab(directory).withNetworks();
         this.controllers = new TaskControllers(tasks.services, new TaskLab.Reports());
         this.containers = new Containers(tasks.services, () -> controllers, Optional.empty());
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            this.port = free.getLocalPort();
-        }
+        this.port = TestPorts.reserve();
         open();
     }
 

@@ -6,7 +6,7 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.Config;
 import dev.muster.api.ConfigSpec;
 import dev.muster.api.NodeRole;
-import dev.muster.manager.address.TestPorts;
+import dev.muster.host.TestPorts;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.Leadership;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.muster.host.Program;
 import dev.muster.host.RunningProgram;
-import dev.muster.manager.address.TestPorts;
+import dev.muster.host.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import dev.muster.api.AcmeSettings;
-import dev.muster.manager.address.TestPorts;
+import dev.muster.host.TestPorts;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.NodeKeys;
 import dev.muster.pki.Pem;

@@ -1,4 +1,4 @@
-package dev.muster.manager.address;
+package dev.muster.host;
 
 import java.io.IOException;
 import java.net.InetAddress;
