@@ -54,9 +54,15 @@ keep_only_test() {
     if [[ $jobs == *" $only_test "* && $only_test == *.* ]]; then
         wanted=" $only_test " only_test=''
     else
-        files=$(source_files | tr '\0' '\n' | grep "/src/test/java/.*/${class//.//}[.]java$") || die "there is no test class or job '$class'"
+        files=$(source_files | tr '\0' '\n' | grep "/src/test/java/.*/${class//.//}[.]java$") || die "there is no test class or job '$class'; --list prints the jobs"
         group=$(sed -n 's/^@Tag("group[.]\(.*\)")/\1/p' "$tree/${files%%$'\n'*}")
         [[ -z $group || ${chosen[*]} != usual ]] || die "$class is not in the usual run: add --group $group"
+        why_empty="$only_test was skipped, or belongs to another group"
+        if grep -q '@Tag("kernel")' "$tree/${files%%$'\n'*}" && [ -n "$why_no_kernel" ]; then
+            why_empty="$class has tests with the tag kernel, and $why_no_kernel"
+        elif [[ $only_test == *#* ]] && ! grep -q " ${only_test#*#}(" "$tree/${files%%$'\n'*}"; then
+            why_empty="$class has no method ${only_test#*#}"
+        fi
         wanted=$(for file in ${files//.\//}; do
             if [[ $file == *IT.java ]]; then echo 'IT$'; else echo "^units .* junit ${file%/src/test/*} "; fi
         done)
@@ -66,8 +72,8 @@ keep_only_test() {
 }
 
 set_up() {
-    if [ -n "$why_no_kernel" ]; then skip "the tests with the tag kernel" "$why_no_kernel"; fi
-    if [ -n "$left_out" ]; then skip "the tests of $left_out" "$why_no_cluster"; fi
+    if [ -n "$why_no_kernel" ]; then omit "any tests with the tag kernel" "$why_no_kernel"; fi
+    if [ -n "$left_out" ]; then omit "the tests of $left_out" "$why_no_cluster"; fi
     if [ "$(id -u)" -ne 0 ]; then
         command -v mvn >/dev/null || die "needs Maven, and cannot install it without root"
     elif [ "${chosen[*]}" = usual ]; then
@@ -81,20 +87,20 @@ set_up() {
 
 # run_stage NAME LANES
 run_stage() {
-    local lines name
-    lines=$(sed -n "s/^$1 //p" <<<"$jobs")
+    local lines name command
+    lines=$(sed -n "s/^$1 //p" <<<"$jobs" | while read -r name command; do [ -d "$results/$name" ] || echo "$name $command"; done)
     if [ -z "$lines" ]; then return; fi
     step "next: $(cut -d ' ' -f 1 <<<"$lines" | xargs)"
     run_jobs "$2" <<<"$lines"
     while read -r name _; do
         if [[ $name != *.* && -s $results/$name/failed ]]; then
-            job=$name skip "all tests" "they need the job $name"
+            job=$name omit "all tests" "they need the job $name"
             print_tally
         fi
     done <<<"$lines"
 }
 
-arguments=$* all='' continued='' only_test='' only_list='' why_no_cluster='' left_out='' chosen=()
+arguments=$* all='' continued='' only_test='' only_list='' why_no_cluster='' why_empty='' left_out='' chosen=()
 while [ $# -gt 0 ]; do
     case $1 in
     --all) all=yes chosen=(usual "${groups[@]}") ;;
@@ -124,13 +130,13 @@ seed=$((10#$seed))
 
 # A run keeps its results while shorter ones look into its failures.
 results=$deploy/target/test-results${all:+-all}${only_test:+-one}
+why_no_kernel=$(why_no_namespaces)
 jobs=$(plan "${chosen[@]}")
 if [ -n "$only_test" ]; then keep_only_test; fi
 if [ -n "$only_list" ]; then
     if [ -n "$why_no_cluster" ]; then without_clusters; else echo "$jobs"; fi | cut -d ' ' -f 2
     exit
 fi
-why_no_kernel=$(why_no_namespaces)
 [[ -z $all || -z $why_no_kernel ]] || die "--all cannot leave out the tests with the tags kernel and cluster, and $why_no_kernel"
 why_no_cluster=${why_no_kernel:-$why_no_cluster}
 if [ -n "$why_no_cluster" ]; then
@@ -147,14 +153,15 @@ if [ -z "$continued" ]; then
 elif [ "$(cat "$results/run" 2>/dev/null)" = "$run" ]; then
     # What the tests need may be gone since.
     find "$results" -mindepth 1 -maxdepth 1 ! -name '*.*' -exec rm -rf {} +
-    say "keeping the results of $(of_all_jobs times | wc -l) jobs"
+    say "keeping the results of: $(of_all_jobs times | awk '{ print $3 }' | xargs)"
 else
     die "there is no run to continue with this source and these options: run it without --continue"
 fi
 start_run
+say "the logs are in $results. If you stop this run, add --continue to resume it"
 printf '%s\n' "$run" >"$results/run"
 run_stage setup 1
 find_jdk
 for stage in "${stages[@]}"; do run_stage "${stage%:*}" "${stage#*:}"; done
 print_tally
-[ -n "$(of_all_jobs passed)" ] || die "no test has run${only_test:+: $only_test is skipped, misspelled, or not among the tests of ${chosen[*]}}"
+[ -n "$(of_all_jobs passed)" ] || die "no test has run${why_empty:+: $why_empty}"

@@ -17,6 +17,9 @@ fail() {
 # skip WHAT REASON
 skip() { printf '%s: %s\n' "$1" "$2" >>"$results/$job/skipped"; }
 
+# omit WHAT REASON: for tests that are not even loaded, so that their number is unknown.
+omit() { printf '%s: %s\n' "$1" "$2" >>"$results/$job/omitted"; }
+
 # check COMMAND…: a test that passes if the command succeeds.
 check() {
     local output=$results/$job/output
@@ -40,6 +43,7 @@ print_tally() {
     say "processor time: $(of_all_jobs times | sum) s in all jobs"
     of_all_jobs classes | sort -rn | sed -n 1,10p | list "seconds of the ten slowest classes"
     of_all_jobs skipped | list skipped
+    of_all_jobs omitted | list "left out, and not counted"
     for failures in "$results"/*/failures; do
         if [ -s "$failures" ]; then say "$(<"$failures")"$'\n'"  log: ${failures%/*}/log"$'\n'; fi
     done
