@@ -24,7 +24,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The resolver of all sandboxes of this node. It has a single thread, in the host's network namespace. Queries that
@@ -43,10 +42,12 @@ public final class DnsServer implements AutoCloseable {
     private final RandomGenerator random;
     private final Supplier<List<InetAddress>> hostServers;
 
+    private volatile Map<String, NetworkNames> names = Map.of();
+
     // These fields belong to the loop's thread.
     private final Map<String, Listener> listeners = new HashMap<>();
     private final ByteBuffer received = ByteBuffer.allocate(MAX_QUERY);
-    private @Nullable Map<String, NetworkNames> names;
+    private boolean answering;
     private int forwarded;
     private int rotation;
 
@@ -83,7 +84,7 @@ public final class DnsServer implements AutoCloseable {
         loop.execute(() -> {
             var listener = new Listener(this, loop, sockets, view);
             listeners.put(id, listener);
-            if (names != null) {
+            if (answering) {
                 listener.start();
             }
         });
@@ -110,11 +111,10 @@ public final class DnsServer implements AutoCloseable {
 
     /** Answers from these names from now on; {@code current} has all networks by id. */
     public void names(Map<String, NetworkNames> current) {
-        var copy = Map.copyOf(current);
+        names = Map.copyOf(current);
         loop.execute(() -> {
-            boolean first = names == null;
-            names = copy;
-            if (first) {
+            if (!answering) {
+                answering = true;
                 listeners.values().forEach(Listener::start);
             }
         });
@@ -142,7 +142,7 @@ public final class DnsServer implements AutoCloseable {
             return;
         }
         int bytes = tcp ? Short.MAX_VALUE : DnsMessage.maxUdpBytes(query);
-        switch (Resolution.of(query, listener.view(), names == null ? Map.of() : names)) {
+        switch (Resolution.of(query, listener.view(), names)) {
             case Resolution.Addresses(var addresses) ->
                 answer.accept(DnsMessage.addresses(query, rotated(addresses), bytes));
             case Resolution.Ipv6(var addresses, var network) ->

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class ResolutionTest {
     private static final Ipv4 FRONT_VIP = Ipv4.parse("10.0.1.100");
     private static final Ipv4 BACK_VIP = Ipv4.parse("10.0.2.100");
-    private static final Map<String, NetworkNames> NAMES = Map.of(
+    static final Map<String, NetworkNames> NAMES = Map.of(
             "front",
             new NetworkNames(
                     "front",
