@@ -71,7 +71,8 @@ record_processor_time() {
 # run_job COMMAND…: as $job. Its processor time is that of its own processes and of its clusters' hosts.
 run_job() {
     local began=$SECONDS folder=$results/$job passed
-    local -x MUSTER_CPU_FILE=$folder/cpu
+    # Not local: `set -e` ends a function, and drops its variables, before the trap runs.
+    export MUSTER_CPU_FILE=$folder/cpu
     touch "$folder"/{passed,cpu}
     # In the background, because `set -e` has no effect in a function on the left of ||.
     (
