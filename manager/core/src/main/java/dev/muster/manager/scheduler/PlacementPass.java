@@ -13,7 +13,7 @@ import dev.muster.manager.service.dependency.Dependencies;
 import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.FailureHistory;
-import dev.muster.manager.service.placement.VolumeHolder;
+import dev.muster.manager.service.volume.VolumeHolder;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;

@@ -9,7 +9,7 @@ import dev.muster.api.label.PlacementLabels;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.dependency.Dependencies;
-import dev.muster.manager.service.placement.HomeVolumes;
+import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
 import java.time.Duration;

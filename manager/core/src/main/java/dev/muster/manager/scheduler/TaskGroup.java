@@ -9,7 +9,7 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.container.DeviceNames;
-import dev.muster.manager.service.placement.HomeVolumes;
+import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
 import dev.muster.api.Task;
-import dev.muster.manager.service.placement.HomeVolumes;
+import dev.muster.manager.service.volume.HomeVolumes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

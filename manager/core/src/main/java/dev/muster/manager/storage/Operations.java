@@ -13,7 +13,7 @@ import dev.muster.api.Volume;
 import dev.muster.api.WorkVolume;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.placement.NodeEligibility;
-import dev.muster.manager.service.placement.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;

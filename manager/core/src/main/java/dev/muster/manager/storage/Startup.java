@@ -10,7 +10,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.host.DurationText;
 import dev.muster.manager.service.dependency.Dependencies;
-import dev.muster.manager.service.placement.NewestCopy;
+import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;

@@ -14,7 +14,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.WorkVolume;
-import dev.muster.manager.service.placement.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeRecords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -15,7 +15,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
 import dev.muster.manager.control.storage.VolumeOperations;
-import dev.muster.manager.service.placement.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;

@@ -47,7 +47,7 @@ import dev.muster.manager.node.usage.ClusterUsage;
 import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.node.usage.UsageView;
-import dev.muster.manager.service.placement.NewestCopy;
+import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;

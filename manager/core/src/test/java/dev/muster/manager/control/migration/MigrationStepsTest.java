@@ -16,7 +16,7 @@ import dev.muster.api.StartServiceRequest;
 import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.manager.service.placement.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.Migrations;

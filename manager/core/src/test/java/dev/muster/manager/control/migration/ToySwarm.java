@@ -33,7 +33,7 @@ import dev.muster.api.channel.CallFrames;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.container.ScriptedNode;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.service.placement.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.rpc.Conversation;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.Volume;
-import dev.muster.manager.service.placement.NewestCopy;
+import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.Touched;
 import dev.muster.manager.storage.BackupStatus;

@@ -10,7 +10,7 @@ import dev.muster.api.Volume;
 import dev.muster.manager.monitoring.health.Cause;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.monitoring.health.SlotHealth;
-import dev.muster.manager.service.placement.NewestCopy;
+import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.Operations;

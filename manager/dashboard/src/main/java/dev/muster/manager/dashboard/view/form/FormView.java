@@ -9,7 +9,7 @@ import dev.muster.manager.dashboard.form.Input;
 import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.route.RouteConflicts;
 import dev.muster.manager.route.RouteNodes;
-import dev.muster.manager.service.placement.HomeVolumes;
+import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.List;

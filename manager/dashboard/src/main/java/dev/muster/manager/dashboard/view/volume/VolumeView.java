@@ -9,7 +9,7 @@ import dev.muster.manager.dashboard.view.Problem;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;
-import dev.muster.manager.service.placement.NewestCopy;
+import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.text.Words;

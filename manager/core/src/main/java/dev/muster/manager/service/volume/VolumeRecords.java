@@ -1,4 +1,4 @@
-package dev.muster.manager.service.placement;
+package dev.muster.manager.service.volume;
 
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;

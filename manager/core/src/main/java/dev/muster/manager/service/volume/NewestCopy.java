@@ -1,4 +1,4 @@
-package dev.muster.manager.service.placement;
+package dev.muster.manager.service.volume;
 
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Cluster;
@@ -9,6 +9,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
 import dev.muster.host.DurationText;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.time.Duration;

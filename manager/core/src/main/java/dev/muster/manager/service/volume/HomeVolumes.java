@@ -1,4 +1,4 @@
-package dev.muster.manager.service.placement;
+package dev.muster.manager.service.volume;
 
 import dev.muster.api.Mount;
 import dev.muster.api.Replicas;

@@ -1,7 +1,8 @@
-package dev.muster.manager.service.placement;
+package dev.muster.manager.service.volume;
 
 import dev.muster.api.Kind;
 import dev.muster.api.Volume;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.ObjectKey;

@@ -1,4 +1,4 @@
-package dev.muster.manager.service.placement;
+package dev.muster.manager.service.volume;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Explained;
@@ -10,6 +10,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.util.HashMap;
