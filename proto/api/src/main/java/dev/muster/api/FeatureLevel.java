@@ -17,9 +17,10 @@ public final class FeatureLevel {
     public static final int V0_1_0 = 11;
 
     public static final int V0_2_0 = 12;
+    public static final int V0_3_0 = 13;
 
-    /** The level of this version. It is a released one, so the next feature that needs a level adds a new one. */
-    public static final int CURRENT = V0_2_0;
+    /** The level of this version. Once it is released, the next feature that needs a level adds a new one. */
+    public static final int CURRENT = V0_3_0;
 
     private FeatureLevel() {}
 
