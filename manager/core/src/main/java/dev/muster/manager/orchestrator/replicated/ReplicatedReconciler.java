@@ -11,6 +11,7 @@ import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.PassLimit;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.service.volume.ReplicaIdentity;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Keeps the number of slots of each replicated service equal to its replicas. New tasks get the service's current
@@ -83,7 +85,8 @@ public final class ReplicatedReconciler implements ControlLoop {
             List<ChangeSet> changeSets) {
         var held = new ArrayList<SlotTasks>();
         var dead = new TreeMap<Long, SlotTasks>(Long::compareUnsigned);
-        for (var slot : SlotTasks.all(state, service)) {
+        var slots = SlotTasks.all(state, service);
+        for (var slot : slots) {
             if (slot.isHeld(service)) {
                 held.add(slot);
             } else {
@@ -92,39 +95,49 @@ public final class ReplicatedReconciler implements ControlLoop {
         }
         long replicas = Mode.replicas(service);
         List<SlotTasks> surplus = List.of();
-        if (Long.compareUnsigned(held.size(), replicas) < 0) {
-            int creations = limit.creations(replicas - held.size());
-            fill(state, service, held, dead, creations, now, random, changeSets);
+        List<Long> returning = List.of();
+        if (ReplicaIdentity.has(service.getSpec().getTask())) {
+            var members = ScaleDown.lowest(slots, replicas);
+            surplus = held.stream()
+                    .filter(slot -> !members.contains(slot.slot().number()))
+                    .toList();
+            held.removeIf(slot -> !members.contains(slot.slot().number()));
+            returning = dead.keySet().stream().filter(members::contains).toList();
         } else if (Long.compareUnsigned(held.size(), replicas) > 0) {
             surplus = ScaleDown.byPriority(held).subList((int) replicas, held.size());
         }
+        if (Long.compareUnsigned(held.size(), replicas) < 0) {
+            var numbers = numbers(held, returning, limit.creations(replicas - held.size()));
+            fill(state, service, numbers, dead, now, random, changeSets);
+        }
+        returning.forEach(dead::remove);
         remove(service, surplus, limit, now, changeSets);
         remove(service, List.copyOf(dead.values()), limit, now, changeSets);
     }
 
-    /** Creates tasks in the lowest free slots. A dead slot that is used again keeps its history. */
+    /** The slots to fill: first those of replicas that return, then the lowest free ones. */
+    private static List<Long> numbers(List<SlotTasks> held, List<Long> returning, int count) {
+        var taken = new HashSet<>(returning);
+        held.forEach(slot -> taken.add(slot.slot().number()));
+        var free = Stream.iterate(1L, number -> number + 1).filter(number -> !taken.contains(number));
+        return Stream.concat(returning.stream(), free).limit(count).toList();
+    }
+
+    /** A dead slot that is used again keeps its history. */
     private void fill(
             ClusterState state,
             Service service,
-            List<SlotTasks> held,
+            List<Long> numbers,
             Map<Long, SlotTasks> dead,
-            int creations,
             Instant now,
             RandomGenerator random,
             List<ChangeSet> changeSets) {
-        var taken = new HashSet<Long>();
-        held.forEach(slot -> taken.add(slot.slot().number()));
         var changes = new ChangeSetBuilder(now, name()).require(service);
         boolean allocated = NewTasks.needNoAllocation(state, service);
-        int missing = creations;
-        for (long number = 1; missing > 0; number++) {
-            if (taken.contains(number)) {
-                continue;
-            }
+        for (long number : numbers) {
             var leaving = Optional.ofNullable(dead.remove(number));
             var task = NewTasks.inSlot(service, leaving, random, now).setSlot(number);
             changes.create((allocated ? NewTasks.pending(task) : task).build());
-            missing--;
             if (changes.size() == CHUNK) {
                 changeSets.add(changes.build());
                 changes = new ChangeSetBuilder(now, name()).require(service);

@@ -1,6 +1,7 @@
 package dev.muster.manager.orchestrator.replicated;
 
 import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import java.util.ArrayList;
@@ -8,17 +9,27 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Chooses the slots to remove: those that do not run before those that do, and within each group those on the fullest
- * nodes, so that the remaining tasks stay spread. Pure.
+ * nodes, so that the remaining tasks stay spread. Of replicas with an identity, the highest go. Pure.
  */
 final class ScaleDown {
     /** Sorts after every slot that has a node. */
     private static final int NO_NODE = Integer.MAX_VALUE;
 
     private ScaleDown() {}
+
+    /** The numbers that stay if replicas have an identity, whether they run or not. The slots must be in order. */
+    static Set<Long> lowest(List<SlotTasks> slots, long replicas) {
+        return slots.stream()
+                .filter(slot -> slot.tasks().stream().anyMatch(task -> task.getDesiredState() != TaskState.TASK_REMOVE))
+                .map(slot -> slot.slot().number())
+                .limit(replicas < 0 ? Long.MAX_VALUE : replicas)
+                .collect(Collectors.toSet());
+    }
 
     /** The slots, those worth keeping first. */
     static List<SlotTasks> byPriority(List<SlotTasks> slots) {
