@@ -7,6 +7,7 @@ import dev.muster.api.Service;
 import dev.muster.api.label.PlacementLabels;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
+import dev.muster.manager.service.fit.Candidates;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.RebalanceRule;
 import dev.muster.manager.state.ChangeSetBuilder;

@@ -11,6 +11,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
 import dev.muster.host.DurationText;
+import dev.muster.manager.service.fit.Candidates;
 import dev.muster.manager.service.placement.RebalanceRule;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;

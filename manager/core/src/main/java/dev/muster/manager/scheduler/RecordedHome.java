@@ -5,6 +5,7 @@ import dev.muster.api.Node;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
+import dev.muster.manager.service.fit.FilterDetails;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;

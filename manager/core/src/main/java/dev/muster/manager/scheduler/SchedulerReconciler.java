@@ -9,6 +9,8 @@ import dev.muster.api.label.PlacementLabels;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.dependency.Dependencies;
+import dev.muster.manager.service.fit.KeptDevices;
+import dev.muster.manager.service.fit.TaskGroup;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;

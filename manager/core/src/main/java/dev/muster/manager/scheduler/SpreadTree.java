@@ -1,5 +1,6 @@
 package dev.muster.manager.scheduler;
 
+import dev.muster.manager.service.fit.Candidate;
 import dev.muster.manager.service.placement.Constraint;
 import java.util.ArrayList;
 import java.util.Collection;

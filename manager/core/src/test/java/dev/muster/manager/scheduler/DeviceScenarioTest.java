@@ -13,6 +13,8 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.container.DeviceNames;
 import dev.muster.api.container.DeviceRequests;
+import dev.muster.manager.service.fit.Candidate;
+import dev.muster.manager.service.fit.KeptDevices;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.Touched;

@@ -1,4 +1,4 @@
-package dev.muster.manager.scheduler;
+package dev.muster.manager.service.fit;
 
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * @param many the explanation for several, with their number for {@code %d}
  * @param details a description of the unmet requirement, given the excluded nodes and all nodes; may be empty
  */
-record NodeFilter(
+public record NodeFilter(
         Code code,
         Test passes,
         boolean lasting,
@@ -46,7 +46,7 @@ record NodeFilter(
 
     /** Whether a node may get a task. */
     @FunctionalInterface
-    interface Test {
+    public interface Test {
         /**
          * Whether this node may.
          *
@@ -56,7 +56,7 @@ record NodeFilter(
     }
 
     /** A kind of driver that a node must have. */
-    record Plugin(String type, String driver, boolean mustBeNamed) {
+    public record Plugin(String type, String driver, boolean mustBeNamed) {
         /**
          * Whether the node has the driver. A node that lists no plugin of the type passes, unless the driver must be
          * named.
@@ -77,7 +77,7 @@ record NodeFilter(
     }
 
     /** The filters that matter to the group, in the order in which they are asked. */
-    static List<NodeFilter> of(
+    public static List<NodeFilter> of(
             ClusterState state, TaskGroup group, NodeAddresses addresses, ClusterVolumePool volumes) {
         var filters = new ArrayList<NodeFilter>();
         filters.add(ready());
@@ -134,14 +134,14 @@ record NodeFilter(
     }
 
     /** The filters for a task that comes with its node: the same, except for the limit on replicas per node. */
-    static List<NodeFilter> ofPreassigned(
+    public static List<NodeFilter> ofPreassigned(
             ClusterState state, TaskGroup group, NodeAddresses addresses, ClusterVolumePool volumes) {
         var unlimited = group.revision().toBuilder();
         unlimited.getTaskBuilder().getPlacementBuilder().clearMaxReplicas();
         return of(state, new TaskGroup(unlimited.build(), group.tasks()), addresses, volumes);
     }
 
-    String explain(int nodes) {
+    public String explain(int nodes) {
         return nodes == 1 ? one : many.formatted(nodes);
     }
 
@@ -155,7 +155,7 @@ record NodeFilter(
                 (_, _) -> "");
     }
 
-    static NodeFilter resources(Resources reserved) {
+    public static NodeFilter resources(Resources reserved) {
         return new NodeFilter(
                 Code.RESOURCES,
                 (candidate, former) -> candidate.covers(reserved, former),

@@ -1,4 +1,4 @@
-package dev.muster.manager.scheduler;
+package dev.muster.manager.service.fit;
 
 import dev.muster.api.Hooks;
 import dev.muster.api.NetworkAttachment;
@@ -14,21 +14,21 @@ import dev.muster.manager.state.ClusterState;
 import java.util.List;
 
 /** Tasks of one service and revision that wait: what fits one fits all. */
-record TaskGroup(ServiceRevision revision, List<Task> tasks) {
-    TaskGroup {
+public record TaskGroup(ServiceRevision revision, List<Task> tasks) {
+    public TaskGroup {
         tasks = List.copyOf(tasks);
     }
 
-    String serviceId() {
+    public String serviceId() {
         return revision.getServiceId();
     }
 
     /** The networks that its tasks have addresses in; the addresses are taken from one of the tasks. */
-    List<NetworkAttachment> networks() {
+    public List<NetworkAttachment> networks() {
         return tasks.isEmpty() ? List.of() : tasks.getFirst().getNetworksList();
     }
 
-    Resources reservations() {
+    public Resources reservations() {
         return revision.getTask().getResources().getReservations();
     }
 
@@ -46,7 +46,7 @@ record TaskGroup(ServiceRevision revision, List<Task> tasks) {
     }
 
     /** The group of one pre_start task. The first one goes where a replica fits, since it may fill that one's volumes. */
-    static TaskGroup ofHook(ClusterState state, Task task) {
+    public static TaskGroup ofHook(ClusterState state, Task task) {
         var step = Hooks.runBy(task, state.revision(task)).toBuilder();
         var replica = state.revision(task).getTask();
         if (HomeVolumes.hasLocal(replica)

@@ -1,4 +1,4 @@
-package dev.muster.manager.scheduler;
+package dev.muster.manager.service.fit;
 
 import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Why no node is left for a task: which filter left which nodes out, each by the first filter that it does not pass.
  * Swarm's words come first, because programs match on them; the details follow.
  */
-final class Explanation {
+public final class Explanation {
     private final List<NodeFilter> filters;
     private final Collection<Candidate> all;
     private final Map<NodeFilter, List<Candidate>> leftOut = new HashMap<>();
@@ -27,7 +27,7 @@ final class Explanation {
     }
 
     /** The reason is that of the filter that excludes the most nodes that take tasks. */
-    static Explained of(List<NodeFilter> filters, Collection<Candidate> candidates, Optional<Task> former) {
+    public static Explained of(List<NodeFilter> filters, Collection<Candidate> candidates, Optional<Task> former) {
         var explanation = explain(filters, candidates, former);
         var details = explanation.details();
         var code = explanation.reasons().stream()
@@ -39,7 +39,7 @@ final class Explanation {
     }
 
     /** The same text without the details. */
-    static String summary(List<NodeFilter> filters, Collection<Candidate> candidates, Optional<Task> former) {
+    public static String summary(List<NodeFilter> filters, Collection<Candidate> candidates, Optional<Task> former) {
         return explain(filters, candidates, former).words();
     }
 

@@ -1,4 +1,4 @@
-package dev.muster.manager.scheduler;
+package dev.muster.manager.service.fit;
 
 import dev.muster.api.GenericResource;
 import dev.muster.api.Hooks;
@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * reservations and ports until it has ended; only the task that waits for that end may count on them. Mutable, one
  * thread, one pass.
  */
-final class Candidate {
+public final class Candidate {
     /** The order of a {@link NodeRanking}. */
-    static final Comparator<Candidate> EMPTIEST_FIRST =
+    public static final Comparator<Candidate> EMPTIEST_FIRST =
             Comparator.comparingInt(Candidate::activeTasks).thenComparing(one -> one.node.getId());
 
     private final ClusterState state;
@@ -56,16 +56,16 @@ final class Candidate {
         free.take(load.nanoCpus(), load.memoryBytes());
     }
 
-    Node node() {
+    public Node node() {
         return node;
     }
 
-    int activeTasks() {
+    public int activeTasks() {
         return load.activeTasks() + placed - leaving;
     }
 
     /** The service's tasks that count for spreading. */
-    int activeOf(String serviceId) {
+    public int activeOf(String serviceId) {
         return replicasOf(serviceId, Optional.empty()) - leavingByService.getOrDefault(serviceId, 0);
     }
 
@@ -79,7 +79,7 @@ final class Candidate {
                         : 0);
     }
 
-    void leaves(Task former) {
+    public void leaves(Task former) {
         leaving++;
         leavingByService.merge(former.getServiceId(), 1, Integer::sum);
     }
@@ -89,7 +89,7 @@ final class Candidate {
     }
 
     /** @param former the task that ends before the new one starts, if there is one */
-    boolean covers(Resources reserved, Optional<Task> former) {
+    public boolean covers(Resources reserved, Optional<Task> former) {
         if (reserved.getGenericCount() > 0) {
             readTasks();
         }
@@ -124,7 +124,7 @@ final class Candidate {
     }
 
     /** Whether a task was left out because of kept devices. */
-    boolean hasWithheldDevices() {
+    public boolean hasWithheldDevices() {
         return withheld;
     }
 
@@ -137,7 +137,7 @@ final class Candidate {
     }
 
     /** Counts a task that this pass puts here, and returns the generic resources that it holds from now on. */
-    List<GenericResource> place(TaskGroup group, Task task, Optional<Task> former) {
+    public List<GenericResource> place(TaskGroup group, Task task, Optional<Task> former) {
         var reserved = group.reservations();
         if (reserved.getGenericCount() > 0) {
             readTasks();
@@ -204,7 +204,7 @@ final class Candidate {
      * The task of the same slot that stops before this one starts: this task waits for it, or was waiting for when it was told to stop itself.
      * On the same node, this task may use the resources that the other still holds.
      */
-    static Optional<Task> formerOf(ClusterState state, Task task) {
+    public static Optional<Task> formerOf(ClusterState state, Task task) {
         boolean startsLater = task.getDesiredState() == TaskState.TASK_READY
                 || (!TaskStates.active(task) && !TaskStates.reached(task, TaskState.TASK_STARTING));
         return task.getReplaces().isEmpty() || !startsLater

@@ -1,4 +1,4 @@
-package dev.muster.manager.scheduler;
+package dev.muster.manager.service.fit;
 
 import dev.muster.api.GenericResource;
 import dev.muster.api.LetterCase;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * The exact reasons why nodes cannot take a task, in words: the constraint, the resource, the port, and what the nodes
  * have instead. Every list in it is cut short: the text is stored with each task that waits. Pure.
  */
-final class FilterDetails {
+public final class FilterDetails {
     /** How many items of each kind are named. */
     private static final int MAX = 3;
 
@@ -176,7 +176,7 @@ final class FilterDetails {
     }
 
     /** The reason why a node cannot take any task; empty if there is none. */
-    static Optional<String> unavailability(Node node) {
+    public static Optional<String> unavailability(Node node) {
         return switch (node.getStatus().getState()) {
             case NODE_DOWN -> Optional.of("which is down");
             case NODE_DISCONNECTED, NODE_UNKNOWN -> Optional.of("which is not connected");
@@ -189,7 +189,7 @@ final class FilterDetails {
         };
     }
 
-    static String name(Node node) {
+    public static String name(Node node) {
         var hostname = node.getDescription().getHostname();
         return cut(hostname.isEmpty() ? node.getId() : hostname);
     }

@@ -1,4 +1,4 @@
-package dev.muster.manager.scheduler;
+package dev.muster.manager.service.fit;
 
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Node;
@@ -15,14 +15,14 @@ import java.util.Set;
  * Whether nodes have, or can have, an address of their own in the networks of a task: without one they cannot connect
  * it. Reads how many addresses are free when a network is first asked about. Mutable, for one pass.
  */
-final class NodeAddresses {
+public final class NodeAddresses {
     private final ClusterState state;
     private final Map<String, Long> free = new HashMap<>();
     private final Set<Place> taken = new HashSet<>();
 
     private record Place(String nodeId, String networkId) {}
 
-    NodeAddresses(ClusterState state) {
+    public NodeAddresses(ClusterState state) {
         this.state = state;
     }
 
@@ -37,12 +37,12 @@ final class NodeAddresses {
     }
 
     /** Whether each of the networks has addresses for this many more nodes. */
-    boolean enoughFor(int nodes, List<NetworkAttachment> networks) {
+    public boolean enoughFor(int nodes, List<NetworkAttachment> networks) {
         return networks.stream().allMatch(attached -> attached.getAddress().isEmpty() || free(attached) >= nodes);
     }
 
     /** Counts the addresses that the node will take for the task. */
-    void placed(Node node, List<NetworkAttachment> networks) {
+    public void placed(Node node, List<NetworkAttachment> networks) {
         for (var attached : networks) {
             if (!attached.getAddress().isEmpty() && !isIn(node, attached.getNetworkId())) {
                 long left = free(attached);

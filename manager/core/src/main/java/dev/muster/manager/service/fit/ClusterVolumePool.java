@@ -1,4 +1,4 @@
-package dev.muster.manager.scheduler;
+package dev.muster.manager.service.fit;
 
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.ClusterVolumeSpec;
@@ -21,19 +21,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gives tasks their cluster volumes, by scope, sharing and topology. Mutable, one thread, one pass. */
-final class ClusterVolumePool {
+public final class ClusterVolumePool {
     private static final int MAX_REASONS = 2;
 
     private final ClusterState state;
     private final VolumeUsers users;
     private final Map<String, List<ClusterVolume>> bySource = new HashMap<>();
 
-    ClusterVolumePool(ClusterState state) {
+    public ClusterVolumePool(ClusterState state) {
         this.state = state;
         this.users = new VolumeUsers(state);
     }
 
-    NodeFilter filter(TaskGroup group) {
+    public NodeFilter filter(TaskGroup group) {
         var writes = writesBySource(group);
         return new NodeFilter(
                 Code.MOUNT_FAILED,
@@ -52,7 +52,7 @@ final class ClusterVolumePool {
     }
 
     /** Notes the volumes of a task whose node has passed the filter. The change relies on them as they are. */
-    Task take(TaskGroup group, Task.Builder task, Node node, Optional<Task> former, ChangeSetBuilder changes) {
+    public Task take(TaskGroup group, Task.Builder task, Node node, Optional<Task> former, ChangeSetBuilder changes) {
         writesBySource(group).forEach((source, writes) -> {
             var volume = choose(source, writes, node, former).orElseThrow();
             task.putClusterVolumes(source, volume.getId());

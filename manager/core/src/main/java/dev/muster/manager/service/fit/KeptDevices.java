@@ -1,4 +1,4 @@
-package dev.muster.manager.scheduler;
+package dev.muster.manager.service.fit;
 
 import dev.muster.api.GenericResource;
 import dev.muster.api.Reason.Code;
@@ -18,11 +18,11 @@ import java.util.Map;
  * Keeps the devices of a task that has ended for its replacement, so that a waiting task does not take a database's GPU in a
  * restart or a restore. They are kept until the scheduler has tried the replacement, and while its volume is held. Pure.
  */
-final class KeptDevices {
+public final class KeptDevices {
     private KeptDevices() {}
 
     /** By service, the reservations that are kept on the node. */
-    static Map<String, List<GenericResource>> on(ClusterState state, String nodeId) {
+    public static Map<String, List<GenericResource>> on(ClusterState state, String nodeId) {
         var kept = new HashMap<String, List<GenericResource>>();
         for (var task : state.tasksByNode(nodeId).values()) {
             if (TaskStates.ended(task) && hasDevices(task) && comesBack(state, task)) {
@@ -43,7 +43,7 @@ final class KeptDevices {
     }
 
     /** Whether a task of the group replaces one that had devices. Such a group is placed before others. */
-    static boolean areWantedBack(TaskGroup group) {
+    public static boolean areWantedBack(TaskGroup group) {
         return group.reservesDevices() && group.tasks().stream().anyMatch(Task::getResumes);
     }
 

@@ -1,4 +1,4 @@
-package dev.muster.manager.scheduler;
+package dev.muster.manager.service.fit;
 
 import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The nodes of one pass. A node is read when it is first asked for: most passes need few. Mutable, one thread. */
-final class Candidates {
+public final class Candidates {
     private final ClusterState state;
     private final Map<String, Candidate> read = new HashMap<>();
     private final Map<String, Set<Candidate>> chosenByService = new HashMap<>();
@@ -34,12 +34,12 @@ final class Candidates {
     /** The nodes whose number of tasks has changed, with the number that the ranking has. */
     private final Map<Candidate, Integer> unranked = new LinkedHashMap<>();
 
-    Candidates(ClusterState state) {
+    public Candidates(ClusterState state) {
         this.state = state;
         this.ranking = state.nodeRanking();
     }
 
-    Optional<Candidate> of(String nodeId) {
+    public Optional<Candidate> of(String nodeId) {
         return Optional.ofNullable(read.get(nodeId)).or(() -> state.node(nodeId).map(this::of));
     }
 
@@ -47,12 +47,12 @@ final class Candidates {
         return read.computeIfAbsent(node.getId(), _ -> new Candidate(state, node));
     }
 
-    boolean haveWithheldDevices() {
+    public boolean haveWithheldDevices() {
         return read.values().stream().anyMatch(Candidate::hasWithheldDevices);
     }
 
     /** All nodes, ordered by id. */
-    List<Candidate> all() {
+    public List<Candidate> all() {
         if (all.isEmpty()) {
             all = state.nodes().values().stream().map(this::of).toList();
         }
@@ -60,7 +60,7 @@ final class Candidates {
     }
 
     /** Leaves out of the spread a task whose successor this pass places. */
-    void leaves(Task former) {
+    public void leaves(Task former) {
         of(former.getNodeId()).ifPresent(candidate -> {
             unranked.putIfAbsent(candidate, candidate.activeTasks());
             candidate.leaves(former);
@@ -68,13 +68,13 @@ final class Candidates {
     }
 
     /** Notes that this pass is about to place a task of the service on the node. */
-    void chosen(String serviceId, Candidate candidate) {
+    public void chosen(String serviceId, Candidate candidate) {
         unranked.putIfAbsent(candidate, candidate.activeTasks());
         chosenByService.computeIfAbsent(serviceId, _ -> new LinkedHashSet<>()).add(candidate);
     }
 
     /** The nodes that have, or had, tasks of the service. */
-    Collection<Candidate> carrying(String serviceId) {
+    public Collection<Candidate> carrying(String serviceId) {
         var found = new LinkedHashSet<>(chosenByService.getOrDefault(serviceId, Set.of()));
         state.tasksByService(serviceId).forEach(task -> of(task.getNodeId()).ifPresent(found::add));
         return found;
@@ -87,7 +87,7 @@ final class Candidates {
      * @param branch the values by which a node's family is spread
      * @param ideal whether a passing node can lose only against one with fewer tasks
      */
-    List<Candidate> shortlist(
+    public List<Candidate> shortlist(
             int tasks,
             Constraints constraints,
             Function<Node, List<String>> branch,
