@@ -6,6 +6,7 @@ import dev.muster.api.Task;
 import dev.muster.manager.service.fit.Candidate;
 import dev.muster.manager.service.fit.Candidates;
 import dev.muster.manager.service.fit.ClusterVolumePool;
+import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.service.fit.NodeAddresses;
 import dev.muster.manager.service.fit.NodeFilter;
 import dev.muster.manager.service.fit.TaskGroup;
@@ -52,8 +53,7 @@ final class Imbalance {
         group = new TaskGroup(
                 state.revision(service.getId(), service.getRevision()).orElseThrow(), tasks);
         var filters = NodeFilter.of(state, group, new NodeAddresses(state), new ClusterVolumePool(state));
-        fits = candidate ->
-                targets.test(candidate.node()) && PlacementPass.passes(filters, candidate, Optional.empty());
+        fits = candidate -> targets.test(candidate.node()) && Fit.passes(filters, candidate, Optional.empty());
         for (var descriptor : service.getSpec().getTask().getPlacement().getSpreadList()) {
             levels.add(node -> Constraint.label(descriptor, node).orElse(""));
         }

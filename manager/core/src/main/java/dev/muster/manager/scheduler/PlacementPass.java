@@ -1,5 +1,7 @@
 package dev.muster.manager.scheduler;
 
+import static dev.muster.manager.service.fit.Fit.passes;
+
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Explained;
 import dev.muster.api.Hooks;
@@ -14,6 +16,7 @@ import dev.muster.manager.service.fit.Candidate;
 import dev.muster.manager.service.fit.Candidates;
 import dev.muster.manager.service.fit.ClusterVolumePool;
 import dev.muster.manager.service.fit.Explanation;
+import dev.muster.manager.service.fit.FullHome;
 import dev.muster.manager.service.fit.NodeAddresses;
 import dev.muster.manager.service.fit.NodeFilter;
 import dev.muster.manager.service.fit.TaskGroup;
@@ -74,9 +77,9 @@ final class PlacementPass {
         return reasons.nextReview();
     }
 
-    /** If so, the scheduler must look again: no event tells it when kept devices become free. */
-    boolean hasWithheldDevices() {
-        return candidates.haveWithheldDevices();
+    /** If so, the scheduler must look again: no event tells it when a kept place becomes free. */
+    boolean hasWithheldRoom() {
+        return candidates.haveWithheldRoom();
     }
 
     /** Places the group's tasks, as far as there is room, or notes why they have to wait. */
@@ -112,7 +115,7 @@ final class PlacementPass {
 
     /** Whether one of these nodes could take a task of the group. */
     boolean fitsOneOf(TaskGroup group, Collection<String> nodeIds) {
-        var filters = NodeFilter.of(state, group, addresses, clusterVolumes);
+        var filters = NodeFilter.ignoringKeptPlaces(state, group, addresses, clusterVolumes);
         return nodeIds.stream()
                 .map(candidates::of)
                 .flatMap(Optional::stream)
@@ -139,7 +142,6 @@ final class PlacementPass {
         for (var task : group.tasks()) {
             Candidate.formerOf(state, task).filter(TaskStates::active).ifPresent(candidates::leaves);
         }
-        var filters = NodeFilter.of(state, group, addresses, clusterVolumes);
         var free = new ArrayList<VolumeHomes>();
         for (var task : group.tasks()) {
             if (full()) {
@@ -153,11 +155,14 @@ final class PlacementPass {
             } else if (waitedFor.isEmpty()) {
                 free.add(homes);
             } else {
-                bringHome(group, task, homes, waitedFor, filters);
+                // In a group of its own, or it could take the place that is kept for another slot.
+                bringHome(new TaskGroup(group.revision(), List.of(task)), task, homes, waitedFor);
             }
         }
         if (!free.isEmpty()) {
-            spread(group, free, filters);
+            var rest = new TaskGroup(
+                    group.revision(), free.stream().map(VolumeHomes::task).toList());
+            spread(rest, free, NodeFilter.of(state, rest, addresses, clusterVolumes));
         }
     }
 
@@ -254,8 +259,8 @@ final class PlacementPass {
     }
 
     /** Places a task where its volumes are, or says why it waits for that node. */
-    private void bringHome(
-            TaskGroup group, Task task, VolumeHomes homes, List<Node> waitedFor, List<NodeFilter> filters) {
+    private void bringHome(TaskGroup group, Task task, VolumeHomes homes, List<Node> waitedFor) {
+        var filters = NodeFilter.of(state, group, addresses, clusterVolumes);
         var there = waitedFor.stream()
                 .flatMap(node -> candidates.of(node.getId()).stream())
                 .toList();
@@ -275,7 +280,10 @@ final class PlacementPass {
         }
         var former =
                 Candidate.formerOf(state, task).filter(before -> there.stream().anyMatch(home -> isOn(before, home)));
-        explain(List.of(task), homes.explain(there, filters, former));
+        var full = there.stream()
+                .findFirst()
+                .flatMap(home -> FullHome.explain(state, group, homes.exclusive(), home, filters, former));
+        explain(List.of(task), full.orElseGet(() -> homes.explain(there, filters, former)));
     }
 
     /**
@@ -314,15 +322,6 @@ final class PlacementPass {
                         && !failing.contains(candidate.node().getId()));
         var carrying = descriptors.isEmpty() ? List.<Candidate>of() : candidates.carrying(group.serviceId());
         return new SpreadTree(group.serviceId(), carrying, passing, descriptors, failing);
-    }
-
-    static boolean passes(List<NodeFilter> filters, Candidate candidate, Optional<Task> former) {
-        for (var filter : filters) {
-            if (!filter.passes().passes(candidate, former)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private void assign(TaskGroup group, Task task, Candidate candidate, Optional<Task> former, String message) {

@@ -9,7 +9,6 @@ import dev.muster.api.label.PlacementLabels;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.dependency.Dependencies;
-import dev.muster.manager.service.fit.KeptDevices;
 import dev.muster.manager.service.fit.TaskGroup;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
@@ -63,7 +62,7 @@ public final class SchedulerReconciler implements ControlLoop {
         if (pass.full()) {
             return decision.orWakeAt(now);
         }
-        return touched.roomierNodes().isEmpty() && !pass.hasWithheldDevices()
+        return touched.roomierNodes().isEmpty() && !pass.hasWithheldRoom()
                 ? decision
                 : decision.orWakeAt(now.plus(REVIEW));
     }
@@ -77,8 +76,14 @@ public final class SchedulerReconciler implements ControlLoop {
             sorted.computeIfAbsent(priority, _ -> new ArrayList<>()).add(group);
         }
         return sorted.values().stream()
-                .flatMap(same -> same.stream().sorted(Comparator.comparing(group -> !KeptDevices.areWantedBack(group))))
+                .flatMap(same -> same.stream().sorted(Comparator.comparing(group -> !hasLittleChoice(group))))
                 .toList();
+    }
+
+    /** Whether a task of the group replaces one that had devices or local data. */
+    private static boolean hasLittleChoice(TaskGroup group) {
+        return (group.reservesDevices() || HomeVolumes.hasLocal(group.revision().getTask()))
+                && group.tasks().stream().anyMatch(Task::getResumes);
     }
 
     private static Collection<TaskGroup> all(ClusterState state) {

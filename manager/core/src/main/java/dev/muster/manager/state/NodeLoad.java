@@ -30,7 +30,7 @@ public record NodeLoad(
     }
 
     /** Adds ({@code by} 1) or removes (-1) one task of the service. */
-    NodeLoad change(String serviceId, boolean active, Resources reserved, int by) {
+    public NodeLoad change(String serviceId, boolean active, Resources reserved, int by) {
         return new NodeLoad(
                 activeTasks + (active ? by : 0),
                 stoppingTasks + (active ? 0 : by),

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param bySlot tasks of each slot of each service
  * @param extra tasks of each service that are outside its slots
  * @param byNode tasks of each node, ended ones too
+ * @param leftByNode tasks of each node that stop or have ended, and had mounts or generic resources
  * @param byState tasks by desired and observed state
  * @param byNetwork tasks not ended that have an address in a network
  * @param byRevision how many tasks name a revision
@@ -36,6 +37,7 @@ record TaskIndex(
         PersistentMap<String, Index<Slot, Task>> bySlot,
         Index<String, Task> extra,
         Index<String, Task> byNode,
+        Index<String, Task> leftByNode,
         Index<StatePair, Task> byState,
         Index<String, Task> byNetwork,
         PersistentMap<String, Integer> byRevision,
@@ -47,6 +49,7 @@ record TaskIndex(
         PersistentMap<String, NodeLoad> loads) {
     static final TaskIndex EMPTY = new TaskIndex(
             PersistentMap.ofTexts(),
+            Index.ofTexts(),
             Index.ofTexts(),
             Index.ofTexts(),
             Index.rankedBy(StatePair::rank),
@@ -96,6 +99,7 @@ record TaskIndex(
                 slots(id, replica(before), replica(after)),
                 extra.with(id, extraOf(before), extraOf(after), after),
                 byNode.with(id, node(before), node(after), after),
+                leftByNode.with(id, leftNode(before, revisions), leftNode(after, revisions), after),
                 byState.with(id, state(before), state(after), after),
                 byNetwork.withAll(id, liveNetworks(before), liveNetworks(after), after),
                 count(before, after),
@@ -121,6 +125,16 @@ record TaskIndex(
 
     private static @Nullable String node(@Nullable Task task) {
         return task == null || task.getNodeId().isEmpty() ? null : task.getNodeId();
+    }
+
+    private static @Nullable String leftNode(@Nullable Task task, PersistentMap<String, ServiceRevision> revisions) {
+        if (task == null || TaskStates.active(task)) {
+            return null;
+        }
+        // The revision may be deleted just before its last task, which must still leave the index.
+        var revision = revisions.get(Ids.revision(task));
+        boolean mounts = revision == null || revision.getTask().getContainer().getMountsCount() > 0;
+        return mounts || task.getAssignedResourcesCount() > 0 ? node(task) : null;
     }
 
     private static @Nullable StatePair state(@Nullable Task task) {

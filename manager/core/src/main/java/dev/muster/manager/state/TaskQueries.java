@@ -55,6 +55,11 @@ public final class TaskQueries {
         return index.extra().at(serviceId).values();
     }
 
+    /** The node's tasks that stop or have ended, and had mounts or generic resources. */
+    public Collection<Task> tasksThatLeft(String nodeId) {
+        return index.leftByNode().at(nodeId).values();
+    }
+
     /** How many tasks name the revision. */
     public int tasksOfRevision(String revisionId) {
         return index.byRevision().getOrDefault(revisionId, 0);

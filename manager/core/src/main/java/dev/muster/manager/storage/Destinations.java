@@ -3,33 +3,27 @@ package dev.muster.manager.storage;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Node;
 import dev.muster.api.PortAddresses;
-import dev.muster.api.PortConfig;
-import dev.muster.api.Service;
-import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
-import dev.muster.api.TaskStates;
+import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
-import dev.muster.manager.service.placement.Constraints;
-import dev.muster.manager.service.placement.FreeResources;
-import dev.muster.manager.service.placement.HostAccess;
+import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.service.placement.NodeEligibility;
-import dev.muster.manager.service.placement.Platforms;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
+import dev.muster.manager.state.Slot;
 import dev.muster.manager.state.settings.HostListeners;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /** Judges nodes as the home of volumes, and remembers what earlier choices will need there. One thread. */
 public final class Destinations {
@@ -38,11 +32,25 @@ public final class Destinations {
 
     private final ClusterState state;
     private final Instant now;
+    private final Fit fit;
+    private final boolean forCopies;
+    private final Map<Slot, Fit.NextTask> nextTasks = new HashMap<>();
     private final Map<String, List<VolumeGroup.Use>> planned = new HashMap<>();
 
     public Destinations(ClusterState state, Instant now) {
+        this(state, now, false);
+    }
+
+    private Destinations(ClusterState state, Instant now, boolean forCopies) {
         this.state = state;
         this.now = now;
+        this.fit = new Fit(state);
+        this.forCopies = forCopies;
+    }
+
+    /** For standby copies: one on a node that cannot take the tasks at once is better than none. */
+    public static Destinations forCopies(ClusterState state, Instant now) {
+        return new Destinations(state, now, true);
     }
 
     /**
@@ -51,12 +59,22 @@ public final class Destinations {
      * @param arriving the volumes of the group that are to be put there
      */
     public Optional<String> choose(VolumeGroup group, Collection<String> arriving, String except) {
-        return state.nodes().values().stream()
-                .filter(node -> !node.getId().equals(except)
-                        && obstacle(group, arriving, node).isEmpty())
-                .map(Node::getId)
-                .min(Comparator.comparingInt(id -> state.load(id).activeTasks()
-                        + planned.getOrDefault(id, List.of()).size()));
+        var best = forCopies ? new Destinations(state, now).choose(group, arriving, except) : Optional.<String>empty();
+        if (best.isPresent()) {
+            return best;
+        }
+        int fewest = Integer.MAX_VALUE;
+        for (var node : state.nodes().values()) {
+            int tasks = state.load(node.getId()).activeTasks()
+                    + planned.getOrDefault(node.getId(), List.of()).size();
+            if (tasks < fewest
+                    && !node.getId().equals(except)
+                    && obstacle(group, arriving, node).isEmpty()) {
+                best = Optional.of(node.getId());
+                fewest = tasks;
+            }
+        }
+        return best;
     }
 
     /** Why {@link #choose} finds no node. */
@@ -88,13 +106,7 @@ public final class Destinations {
                 .or(() -> NodeEligibility.takesTasks(node)
                         ? Optional.empty()
                         : Optional.of(host + " is not available for new tasks"))
-                .or(() -> group.uses().stream()
-                        .flatMap(use -> unfit(use.service(), node).or(() -> takenPort(use, node)).stream())
-                        .findFirst()
-                        .map(reason -> host + reason))
-                .or(() -> hasRoom(group, node)
-                        ? Optional.empty()
-                        : Optional.of(host + " does not have the free CPUs, memory or devices that the tasks reserve"))
+                .or(() -> unfit(group, node))
                 .or(() -> arriving.stream()
                         .filter(name -> hasOwn(name, node.getId()))
                         .findFirst()
@@ -122,68 +134,39 @@ public final class Destinations {
         return Timestamps.instant(setAsideAt).plus(STILL_LISTED).isAfter(now);
     }
 
-    /** A port in host mode that a task or a process of the node has, or that an earlier choice needs there. */
-    private Optional<String> takenPort(VolumeGroup.Use use, Node node) {
-        return hostPorts(use.revision())
-                .filter(port -> HostListeners.ports(node, port.getProtocol()).contains(port.getPublishedPort())
-                        || Stream.concat(
-                                        state.tasksByNode(node.getId()).values().stream()
-                                                .filter(TaskStates::holds)
-                                                .map(state::revision),
-                                        planned.getOrDefault(node.getId(), List.of()).stream()
-                                                .map(VolumeGroup.Use::revision))
-                                .flatMap(Destinations::hostPorts)
-                                .anyMatch(other -> other.getProtocol() == port.getProtocol()
-                                        && other.getPublishedPort() == port.getPublishedPort()))
-                .findFirst()
-                .map(port -> " has port " + port.getPublishedPort() + " in use, which service " + use.serviceName()
-                        + " needs");
-    }
-
-    private static Stream<PortConfig> hostPorts(ServiceRevision revision) {
-        return revision.getEndpoint().getPortsList().stream().filter(PortAddresses::isOnHost);
-    }
-
-    private static Optional<String> unfit(Service service, Node node) {
-        var task = service.getSpec().getTask();
-        var name = service.getSpec().getAnnotations().getName();
-        if (!Platforms.fits(task.getPlacement().getPlatformsList(), node)) {
-            return Optional.of(" cannot run the image of service " + name);
-        }
-        if (!HostAccess.missingDevices(task, node).isEmpty()) {
-            return Optional.of(" does not have the devices of service " + name);
-        }
-        if (!HostAccess.isAllowed(task, node)) {
-            return Optional.of(" does not allow the privileges of service " + name);
-        }
-        return Constraints.of(task.getPlacement().getConstraintsList()).all().stream()
-                .filter(constraint -> !constraint.matches(node))
-                .findFirst()
-                .map(constraint -> " does not meet " + constraint + " of service " + name);
-    }
-
-    private boolean hasRoom(VolumeGroup group, Node node) {
-        var free = FreeResources.of(node);
-        free.take(state.load(node.getId()).nanoCpus(), state.load(node.getId()).memoryBytes());
-        if (group.uses().stream()
-                .anyMatch(use -> use.revision()
-                                .getTask()
-                                .getResources()
-                                .getReservations()
-                                .getGenericCount()
-                        > 0)) {
-            state.tasksByNode(node.getId()).values().stream()
-                    .filter(TaskStates::holds)
-                    .forEach(task -> free.takeGeneric(task.getAssignedResourcesList()));
-        }
-        var uses = new ArrayList<>(planned.getOrDefault(node.getId(), List.of()));
-        uses.addAll(group.uses());
-        for (var use : uses) {
-            var reserved = use.service().getSpec().getTask().getResources().getReservations();
-            if (free.claim(reserved).isEmpty()) {
-                return false;
+    /** Tries the group's tasks on the node, after those of earlier choices. */
+    private Optional<String> unfit(VolumeGroup group, Node node) {
+        var trial = fit.node(
+                node, group.uses().stream().flatMap(use -> use.tasks().stream()).toList());
+        for (var use : planned.getOrDefault(node.getId(), List.of())) {
+            if (!group.uses().contains(use)) {
+                next(use, group).fill(trial, 1);
             }
         }
-        return true;
+        for (var use : group.uses()) {
+            var next = next(use, group);
+            if (next.fill(trial, 1) == 0) {
+                return Optional.of(next.refusal(trial));
+            }
+            // The scheduler lets a task try a port that another program has. Data must not move for such a try.
+            for (var port : use.revision().getEndpoint().getPortsList()) {
+                if (PortAddresses.isOnHost(port)
+                        && HostListeners.ports(node, port.getProtocol()).contains(port.getPublishedPort())) {
+                    return Optional.of(NodeName.of(state, node.getId()) + " has port " + port.getPublishedPort()
+                            + " in use, which service " + use.serviceName() + " needs");
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Fit.NextTask next(VolumeGroup.Use use, VolumeGroup group) {
+        Predicate<Task> leaving =
+                task -> group.uses().stream().anyMatch(one -> one.tasks().contains(task));
+        return nextTasks.computeIfAbsent(
+                Slot.replica(use.service().getId(), use.slot()),
+                _ -> forCopies
+                        ? fit.afterFailure(use.service(), use.slot())
+                        : fit.next(use.service(), use.slot(), leaving));
     }
 }

@@ -12,6 +12,7 @@ import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.service.fit.KeptPlaces;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
@@ -27,7 +28,8 @@ import java.util.random.RandomGenerator;
  * Keeps each slot's history short: tasks that ended, and those that will never run, are deleted oldest first until the
  * slot has no more tasks than the limit, including the live one. Tasks that other loops still read stay: the last task
  * of a slot without a live task (it says that the slot is spent), the tasks that an update is watching or may have to
- * bring back, and those that a job has brought to completion. The earlier runs of a job have a limit of their own.
+ * bring back, the one whose place is kept for its slot,
+ * and those that a job has brought to completion. The earlier runs of a job have a limit of their own.
  */
 public final class HistoryReconciler implements ControlLoop {
     /** Swarm's history limit, used if the cluster sets none. */
@@ -74,7 +76,7 @@ public final class HistoryReconciler implements ControlLoop {
                 var own = slot.tasks().stream()
                         .filter(task -> !JobRuns.isEarlier(service, task))
                         .toList();
-                surplus(service, new SlotTasks(slot.slot(), own), limit).forEach(changes::delete);
+                surplus(state, service, new SlotTasks(slot.slot(), own), limit).forEach(changes::delete);
                 if (changes.size() >= CHUNK) {
                     changeSets.add(changes.build());
                     changes = new ChangeSetBuilder(now, name());
@@ -121,13 +123,14 @@ public final class HistoryReconciler implements ControlLoop {
                 && task.getUpdate().getRun() == service.getUpdateProgress().getRun();
     }
 
-    private static List<Task> surplus(Service service, SlotTasks slot, long limit) {
+    private static List<Task> surplus(ClusterState state, Service service, SlotTasks slot, long limit) {
         if (slot.tasks().size() <= limit) {
             return List.of();
         }
         var needed = slot.isAlive() ? slot.lostPredecessor() : slot.newest();
         var deletable = slot.tasks().stream()
                 .filter(task -> isOver(task) && !needed.equals(Optional.of(task)) && !isWatched(service, slot, task))
+                .filter(task -> !KeptPlaces.dependOn(state, task))
                 .toList();
         return deletable.subList(
                 0, (int) Math.min(deletable.size(), slot.tasks().size() - limit));

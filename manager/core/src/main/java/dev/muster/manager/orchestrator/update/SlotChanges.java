@@ -13,6 +13,7 @@ import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.slot.StopFirst;
 import dev.muster.manager.service.dependency.Dependencies;
+import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -193,7 +194,9 @@ final class SlotChanges {
     }
 
     private boolean fitsBeside(Task old) {
-        return Mode.of(service).perNode() ? room.isBeside(old) : room.takePlace();
+        boolean stays = Mode.of(service).perNode()
+                || Fit.tyingVolume(state, service, old).isPresent();
+        return stays ? room.isBeside(old) : room.takePlace();
     }
 
     /** The task that still serves while the new one waits. */

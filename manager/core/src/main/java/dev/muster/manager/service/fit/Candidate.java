@@ -3,9 +3,8 @@ package dev.muster.manager.service.fit;
 import dev.muster.api.GenericResource;
 import dev.muster.api.Hooks;
 import dev.muster.api.Node;
-import dev.muster.api.PortAddresses;
-import dev.muster.api.PortConfig;
 import dev.muster.api.Resources;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -14,6 +13,8 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeLoad;
 import dev.muster.manager.state.NodeRanking;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,8 @@ public final class Candidate {
 
     private final ClusterState state;
     private final Node node;
+    private final KeptPlaces places;
+    private final Set<String> gone;
     private final NodeLoad load;
     private final Map<String, Integer> placedByService = new HashMap<>();
     private final Map<String, Integer> leavingByService = new HashMap<>();
@@ -43,15 +47,22 @@ public final class Candidate {
     private int leaving;
     private boolean exact;
     private @Nullable Map<HostPort, Set<String>> hostPorts;
-    private @Nullable Map<String, List<GenericResource>> keptDevices;
+    private @Nullable List<KeptPlace> kept;
     private boolean withheld;
 
-    private record HostPort(int protocol, int number) {}
-
-    Candidate(ClusterState state, Node node) {
+    /** @param gone tasks that count as ended */
+    Candidate(ClusterState state, Node node, KeptPlaces places, Collection<Task> gone) {
         this.state = state;
         this.node = node;
-        this.load = state.load(node.getId());
+        this.places = places;
+        this.gone = gone.isEmpty() ? Set.of() : gone.stream().map(Task::getId).collect(Collectors.toSet());
+        var rest = state.load(node.getId());
+        for (var task : gone) {
+            if (isHere(task) && TaskStates.holds(task) && !Hooks.isPreStart(task)) {
+                rest = rest.change(task.getServiceId(), TaskStates.active(task), reservations(task), -1);
+            }
+        }
+        this.load = rest;
         this.free = FreeResources.of(node);
         free.take(load.nanoCpus(), load.memoryBytes());
     }
@@ -107,45 +118,90 @@ public final class Candidate {
                         .isPresent();
     }
 
-    /** Whether the group's task leaves enough devices for the replacements of other services' tasks. */
-    boolean leavesKeptDevices(TaskGroup group, Optional<Task> former) {
-        if (keptDevices == null) {
-            keptDevices = KeptDevices.on(state, node.getId());
+    /** Whether a task of the group leaves enough for the places that are kept for other slots. */
+    boolean leavesKeptPlaces(TaskGroup group, Optional<Task> former) {
+        var others = keptFrom(group);
+        if (others.isEmpty()) {
+            return true;
         }
-        var together = group.reservations().toBuilder();
-        keptDevices.forEach((service, kept) -> {
-            if (!service.equals(group.serviceId()) && !placedByService.containsKey(service)) {
-                together.addAllGeneric(kept);
-            }
-        });
-        boolean leaves = covers(together.build(), former);
+        long replicas = replicasOf(group.serviceId(), former)
+                + others.stream()
+                        .filter(place -> place.task().getServiceId().equals(group.serviceId()))
+                        .count();
+        var ports = HostPort.of(group.revision());
+        boolean leaves = (group.maxReplicas() <= 0 || replicas < group.maxReplicas())
+                && others.stream().allMatch(place -> Collections.disjoint(place.ports(), ports))
+                && freeBeside(others, former).covers(group.reservations());
         withheld |= !leaves;
         return leaves;
     }
 
-    /** Whether a task was left out because of kept devices. */
-    public boolean hasWithheldDevices() {
+    /** The places that a task of the group has to leave room for. */
+    List<KeptPlace> keptFrom(TaskGroup group) {
+        if (kept().isEmpty()) {
+            return List.of();
+        }
+        var own = kept().stream().filter(place -> place.isFor(group)).findFirst();
+        return kept().stream()
+                .filter(place ->
+                        !place.isFor(group) && group.competesWith(place.task(), place.reserved(), place.ports()))
+                .filter(place -> own.isEmpty() || own.get().claim().yieldsTo(place.claim()))
+                .toList();
+    }
+
+    private List<KeptPlace> kept() {
+        if (kept == null) {
+            kept = new ArrayList<>(places.on(node.getId()));
+        }
+        return kept;
+    }
+
+    /** A task that is still stopping holds the resources of its place itself. */
+    private FreeResources freeBeside(List<KeptPlace> others, Optional<Task> former) {
+        readTasks();
+        return former.map(this::freeWithout)
+                .orElse(free)
+                .beside(others.stream()
+                        .filter(place -> !holdsHere(place.task()))
+                        .map(KeptPlace::reserved)
+                        .toList());
+    }
+
+    /** Whether a task was left out because of a kept place. */
+    boolean hasWithheldRoom() {
         return withheld;
     }
 
-    /** Whether none of the ports, where they are published on the node itself, is in use there by others. */
-    boolean hasFree(List<PortConfig> ports, Optional<Task> former) {
+    /** Whether none of the ports is in use by others. */
+    boolean hasFree(Set<HostPort> ports, Optional<Task> former) {
         var own = former.map(task -> Set.of(task.getId())).orElse(Set.of());
-        return ports.stream()
-                .filter(PortAddresses::isOnHost)
-                .allMatch(port -> own.containsAll(hostPorts().getOrDefault(hostPort(port), Set.of())));
+        return ports.stream().allMatch(port -> own.containsAll(hostPorts().getOrDefault(port, Set.of())));
     }
 
     /** Counts a task that this pass puts here, and returns the generic resources that it holds from now on. */
     public List<GenericResource> place(TaskGroup group, Task task, Optional<Task> former) {
         var reserved = group.reservations();
+        if (group.needsRoom()
+                && !TaskStates.extra(task)
+                && !kept().isEmpty()
+                && !kept().removeIf(place -> place.isFor(task))) {
+            // The tasks of a group can take each other's places.
+            kept().stream().filter(place -> place.isFor(group)).findFirst().ifPresent(kept()::remove);
+        }
         if (reserved.getGenericCount() > 0) {
-            readTasks();
+            // A task that can use any device must not pick the only one that suits a kept place.
+            var picked = freeBeside(kept(), former).claim(reserved);
+            if (picked.isPresent()) {
+                reserved = reserved.toBuilder()
+                        .clearGeneric()
+                        .addAllGeneric(picked.get())
+                        .build();
+            }
         }
         placed++;
         placedByService.merge(group.serviceId(), 1, Integer::sum);
         if (group.hasHostPorts()) {
-            hold(task.getId(), group.ports(), hostPorts());
+            hold(task.getId(), group.revision(), hostPorts());
         }
         var claimed = former.isPresent() ? inherit(reserved, former.get()) : free.claim(reserved);
         return claimed.orElseThrow(() ->
@@ -176,8 +232,8 @@ public final class Candidate {
         exact = true;
         var successors = new ArrayList<Task>();
         for (var task : state.tasksByNode(node.getId()).values()) {
-            if (TaskStates.holds(task)) {
-                if (formerOf(state, task).filter(this::isHere).isPresent()) {
+            if (holdsHere(task)) {
+                if (formerOf(state, task).filter(this::holdsHere).isPresent()) {
                     successors.add(task);
                 } else {
                     free.takeGeneric(task.getAssignedResourcesList());
@@ -194,6 +250,10 @@ public final class Candidate {
             all.takeGeneric(successor.getAssignedResourcesList());
             free.keepCommon(all);
         }
+    }
+
+    private boolean holdsHere(Task task) {
+        return TaskStates.holds(task) && isHere(task) && !gone.contains(task.getId());
     }
 
     private boolean isHere(Task task) {
@@ -220,24 +280,17 @@ public final class Candidate {
         if (ports == null) {
             var read = new HashMap<HostPort, Set<String>>();
             state.tasksByNode(node.getId()).values().stream()
-                    .filter(task -> TaskStates.holds(task) && !Hooks.isPreStart(task))
-                    .forEach(task -> hold(
-                            task.getId(), state.revision(task).getEndpoint().getPortsList(), read));
+                    .filter(task -> holdsHere(task) && !Hooks.isPreStart(task))
+                    .forEach(task -> hold(task.getId(), state.revision(task), read));
             hostPorts = read;
             ports = read;
         }
         return ports;
     }
 
-    private static void hold(String taskId, List<PortConfig> ports, Map<HostPort, Set<String>> holders) {
-        for (var port : ports) {
-            if (PortAddresses.isOnHost(port)) {
-                holders.computeIfAbsent(hostPort(port), _ -> new HashSet<>()).add(taskId);
-            }
-        }
-    }
-
-    private static HostPort hostPort(PortConfig port) {
-        return new HostPort(port.getProtocol().getNumber(), port.getPublishedPort());
+    private static void hold(String taskId, ServiceRevision revision, Map<HostPort, Set<String>> holders) {
+        HostPort.of(revision)
+                .forEach(port ->
+                        holders.computeIfAbsent(port, _ -> new HashSet<>()).add(taskId));
     }
 }

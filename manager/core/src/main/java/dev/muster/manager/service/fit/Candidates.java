@@ -24,6 +24,7 @@ import java.util.function.Predicate;
 /** The nodes of one pass. A node is read when it is first asked for: most passes need few. Mutable, one thread. */
 public final class Candidates {
     private final ClusterState state;
+    private final KeptPlaces places;
     private final Map<String, Candidate> read = new HashMap<>();
     private final Map<String, Set<Candidate>> chosenByService = new HashMap<>();
     private List<Candidate> all = List.of();
@@ -36,6 +37,7 @@ public final class Candidates {
 
     public Candidates(ClusterState state) {
         this.state = state;
+        this.places = new KeptPlaces(state);
         this.ranking = state.nodeRanking();
     }
 
@@ -44,11 +46,11 @@ public final class Candidates {
     }
 
     private Candidate of(Node node) {
-        return read.computeIfAbsent(node.getId(), _ -> new Candidate(state, node));
+        return read.computeIfAbsent(node.getId(), _ -> new Candidate(state, node, places, List.of()));
     }
 
-    public boolean haveWithheldDevices() {
-        return read.values().stream().anyMatch(Candidate::hasWithheldDevices);
+    public boolean haveWithheldRoom() {
+        return read.values().stream().anyMatch(Candidate::hasWithheldRoom);
     }
 
     /** All nodes, ordered by id. */

@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Gives tasks their cluster volumes, by scope, sharing and topology. Mutable, one thread, one pass. */
 public final class ClusterVolumePool {
@@ -26,11 +28,18 @@ public final class ClusterVolumePool {
 
     private final ClusterState state;
     private final VolumeUsers users;
+    private final @Nullable Predicate<Task> leaving;
     private final Map<String, List<ClusterVolume>> bySource = new HashMap<>();
 
     public ClusterVolumePool(ClusterState state) {
+        this(state, new VolumeUsers(state), null);
+    }
+
+    /** @param leaving if given, the pool looks ahead: these tasks have ended, and unused volumes are detached */
+    ClusterVolumePool(ClusterState state, VolumeUsers users, @Nullable Predicate<Task> leaving) {
         this.state = state;
-        this.users = new VolumeUsers(state);
+        this.users = users;
+        this.leaving = leaving;
     }
 
     public NodeFilter filter(TaskGroup group) {
@@ -119,11 +128,12 @@ public final class ClusterVolumePool {
                 // The tasks of a lost node are given up after a day, but may still write.
                 .filter(one -> oneNode || (oneWriter && NodeEligibility.unreachable(state.node(one.getNodeId()))))
                 .findFirst();
-        if (elsewhere.isPresent()) {
+        if (elsewhere.isPresent() && leaving == null) {
             return ClusterVolumes.obstacle(volume)
                     .or(() -> Optional.of("it is attached to " + elsewhere.get().getHostname()));
         }
         return users.of(volume).stream()
+                .filter(user -> leaving == null || !leaving.test(user.task()))
                 .filter(user -> user.task().getNodeId().equals(node.getId())
                         ? former.filter(before -> before.getId()
                                                 .equals(user.task().getId()))

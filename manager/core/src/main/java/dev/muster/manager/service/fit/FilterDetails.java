@@ -16,6 +16,7 @@ import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.FreeResources;
 import dev.muster.manager.service.placement.HostAccess;
 import dev.muster.manager.service.placement.Platforms;
+import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -166,7 +167,17 @@ public final class FilterDetails {
                         ", ");
     }
 
-    private static String list(Collection<String> parts, String separator) {
+    static String keptPlaces(ClusterState state, TaskGroup group, Collection<Candidate> leftOut) {
+        return list(
+                leftOut.stream()
+                        .flatMap(candidate -> candidate.keptFrom(group).stream()
+                                .map(place -> name(candidate.node()) + " keeps room for " + place.describe(state)))
+                        .limit(MAX + 1)
+                        .toList(),
+                "; ");
+    }
+
+    static String list(Collection<String> parts, String separator) {
         var text = parts.stream().limit(MAX).collect(Collectors.joining(separator));
         return parts.size() > MAX ? text + separator + "…" : text;
     }

@@ -79,15 +79,22 @@ public record NodeFilter(
     /** The filters that matter to the group, in the order in which they are asked. */
     public static List<NodeFilter> of(
             ClusterState state, TaskGroup group, NodeAddresses addresses, ClusterVolumePool volumes) {
+        var filters = ignoringKeptPlaces(state, group, addresses, volumes);
+        if (group.needsRoom()) {
+            filters.add(keptPlaces(state, group));
+        }
+        return filters;
+    }
+
+    /** Those that give the same answer for each slot. */
+    public static List<NodeFilter> ignoringKeptPlaces(
+            ClusterState state, TaskGroup group, NodeAddresses addresses, ClusterVolumePool volumes) {
         var filters = new ArrayList<NodeFilter>();
         filters.add(ready());
         filters.add(resources(group.reservations()));
         filters.add(plugins(state, group));
         filters.add(constraints(group));
         filters.add(platforms(group));
-        if (group.reservesDevices()) {
-            filters.add(keptDevices(group));
-        }
         if (HostAccess.isWanted(group.revision().getTask())) {
             filters.add(hostAccess(group));
         }
@@ -117,9 +124,8 @@ public record NodeFilter(
         if (group.hasHostPorts()) {
             filters.add(hostPorts(group));
         }
-        var placement = group.revision().getTask().getPlacement();
-        if (placement.getMaxReplicas() > 0) {
-            filters.add(maxReplicas(group, placement.getMaxReplicas()));
+        if (group.maxReplicas() > 0) {
+            filters.add(maxReplicas(group, group.maxReplicas()));
         }
         if (mounts(group).anyMatch(mount -> mount.getType() == Mount.Type.CLUSTER)) {
             filters.add(volumes.filter(group));
@@ -226,14 +232,14 @@ public record NodeFilter(
                         + ": start musterd with --allow-privileged");
     }
 
-    private static NodeFilter keptDevices(TaskGroup group) {
+    private static NodeFilter keptPlaces(ClusterState state, TaskGroup group) {
         return new NodeFilter(
                 Code.RESOURCES,
-                (candidate, former) -> candidate.leavesKeptDevices(group, former),
+                (candidate, former) -> candidate.leavesKeptPlaces(group, former),
                 false,
-                "devices kept for a restart on 1 node",
-                "devices kept for a restart on %d nodes",
-                (_, _) -> "they belong to a task of another service that is restarting");
+                "room kept for another task on 1 node",
+                "room kept for other tasks on %d nodes",
+                (leftOut, _) -> FilterDetails.keptPlaces(state, group, leftOut));
     }
 
     /** A node of an older release describes no devices. */
@@ -259,9 +265,10 @@ public record NodeFilter(
     }
 
     private static NodeFilter hostPorts(TaskGroup group) {
+        var ports = HostPort.of(group.revision());
         return new NodeFilter(
                 Code.PORT_IN_USE,
-                (candidate, former) -> candidate.hasFree(group.ports(), former),
+                (candidate, former) -> candidate.hasFree(ports, former),
                 false,
                 "host-mode port already in use on 1 node",
                 "host-mode port already in use on %d nodes",

@@ -5,6 +5,7 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.Resources;
 import dev.muster.api.container.DeviceNames;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -103,6 +104,28 @@ public final class FreeResources {
                 .filter(resource -> !resource.hasNamed() || there.contains(resource))
                 .toList());
         return all;
+    }
+
+    /** What is left beside these reservations, which need not all fit. This object is not changed. */
+    public FreeResources beside(List<Resources> reservations) {
+        var left = new FreeResources(node, nanoCpus, memoryBytes, generic.copy());
+        var wanted = new ArrayList<GenericResource>();
+        for (var reserved : reservations) {
+            left.take(reserved.getNanoCpus(), reserved.getMemoryBytes());
+            wanted.addAll(reserved.getGenericList());
+        }
+        if (left.generic.claim(wanted).isEmpty()) {
+            for (var part : wanted) {
+                long there = Math.min(part.getDiscrete(), left.generic(part.getKind()));
+                var _ = left.generic.claim(List.of(
+                        part.hasNamed()
+                                ? part
+                                : part.toBuilder()
+                                        .setDiscrete(Math.max(0, there))
+                                        .build()));
+            }
+        }
+        return left;
     }
 
     /**

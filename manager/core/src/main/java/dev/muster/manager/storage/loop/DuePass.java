@@ -163,7 +163,7 @@ final class DuePass {
         uses = uses.or(() -> Optional.of(VolumeGroup.uses(state)));
         var group = VolumeGroup.of(state, uses.orElseThrow(), first.getName(), first.getHome());
         var names = volumes.stream().map(Volume::getName).toList();
-        var destinations = new Destinations(state, now);
+        var destinations = Destinations.forCopies(state, now);
         // Where the other volumes of its tasks have their copies, or are getting them.
         var to = Stream.concat(
                         group.records(state).stream()

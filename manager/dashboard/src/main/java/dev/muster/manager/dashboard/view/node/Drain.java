@@ -6,6 +6,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
 import dev.muster.manager.text.Words;
@@ -86,7 +87,7 @@ public record Drain(String title, String summary, List<Effect> effects, String b
     private static Optional<String> heldBy(ClusterState state, Node leaving, Service service) {
         return state.tasksByNode(leaving.getId()).values().stream()
                 .filter(task -> TaskStates.active(task) && task.getServiceId().equals(service.getId()))
-                .flatMap(task -> Failover.volume(state, service, task).stream())
+                .flatMap(task -> Fit.tyingVolume(state, service, task).stream())
                 .findFirst();
     }
 
@@ -109,8 +110,7 @@ public record Drain(String title, String summary, List<Effect> effects, String b
         var ready = state.nodes().values().stream()
                 .filter(node -> Nodes.mark(node) == Mark.OK)
                 .toList();
-        if (!Failover.hasRoom(
-                state, service, Failover.fitting(service.getSpec().getTask(), ready), leaving.getId(), there)) {
+        if (!new Failover(new Fit(state), service, ready).hasRoom(leaving.getId(), there)) {
             return new Effect(Mark.BAD, name, there, "stops: no other active node can run it");
         }
         long all = Counts.of(state, service).getRunning();

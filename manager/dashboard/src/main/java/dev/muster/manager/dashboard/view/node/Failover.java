@@ -1,41 +1,40 @@
 package dev.muster.manager.dashboard.view.node;
 
 import dev.muster.api.Node;
-import dev.muster.api.PublishMode;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
-import dev.muster.api.Task;
-import dev.muster.api.TaskSpec;
-import dev.muster.manager.service.placement.Constraints;
-import dev.muster.manager.service.placement.HostAccess;
-import dev.muster.manager.service.placement.Platforms;
-import dev.muster.manager.service.volume.HomeVolumes;
-import dev.muster.manager.service.volume.VolumeRecords;
-import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.service.fit.Fit;
+import dev.muster.manager.state.Selections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 
-/** Whether the tasks of a service could start again elsewhere, if their node failed or was drained. Pure. */
+/**
+ * Whether the tasks of a service could start again elsewhere, if their node failed or was drained. Counts each node's
+ * room once, and only as far as needed. One thread.
+ */
 final class Failover {
-    private Failover() {}
+    private final Fit fit;
+    private final Fit.NextTask next;
+    private final long replicas;
+    private final List<Node> nodes;
+    private final Map<String, Long> roomByNode = new HashMap<>();
+    private long room;
 
-    /** Those of the nodes on which such a task may run, whatever runs there already. */
-    static List<Node> fitting(TaskSpec task, List<Node> nodes) {
-        var constraints = Constraints.of(task.getPlacement().getConstraintsList());
-        return nodes.stream()
-                .filter(node -> constraints.matches(node)
-                        && Platforms.fits(task.getPlacement().getPlatformsList(), node)
-                        && HostAccess.fits(task, node))
-                .toList();
+    /** @param nodes those that are to be tried */
+    Failover(Fit fit, Service service, List<Node> nodes) {
+        this.fit = fit;
+        this.next = fit.next(service, 0, task -> task.getServiceId().equals(service.getId()));
+        this.replicas = Selections.slots(service);
+        this.nodes = nodes;
     }
 
-    /** The volume that holds the task on its node. */
-    static Optional<String> volume(ClusterState state, Service service, Task task) {
-        return HomeVolumes.exclusive(service.getSpec(), state.revision(task), task.getSlot()).stream()
-                .filter(volume ->
-                        VolumeRecords.on(state, volume, task.getNodeId()).isPresent()
-                                || state.nodesWithVolume(volume).contains(task.getNodeId()))
-                .findFirst();
+    /** Up to two nodes on which such a task may run, whatever runs there already. */
+    List<Node> firstSuitable() {
+        return nodes.stream()
+                .filter(node -> next.suits(fit.node(node, List.of())))
+                .limit(2)
+                .toList();
     }
 
     /** Whether a task that loses its node is replaced at all. */
@@ -43,33 +42,22 @@ final class Failover {
         return service.getSpec().getTask().getRestart().getCondition() != RestartPolicy.Condition.NONE;
     }
 
-    /** Whether the fitting nodes other than one have room for this many more tasks of the service. */
-    static boolean hasRoom(ClusterState state, Service service, List<Node> fitting, String leaving, long tasks) {
-        long missing = tasks;
-        for (int i = 0; i < fitting.size() && missing > 0; i++) {
-            missing -= fitting.get(i).getId().equals(leaving) ? 0 : room(state, service, fitting.get(i));
+    /** Whether the nodes other than one have room for this many more tasks of the service. */
+    boolean hasRoom(String leaving, long tasks) {
+        while (room - roomByNode.getOrDefault(leaving, 0L) < Math.min(tasks, replicas)) {
+            if (roomByNode.size() == nodes.size()) {
+                return false;
+            }
+            var node = nodes.get(roomByNode.size());
+            long there = room(node);
+            roomByNode.put(node.getId(), there);
+            room += there;
         }
-        return missing <= 0;
+        return true;
     }
 
-    /** How many more tasks of the service the node can take. */
-    static long room(ClusterState state, Service service, Node node) {
-        var task = service.getSpec().getTask();
-        var load = state.load(node.getId());
-        var has = node.getDescription().getResources();
-        var reserved = task.getResources().getReservations();
-        boolean hostPort = false;
-        for (var port : service.getSpec().getEndpoint().getPortsList()) {
-            hostPort |= port.getPublishMode() == PublishMode.PUBLISH_HOST && port.getPublishedPort() != 0;
-        }
-        long limit = hostPort ? 1 : task.getPlacement().getMaxReplicas();
-        long room = limit > 0 ? limit - load.activeOf(service.getId()) : Integer.MAX_VALUE;
-        if (reserved.getNanoCpus() > 0) {
-            room = Math.min(room, (has.getNanoCpus() - load.nanoCpus()) / reserved.getNanoCpus());
-        }
-        if (reserved.getMemoryBytes() > 0) {
-            room = Math.min(room, (has.getMemoryBytes() - load.memoryBytes()) / reserved.getMemoryBytes());
-        }
-        return Math.clamp(room, 0, Integer.MAX_VALUE);
+    /** How many more tasks of the service the node can take, up to all. */
+    long room(Node node) {
+        return next.fill(fit.node(node, List.of()), replicas);
     }
 }

@@ -9,7 +9,8 @@ import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.orchestrator.slot.Mode;
-import dev.muster.manager.service.placement.HostAccess;
+import dev.muster.manager.service.fit.Fit;
+import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeLoad;
 import java.util.HashMap;
@@ -71,7 +72,9 @@ public record FailureTolerance(Kind kind, String node, String service) {
 
     /** The first service by name that depends on one node. */
     private static FailureTolerance pinned(ClusterState state, List<Node> ready) {
-        Map<List<Object>, List<Node>> fitting = new HashMap<>();
+        var fit = new Fit(state);
+        // Saves each service a walk through all nodes.
+        Map<List<String>, List<Node>> allowed = new HashMap<>();
         Kind otherwise = Kind.NOTHING;
         Optional<FailureTolerance> first = Optional.empty();
         for (Service service : state.services().values()) {
@@ -83,16 +86,15 @@ public record FailureTolerance(Kind kind, String node, String service) {
                 continue;
             }
             var task = service.getSpec().getTask();
-            List<Object> needs = List.of(
-                    task.getPlacement().getConstraintsList(),
-                    task.getPlacement().getPlatformsList(),
-                    HostAccess.isWanted(task),
-                    task.getContainer().getDeviceRequestsList());
-            if (fitting.size() >= MAX_CONSTRAINTS && !fitting.containsKey(needs)) {
+            List<String> needs = task.getPlacement().getConstraintsList();
+            if (allowed.size() >= MAX_CONSTRAINTS && !allowed.containsKey(needs)) {
                 otherwise = Kind.UNKNOWN;
                 continue;
             }
-            var found = pinned(state, service, fitting.computeIfAbsent(needs, _ -> Failover.fitting(task, ready)));
+            var nodes = allowed.computeIfAbsent(
+                    needs,
+                    _ -> ready.stream().filter(Constraints.of(needs)::matches).toList());
+            var found = pinned(state, service, new Failover(fit, service, nodes));
             if (found.isPresent()) {
                 first = found;
             }
@@ -103,7 +105,8 @@ public record FailureTolerance(Kind kind, String node, String service) {
         return first.orElse(new FailureTolerance(otherwise, "", ""));
     }
 
-    private static Optional<FailureTolerance> pinned(ClusterState state, Service service, List<Node> fitting) {
+    private static Optional<FailureTolerance> pinned(ClusterState state, Service service, Failover failover) {
+        List<Node> fitting = failover.firstSuitable();
         String name = service.getSpec().getAnnotations().getName();
         long replicas = Replicas.of(service.getSpec());
         if (fitting.size() == 1 && replicas > 0) {
@@ -115,9 +118,7 @@ public record FailureTolerance(Kind kind, String node, String service) {
         // Most services: any other node can take all of their tasks.
         boolean mayMove = Failover.restarts(service)
                 && service.getSpec().getTask().getContainer().getMountsCount() == 0;
-        if (mayMove
-                && Failover.room(state, service, fitting.getFirst()) >= replicas
-                && Failover.room(state, service, fitting.getLast()) >= replicas) {
+        if (mayMove && failover.room(fitting.getFirst()) >= replicas && failover.room(fitting.getLast()) >= replicas) {
             return Optional.empty();
         }
         Set<String> checked = new HashSet<>();
@@ -126,19 +127,15 @@ public record FailureTolerance(Kind kind, String node, String service) {
                 continue;
             }
             String node = Nodes.hostname(state, task.getNodeId());
-            if (Failover.volume(state, service, task).isPresent()) {
+            if (Fit.tyingVolume(state, service, task).isPresent()) {
                 return Optional.of(new FailureTolerance(Kind.VOLUME, node, name));
             }
             if (!Failover.restarts(service)) {
                 return Optional.of(new FailureTolerance(Kind.NO_RESTART, node, name));
             }
             if (checked.add(task.getNodeId())
-                    && !Failover.hasRoom(
-                            state,
-                            service,
-                            fitting,
-                            task.getNodeId(),
-                            state.load(task.getNodeId()).activeOf(service.getId()))) {
+                    && !failover.hasRoom(
+                            task.getNodeId(), state.load(task.getNodeId()).activeOf(service.getId()))) {
                 return Optional.of(new FailureTolerance(Kind.PINNED, node, name));
             }
         }

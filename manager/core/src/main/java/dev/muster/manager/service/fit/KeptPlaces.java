@@ -1,0 +1,189 @@
+package dev.muster.manager.service.fit;
+
+import dev.muster.api.JobRuns;
+import dev.muster.api.Reason.Code;
+import dev.muster.api.Replicas;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.TaskTimes;
+import dev.muster.api.Volume;
+import dev.muster.api.container.DeviceNames;
+import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.SlotNames;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the places that are kept on a node: for slots that are between two tasks and have their data or devices there,
+ * and for slots whose data an operation brings there. They follow from tasks and operations, so nothing has to release
+ * them. Caches its results; one thread, one state.
+ */
+public final class KeptPlaces {
+    private final ClusterState state;
+    private final Map<String, List<KeptPlace>> byNode = new HashMap<>();
+    private @Nullable Map<String, List<StorageOperation>> operationsByTarget;
+    private @Nullable Map<String, List<Task>> waitingByVolume;
+
+    KeptPlaces(ClusterState state) {
+        this.state = state;
+    }
+
+    /** Whether the task's slot would lose its place if the task was deleted. */
+    public static boolean dependOn(ClusterState state, Task task) {
+        return leftBy(state, task).isPresent();
+    }
+
+    List<KeptPlace> on(String nodeId) {
+        return byNode.computeIfAbsent(nodeId, this::find);
+    }
+
+    private List<KeptPlace> find(String nodeId) {
+        var places = new ArrayList<KeptPlace>();
+        for (var task : state.taskQueries().tasksThatLeft(nodeId)) {
+            leftBy(state, task).ifPresent(places::add);
+        }
+        for (var operation : operationsTo(nodeId)) {
+            var tasks = new ArrayList<>(state.tasksByNode(operation.getFrom()).values());
+            // The old home may have been removed, with its tasks.
+            StorageOperations.names(operation).forEach(name -> tasks.addAll(waitingFor(name)));
+            for (var task : tasks) {
+                if (places.stream().noneMatch(place -> place.isFor(task))) {
+                    arriving(operation, task).ifPresent(places::add);
+                }
+            }
+        }
+        return places;
+    }
+
+    private static Optional<KeptPlace> leftBy(ClusterState state, Task last) {
+        boolean devices = last.getAssignedResourcesList().stream().anyMatch(DeviceNames::isDevice);
+        if (!wasPlaced(last)
+                || !(devices || HomeVolumes.hasLocal(state.revision(last).getTask()))) {
+            return Optional.empty();
+        }
+        var slot = SlotNames.tasksAround(state, last);
+        if (slot.stream().anyMatch(KeptPlaces::isPlaced)) {
+            return Optional.empty();
+        }
+        var next = wanted(state, last).orElse(null);
+        var newest = slot.stream().filter(KeptPlaces::wasPlaced).max(Comparator.comparing(TaskTimes::created));
+        if (next == null || !newest.equals(Optional.of(last)) || next.getJobIteration() != last.getJobIteration()) {
+            return Optional.empty();
+        }
+        // Devices may be found elsewhere too, so they are kept only until the scheduler has tried the replacement.
+        boolean refused = TaskStates.active(next)
+                && !next.getStatus().getErr().isEmpty()
+                && next.getStatus().getReason().getCode() != Code.VOLUME_HELD;
+        if ((devices && !refused) || needsDataOf(state, next, last)) {
+            return Optional.of(KeptPlace.between(last, state.revision(last), state.revision(next)));
+        }
+        return Optional.empty();
+    }
+
+    /** Does not ask what the node reports: after a reboot, its disk may come late. */
+    private static boolean needsDataOf(ClusterState state, Task next, Task last) {
+        var revision = state.revision(next);
+        var used = HomeVolumes.of(state.revision(last), last.getSlot());
+        if (Replicas.isGlobal(state.service(last.getServiceId()).orElseThrow().getSpec())
+                && !Collections.disjoint(used, HomeVolumes.of(revision, 0))) {
+            return true;
+        }
+        for (var name : exclusive(state, next)) {
+            var home = state.volumes()
+                    .getOrDefault(name, Volume.getDefaultInstance())
+                    .getHome();
+            if (VolumeRecords.on(state, name, last.getNodeId()).isPresent()
+                    || (home.isEmpty() && used.contains(name))) {
+                return true;
+            }
+        }
+        return VolumeRecords.held(state, revision, last.getSlot(), last.getNodeId());
+    }
+
+    private Optional<KeptPlace> arriving(StorageOperation operation, Task task) {
+        var next = wanted(state, task).orElse(null);
+        if (next == null || Collections.disjoint(exclusive(state, next), StorageOperations.names(operation))) {
+            return Optional.empty();
+        }
+        for (var other : SlotNames.tasksAround(state, task)) {
+            if (isPlaced(other) && !other.getNodeId().equals(operation.getFrom())) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(KeptPlace.arriving(next, state.revision(next)));
+    }
+
+    /** The newest task of the same slot that is to run, or that has ended and may still be restarted. */
+    private static Optional<Task> wanted(ClusterState state, Task task) {
+        var service = state.service(task.getServiceId()).orElse(null);
+        if (service == null
+                || service.getPendingDelete()
+                || service.hasStopped()
+                || JobRuns.isIdle(service)
+                || TaskStates.extra(task)) {
+            return Optional.empty();
+        }
+        return SlotNames.tasksAround(state, task).stream()
+                .filter(other -> !TaskStates.stopRequested(other) && !JobRuns.isEarlier(service, other))
+                .filter(other ->
+                        !Replicas.isJob(service.getSpec()) || other.getStatus().getState() != TaskState.TASK_COMPLETE)
+                .max(Comparator.comparing(TaskTimes::created));
+    }
+
+    private static boolean isPlaced(Task task) {
+        return TaskStates.active(task) && TaskStates.holds(task);
+    }
+
+    /** A slot that was removed has given up its place. */
+    private static boolean wasPlaced(Task task) {
+        return !task.getNodeId().isEmpty()
+                && TaskStates.reached(task, TaskState.TASK_ASSIGNED)
+                && task.getDesiredState() != TaskState.TASK_REMOVE;
+    }
+
+    private static List<String> exclusive(ClusterState state, Task task) {
+        return state.service(task.getServiceId())
+                .map(service -> HomeVolumes.exclusive(service.getSpec(), state.revision(task), task.getSlot()))
+                .orElse(List.of());
+    }
+
+    private List<StorageOperation> operationsTo(String nodeId) {
+        if (operationsByTarget == null) {
+            operationsByTarget = state.operations().values().stream()
+                    .filter(one -> !StorageOperations.ended(one)
+                            && StorageOperations.switches(one)
+                            && !one.getTo().equals(one.getFrom()))
+                    .collect(Collectors.groupingBy(StorageOperation::getTo));
+        }
+        return operationsByTarget.getOrDefault(nodeId, List.of());
+    }
+
+    private List<Task> waitingFor(String volume) {
+        if (waitingByVolume == null) {
+            var found = new HashMap<String, List<Task>>();
+            for (var tasks : state.taskQueries().waitingTasks().values()) {
+                if (!exclusive(state, tasks.firstEntry().getValue()).isEmpty()) {
+                    for (var task : tasks.values()) {
+                        exclusive(state, task)
+                                .forEach(name -> found.computeIfAbsent(name, _ -> new ArrayList<>())
+                                        .add(task));
+                    }
+                }
+            }
+            waitingByVolume = found;
+        }
+        return waitingByVolume.getOrDefault(volume, List.of());
+    }
+}
