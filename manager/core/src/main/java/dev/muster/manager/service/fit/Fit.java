@@ -105,14 +105,18 @@ public final class Fit {
 
         /** Puts up to this many such tasks on the node, and returns how many fit. */
         public long fill(Candidate node, long limit) {
+            if (limit == 0 || !passes(filters, node, Optional.empty())) {
+                return 0;
+            }
+            if (!group.needsRoom()) {
+                return limit;
+            }
+            var shrinking = filters.stream().filter(filter -> !filter.lasting()).toList();
             long placed = 0;
-            while (placed < limit && passes(filters, node, Optional.empty())) {
-                if (!group.needsRoom()) {
-                    return limit;
-                }
+            do {
                 node.place(group, group.tasks().getFirst(), Optional.empty());
                 placed++;
-            }
+            } while (placed < limit && passes(shrinking, node, Optional.empty()));
             return placed;
         }
 

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -95,17 +96,17 @@ public final class KeptPlaces {
     /** Does not ask what the node reports: after a reboot, its disk may come late. */
     private static boolean needsDataOf(ClusterState state, Task next, Task last) {
         var revision = state.revision(next);
-        var used = HomeVolumes.of(state.revision(last), last.getSlot());
+        Predicate<String> used = name -> last.getRevision() == next.getRevision()
+                || HomeVolumes.of(state.revision(last), last.getSlot()).contains(name);
         if (Replicas.isGlobal(state.service(last.getServiceId()).orElseThrow().getSpec())
-                && !Collections.disjoint(used, HomeVolumes.of(revision, 0))) {
+                && HomeVolumes.of(revision, 0).stream().anyMatch(used)) {
             return true;
         }
         for (var name : exclusive(state, next)) {
             var home = state.volumes()
                     .getOrDefault(name, Volume.getDefaultInstance())
                     .getHome();
-            if (VolumeRecords.on(state, name, last.getNodeId()).isPresent()
-                    || (home.isEmpty() && used.contains(name))) {
+            if (VolumeRecords.on(state, name, last.getNodeId()).isPresent() || (home.isEmpty() && used.test(name))) {
                 return true;
             }
         }

@@ -67,6 +67,9 @@ public final class GenericPool {
 
     /** Whether a reservation, which asks for numbers of a kind or for single ones by name, could be met. */
     public boolean covers(List<GenericResource> wanted) {
+        if (wanted.isEmpty()) {
+            return true;
+        }
         var totals = new TreeMap<String, Long>();
         for (var resource : wanted) {
             if (resource.hasNamed()
@@ -86,6 +89,9 @@ public final class GenericPool {
 
     /** Meets the reservation and returns what the task holds from now on; empty, and nothing taken, if it cannot. */
     public Optional<List<GenericResource>> claim(List<GenericResource> wanted) {
+        if (wanted.isEmpty()) {
+            return Optional.of(List.of());
+        }
         if (!covers(wanted)) {
             return Optional.empty();
         }
