@@ -131,7 +131,7 @@ public final class Candidate {
         var ports = HostPort.of(group.revision());
         boolean leaves = (group.maxReplicas() <= 0 || replicas < group.maxReplicas())
                 && others.stream().allMatch(place -> Collections.disjoint(place.ports(), ports))
-                && freeBeside(others, former).covers(group.reservations());
+                && freeBeside(others, group.reservations(), former).covers(group.reservations());
         withheld |= !leaves;
         return leaves;
     }
@@ -157,8 +157,10 @@ public final class Candidate {
     }
 
     /** A task that is still stopping holds the resources of its place itself. */
-    private FreeResources freeBeside(List<KeptPlace> others, Optional<Task> former) {
-        readTasks();
+    private FreeResources freeBeside(List<KeptPlace> others, Resources wanted, Optional<Task> former) {
+        if (wanted.getGenericCount() > 0 || load.stoppingTasks() > 0 || former.isPresent()) {
+            readTasks();
+        }
         return former.map(this::freeWithout)
                 .orElse(free)
                 .beside(others.stream()
@@ -190,7 +192,7 @@ public final class Candidate {
         }
         if (reserved.getGenericCount() > 0) {
             // A task that can use any device must not pick the only one that suits a kept place.
-            var picked = freeBeside(kept(), former).claim(reserved);
+            var picked = freeBeside(kept(), reserved, former).claim(reserved);
             if (picked.isPresent()) {
                 reserved = reserved.toBuilder()
                         .clearGeneric()

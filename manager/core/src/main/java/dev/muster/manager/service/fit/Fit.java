@@ -111,7 +111,10 @@ public final class Fit {
             if (!group.needsRoom()) {
                 return limit;
             }
-            var shrinking = filters.stream().filter(filter -> !filter.lasting()).toList();
+            // A node needs one address in a network, however many tasks it has there.
+            var shrinking = filters.stream()
+                    .filter(filter -> !filter.lasting() && filter.code() != Code.NO_ADDRESS)
+                    .toList();
             long placed = 0;
             do {
                 node.place(group, group.tasks().getFirst(), Optional.empty());
