@@ -100,7 +100,7 @@ class StorageIT {
         var before = shop.acknowledged();
         shop.type("muster volume move shop_db node-3").ok();
         cluster.host("poweroff", 3);
-        awaitAdvice("is on node-3, which is down; node-2 has a copy from");
+        awaitAdvice("is on node-3, which is down", "on node-2 (");
 
         assertThat(shop.type("muster volume restore --missing").err()).contains("gets the old copy of");
         shop.requireWrites(2, before);
@@ -117,7 +117,7 @@ class StorageIT {
         awaitStandbyCopies(3);
         shop.awaitHome(2);
         cluster.host("poweroff", 2);
-        awaitAdvice("is on node-2, which is down; node-3 has a copy from", "muster volume promote shop_db");
+        awaitAdvice("is on node-2, which is down", "on node-3 (", "muster volume promote shop_db");
 
         shop.type("muster volume promote shop_db").ok();
         shop.requireWrites(3, before);

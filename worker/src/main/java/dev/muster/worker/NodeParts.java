@@ -6,6 +6,7 @@ import dev.muster.api.StandaloneContainer;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.host.AtomicFiles;
+import dev.muster.host.BootToken;
 import dev.muster.host.SearchPath;
 import dev.muster.host.Tool;
 import dev.muster.net.Overlay;
@@ -106,7 +107,8 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs, CdiD
                         data.resolve("volumes"),
                         clock,
                         events,
-                        new VolumePlugins(config.defaults().pluginDirs(), VolumePlugins.TIMEOUT)),
+                        new VolumePlugins(config.defaults().pluginDirs(), VolumePlugins.TIMEOUT),
+                        BootToken.of(config.runDir())),
                 new CsiNode(data.resolve("csi"), config.runDir().resolve("csi")),
                 HealthMonitor.start(sources.nanoTime(), clock),
                 TaskDirectories.open(data.resolve("tasks"), config.runDir().resolve("tasks")),

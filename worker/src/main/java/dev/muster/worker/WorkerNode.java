@@ -125,8 +125,7 @@ public final class WorkerNode implements AutoCloseable {
         this.agent = newAgent();
         Supplier<String> nodeId =
                 () -> tls.map(current -> current.identity().nodeId()).orElse("");
-        BackupWorks.addTo(
-                storage, order -> agent.exec(order), config.dataDir(), nodeId, host.getHostname(), sources.clock());
+        BackupWorks.addTo(storage, order -> agent.exec(order), config.dataDir(), nodeId, sources.clock());
         this.housekeeping = ImageHousekeeping.start(images, containers, this::controllers);
         this.userImages = images.forUsers(config.dataDir().resolve("uploads"), housekeeping::inUse);
         userImages.trust().useRules(() -> agent.trustRules());
@@ -261,7 +260,7 @@ public final class WorkerNode implements AutoCloseable {
                                 devices, agent.controllers().tasks()))
                         .setListenPort(storage.transfers().advertisedPort())
                         .setNetwork(services.networks().describe())
-                        .addAllVolumes(services.volumes().kept())
+                        .addAllVolumes(services.volumes().inventory().names())
                         .addAllPlugins(NodeDescriptions.plugins(services.volumes()))
                         .addAllCsiDrivers(services.csi().drivers())
                         .build(),

@@ -63,9 +63,14 @@ public final class StorageCalls {
         return call("RestoreVolume", OPERATOR, VOLUME, RestoreVolumeRequest.parser(), StorageResponse.parser());
     }
 
-    /** Makes the standby copy the volume, after its home is lost. */
+    /** Makes the standby copy the volume, after its home or its data is lost. */
     public static Call<PromoteVolumeRequest, StorageResponse> promoteVolume() {
         return call("PromoteVolume", OPERATOR, VOLUME, PromoteVolumeRequest.parser(), StorageResponse.parser());
+    }
+
+    /** Makes what a node has the data of the volume. Newer copies are set aside. */
+    public static Call<AdoptVolumeRequest, StorageResponse> adoptVolume() {
+        return call("AdoptVolume", OPERATOR, VOLUME, AdoptVolumeRequest.parser(), StorageResponse.parser());
     }
 
     /** Removes the record of a volume, and no data. */

@@ -36,6 +36,7 @@ public final class StorageOperations {
             case RESTORE -> "restore of " + volumes + " on " + to;
             case STANDBY -> "standby copy of " + volumes + " to " + to;
             case PROMOTE -> "promotion of " + volumes + " on " + to;
+            case ADOPT -> "adoption of " + volumes + " on " + to;
             case PRUNE -> "pruning of backups on " + to;
             case RETIRE -> "removal of the old copy of " + volumes + " on " + to;
             case UNRECOGNIZED -> "operation on " + volumes;

@@ -12,6 +12,7 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.ReportCsiWorkRequest;
 import dev.muster.api.ReportStorageWorkRequest;
+import dev.muster.api.ReportVolumesRequest;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.SubscriptionsRequest;
@@ -39,6 +40,9 @@ final class AgentSession {
 
     /** A manager commits before it answers. */
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
+
+    /** A first report of volumes may take thousands of entries in the log. */
+    private static final Duration VOLUMES_TIMEOUT = Duration.ofMinutes(1);
 
     private static final Duration DEFAULT_PERIOD = Duration.ofSeconds(5);
 
@@ -96,6 +100,7 @@ final class AgentSession {
             loop("statuses", () -> sendStatuses(sessionId));
             loop("attachments", () -> sendAttachments(sessionId, first.getNode()));
             loop("storage", () -> sendStorageReports(sessionId));
+            loop("volumes", () -> sendVolumes(sessionId));
             loop("csi", () -> sendCsiReports(sessionId));
             loop("layers", () -> parts.node().images().shared().follow(new LayerCalls(link, links, sessionId)));
             loop("calls", () -> followCalls(sessionId));
@@ -309,10 +314,28 @@ final class AgentSession {
 
     private void sendStorageReports(String sessionId) throws InterruptedException {
         parts.storage().report(report -> {
+            // The managers judge the result by what the disk has.
+            parts.node().volumes().reporter().flush();
             var request = ReportStorageWorkRequest.newBuilder()
                     .setSessionId(sessionId)
                     .setReport(report);
             link.call(CALL_TIMEOUT, manager -> manager.reportStorageWork(request.build()));
+        });
+    }
+
+    private void sendVolumes(String sessionId) throws InterruptedException {
+        parts.node().volumes().reporter().run(report -> {
+            var request =
+                    ReportVolumesRequest.newBuilder().setSessionId(sessionId).setReport(report);
+            try {
+                return link.call(VOLUMES_TIMEOUT, manager -> manager.reportVolumes(request.build()))
+                        .getStored();
+            } catch (LinkFailure e) {
+                if (!e.unknownCall()) {
+                    throw e;
+                }
+                return false;
+            }
         });
     }
 

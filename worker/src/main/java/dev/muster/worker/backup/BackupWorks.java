@@ -18,8 +18,9 @@ import dev.muster.worker.backup.Restic.Snapshot;
 import dev.muster.worker.storage.Disk;
 import dev.muster.worker.storage.NodeStorage;
 import dev.muster.worker.storage.StorageLayout;
+import dev.muster.worker.storage.VolumeGenerations;
 import dev.muster.worker.storage.WorkFailure;
-import dev.muster.worker.volume.VolumeHolds;
+import dev.muster.worker.volume.VolumeVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -40,6 +41,8 @@ import java.util.stream.Collectors;
 
 /** Backs up volumes, fetches them from backups, and prunes the repository. Each work is safe to repeat. Thread-safe. */
 public final class BackupWorks {
+    private static final System.Logger LOG = System.getLogger(BackupWorks.class.getName());
+
     /** Enough for the dump of a large database. */
     private static final Duration BEFORE_LIMIT = Duration.ofHours(1);
 
@@ -51,27 +54,24 @@ public final class BackupWorks {
     }
 
     private final StorageLayout layout;
-    private final VolumeHolds holds;
+    private final VolumeGenerations generations;
     private final Cloner clones;
     private final BeforeCommands before;
     private final Function<Repository, Restic> repositories;
-    private final String hostname;
     private final InstantSource clock;
 
     BackupWorks(
             StorageLayout layout,
-            VolumeHolds holds,
+            VolumeGenerations generations,
             Cloner clones,
             BeforeCommands before,
             Function<Repository, Restic> repositories,
-            String hostname,
             InstantSource clock) {
         this.layout = layout;
-        this.holds = holds;
+        this.generations = generations;
         this.clones = clones;
         this.before = before;
         this.repositories = repositories;
-        this.hostname = hostname;
         this.clock = clock;
     }
 
@@ -81,15 +81,13 @@ public final class BackupWorks {
             Function<ExecOrder, Conversation<ExecInput, ExecOutput>> exec,
             Path dataDir,
             Supplier<String> nodeId,
-            String hostname,
             InstantSource clock) {
         var works = new BackupWorks(
                 storage.layout(),
-                storage.holds(),
+                storage.generations(),
                 storage.clones()::make,
                 new BeforeCommands(exec, BEFORE_LIMIT),
                 repository -> new Restic(repository, dataDir, nodeId.get()),
-                hostname,
                 clock);
         storage.executor().handle(StorageWork.KindCase.BACKUP, works::backup);
         storage.executor().handle(StorageWork.KindCase.FETCH, works::fetch);
@@ -98,13 +96,16 @@ public final class BackupWorks {
 
     void backup(StorageWork work, StorageReport.Builder report) throws IOException, InterruptedException {
         // A removal would make the backup fail, or leave only a part of the volume for it.
-        try (var _ = holds.read(
-                work.getVolumesList().stream().map(WorkVolume::getName).toList())) {
+        try (var _ = generations
+                .volumes()
+                .holds()
+                .read(work.getVolumesList().stream().map(WorkVolume::getName).toList())) {
             store(work, report);
         }
     }
 
     private void store(StorageWork work, StorageReport.Builder report) throws IOException, InterruptedException {
+        var versions = generations.check(work);
         var cloned = new TreeMap<String, Path>();
         for (var volume : work.getVolumesList()) {
             if (!Files.isDirectory(layout.volume(volume.getName()).resolve(StorageLayout.CONTENT))) {
@@ -122,10 +123,16 @@ public final class BackupWorks {
         }
         try {
             var clonedAt = cloned.isEmpty() ? clock.instant() : clones.make(cloned);
+            report.putAllVersions(versions);
+            work.getVolumesList().forEach(volume -> advance(volume, report));
             for (var volume : work.getVolumesList()) {
                 var directory = cloned.getOrDefault(volume.getName(), layout.volume(volume.getName()));
-                var wanted =
-                        new Snapshot("", volume.getLive() ? clock.instant() : clonedAt, volume.getSeries(), hostname);
+                var wanted = new Snapshot(
+                        "",
+                        volume.getLive() ? clock.instant() : clonedAt,
+                        volume.getSeries(),
+                        generations.hostname(),
+                        report.getVersionsOrThrow(volume.getName()).getId());
                 var made = restic.backup(directory, FILES, wanted, false).toBuilder();
                 report.putBackups(
                         volume.getSeries(),
@@ -136,6 +143,19 @@ public final class BackupWorks {
             for (var clone : cloned.values()) {
                 FileTrees.delete(clone);
             }
+        }
+    }
+
+    /** A full or read-only disk needs its backup most. That then has the generation of the one before. */
+    private void advance(WorkVolume volume, StorageReport.Builder report) {
+        try {
+            report.putVersions(volume.getName(), generations.advance(volume));
+        } catch (IOException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "volume {0} keeps its generation: {1}",
+                    volume.getName(),
+                    e.getMessage());
         }
     }
 
@@ -227,14 +247,41 @@ public final class BackupWorks {
                         && volume.getKeepMap().values().stream().anyMatch(count -> count != 0))
                 .collect(Collectors.groupingBy(
                         WorkVolume::getKeepMap, Collectors.mapping(WorkVolume::getSeries, Collectors.toList())));
+        var dataIds = forgotten.stream()
+                .collect(Collectors.groupingBy(
+                        Snapshot::series, Collectors.mapping(Snapshot::dataId, Collectors.toSet())));
         for (var policy : policies.entrySet()) {
-            restic.forget(policy.getValue(), policy.getKey());
+            forget(restic, policy.getValue(), dataIds, policy.getKey());
         }
         forgotten.removeAll(Set.copyOf(restic.snapshots()));
         forgotten.forEach(snapshot -> report.addForgotten(snapshot.id()));
         restic.prune();
         if (work.getPrune().getCheck()) {
             restic.verify();
+        }
+    }
+
+    /**
+     * Counts the backups of each id apart, so that a new volume does not push out those of a deleted one. Backups without an id
+     * count with a derived id if that is the only one, and stay otherwise.
+     */
+    private static void forget(
+            Restic restic, List<String> series, Map<String, Set<String>> dataIds, Map<String, Integer> keep)
+            throws InterruptedException {
+        var uniform = new ArrayList<String>();
+        for (var one : series) {
+            var all = dataIds.getOrDefault(one, Set.of());
+            var ids = all.stream().filter(id -> !id.isEmpty()).toList();
+            if (all.size() < 2 || (ids.size() == 1 && VolumeVersions.isDerived(ids.getFirst()))) {
+                uniform.add(one);
+                continue;
+            }
+            for (var id : ids) {
+                restic.forget(List.of(one), List.of(id), keep);
+            }
+        }
+        if (!uniform.isEmpty()) {
+            restic.forget(uniform, keep);
         }
     }
 }

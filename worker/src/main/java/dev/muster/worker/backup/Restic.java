@@ -43,6 +43,7 @@ public final class Restic {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
     private static final Pattern INHERITED = Pattern.compile("(?i)(https?|no)_proxy|SSL_CERT_(FILE|DIR)");
+    private static final String DATA_TAG = "data:";
     private static final int FULL_ID_LENGTH = 64;
 
     /** restic keeps up to six packs of 16 MiB in temporary files. */
@@ -79,8 +80,13 @@ public final class Restic {
      *
      * @param series restic's host name
      * @param node the hostname of the node that made it
+     * @param dataId that of the volume; empty in other backups, and in those from before 0.3.0
      */
-    public record Snapshot(String id, Instant at, String series, String node) {}
+    public record Snapshot(String id, Instant at, String series, String node, String dataId) {
+        public Snapshot(String id, Instant at, String series, String node) {
+            this(id, at, series, node, "");
+        }
+    }
 
     private final Repository repository;
     private final Path cache;
@@ -146,7 +152,14 @@ public final class Restic {
                     one.path("id").asText(),
                     OffsetDateTime.parse(one.path("time").asText()).toInstant(),
                     one.path("hostname").asText(),
-                    one.path("tags").path(0).asText("")));
+                    one.path("tags").path(0).asText(""),
+                    one.path("tags")
+                            .valueStream()
+                            .map(JsonNode::asText)
+                            .filter(tag -> tag.startsWith(DATA_TAG))
+                            .map(tag -> tag.substring(DATA_TAG.length()))
+                            .findFirst()
+                            .orElse("")));
         }
         snapshots.sort(Comparator.comparing(Snapshot::at));
         return snapshots;
@@ -185,7 +198,7 @@ public final class Restic {
                 "--json",
                 immutable ? "--ignore-inode" : "--force",
                 "--host=" + wanted.series(),
-                "--tag=" + wanted.node(),
+                "--tag=" + wanted.node() + (wanted.dataId().isEmpty() ? "" : "," + DATA_TAG + wanted.dataId()),
                 "--time=" + TIME.format(at)));
         arguments.addAll(files);
         var last = new AtomicReference<>("{}");
@@ -245,8 +258,14 @@ public final class Restic {
 
     /** Forgets all but as many snapshots in each series as given, by last, hourly, daily and so on */
     public void forget(List<String> series, Map<String, Integer> keep) throws InterruptedException {
+        forget(series, List.of(), keep);
+    }
+
+    /** @param dataIds only their snapshots count and go; empty: all */
+    void forget(List<String> series, List<String> dataIds, Map<String, Integer> keep) throws InterruptedException {
         var arguments = new ArrayList<>(List.of("forget", "--group-by=host"));
         series.forEach(one -> arguments.add("--host=" + one));
+        dataIds.forEach(id -> arguments.add("--tag=" + DATA_TAG + id));
         keep.forEach((period, count) -> arguments.add("--keep-" + period + "=" + Integer.toUnsignedString(count)));
         run(arguments);
     }

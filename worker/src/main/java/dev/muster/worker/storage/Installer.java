@@ -1,12 +1,16 @@
 package dev.muster.worker.storage;
 
+import dev.muster.api.DataCheck;
+import dev.muster.api.DataVersion;
 import dev.muster.api.RetireWork;
+import dev.muster.api.StorageReport;
 import dev.muster.api.StorageWork;
 import dev.muster.api.WorkVolume;
 import dev.muster.host.AtomicFiles;
 import dev.muster.host.ProgramFailure;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.task.NodeServices;
+import dev.muster.worker.volume.VolumeVersions;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -18,7 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -73,28 +77,26 @@ final class Installer {
         }
     }
 
-    /**
-     * Installs all copies, or none.
-     *
-     * @param replace whether a volume with content may be set aside
-     */
-    void install(String operationId, Map<String, Path> all, boolean replace) throws IOException, InterruptedException {
-        var copies = new TreeMap<>(all);
-        copies.keySet().removeIf(name -> isInstalled(name, operationId));
-        for (var copy : copies.entrySet()) {
-            var directory = copy.getValue();
-            if (!Files.exists(directory.resolve(StorageLayout.OPTIONS))
-                    || !Files.isDirectory(directory.resolve(StorageLayout.CONTENT))) {
-                throw new WorkFailure(
-                        disk.hostname() + " has no complete copy of volume " + copy.getKey() + " in " + directory);
-            }
+    /** Installs all copies of a work, or none. Only a restore or a promotion may set a volume with content aside. */
+    void install(StorageWork work, StorageReport.Builder report) throws IOException, InterruptedException {
+        var copies = new TreeMap<>(layout.copies(work, work.getInstall().getStandby()));
+        copies.keySet().removeIf(name -> isInstalled(name, work.getOperationId()));
+        var open = work.getVolumesList().stream()
+                .filter(one -> copies.containsKey(one.getName()))
+                .toList();
+        for (var volume : open) {
+            requireCopy(work, volume, Objects.requireNonNull(copies.get(volume.getName())));
+        }
+        for (var volume : open) {
+            var directory = Objects.requireNonNull(copies.get(volume.getName()));
             Files.deleteIfExists(directory.resolve(Copier.SINCE));
-            Files.writeString(directory.resolve(MARKER), operationId);
+            Files.writeString(directory.resolve(MARKER), work.getOperationId());
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx-----x"));
+            VolumeVersions.store(directory, volume.getGeneration());
         }
         disk.sync();
         whileUnused(copies.keySet(), () -> {
-            if (!replace) {
+            if (!work.hasInstall()) {
                 requireVacant(copies.keySet());
             }
             var renames = new ArrayList<Rename>();
@@ -105,6 +107,55 @@ final class Installer {
             renameAll(renames);
         });
         copies.keySet().forEach(name -> node.events().volume("create", name));
+        for (var volume : work.getVolumesList()) {
+            report.putVersions(
+                    volume.getName(),
+                    VolumeVersions.read(layout.volume(volume.getName())).orElseThrow());
+        }
+    }
+
+    private void requireCopy(StorageWork work, WorkVolume volume, Path directory) throws IOException {
+        var version = VolumeVersions.read(directory);
+        if (version.isEmpty() || !Files.isDirectory(directory.resolve(StorageLayout.CONTENT))) {
+            throw new WorkFailure(
+                    disk.hostname() + " has no complete copy of volume " + volume.getName() + " in " + directory);
+        }
+        if (work.getInstall().getStandby() && DataCheck.of(volume.getExpected(), version.get()) != DataCheck.OK) {
+            throw new WorkFailure(disk.hostname() + " no longer has the chosen copy of volume " + volume.getName()
+                    + " in " + directory);
+        }
+        if (isNewerThanOrder(volume)) {
+            throw new WorkFailure(
+                    disk.hostname() + " has newer data in volume " + volume.getName() + " than the managers know of");
+        }
+    }
+
+    /** Restored managers may repeat an order from long ago. */
+    private boolean isNewerThanOrder(WorkVolume volume) {
+        return volume.getGeneration() != 0
+                && node.volumes()
+                                .inventory()
+                                .look(volume.getName())
+                                .getVersion()
+                                .getGeneration()
+                        > volume.getGeneration();
+    }
+
+    /** Sets aside the standby copies that may have something which data of this version lacks. */
+    void keepUncovered(String name, DataVersion version) throws IOException {
+        for (var directory : layout.standbyDirectories(name)) {
+            if (!isCovered(directory, version)) {
+                setAside(name, directory);
+            }
+        }
+    }
+
+    private static boolean isCovered(Path copy, DataVersion version) {
+        try {
+            return VolumeVersions.read(copy).stream().allMatch(found -> DataCheck.of(found, version) == DataCheck.OK);
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /** Tries until it succeeds or is interrupted. */
@@ -138,8 +189,16 @@ final class Installer {
             if (order.getSetAside()) {
                 setAside(volume, layout.standby(volume));
             }
+            if (!volume.getExpected().getId().isEmpty()) {
+                keepUncovered(
+                        name,
+                        volume.getExpected().toBuilder()
+                                .setGeneration(volume.getGeneration())
+                                .build());
+            }
             Disk.delete(layout.standby(name));
         } else if (Files.exists(layout.volume(name))
+                && !isNewerThanOrder(volume)
                 && (order.getInstalledBy().isEmpty() || isInstalled(name, order.getInstalledBy()))) {
             // Checking first spares a running container's health checks the holds.
             users.requireNone(List.of(name), false);
@@ -161,7 +220,7 @@ final class Installer {
     }
 
     /** Keeps a volume, or a copy of it, for a day. */
-    void setAside(String name, Path directory) throws IOException {
+    private void setAside(String name, Path directory) throws IOException {
         renameAll(aside(name, directory));
     }
 

@@ -4,7 +4,6 @@ import dev.muster.api.PrepareWork;
 import dev.muster.api.StorageWork;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.task.StartCheck;
-import dev.muster.worker.volume.VolumeHolds;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -15,9 +14,9 @@ public final class NodeStorage implements AutoCloseable {
     private static final Logger LOG = System.getLogger(NodeStorage.class.getName());
 
     private final StorageLayout layout;
-    private final VolumeHolds holds;
     private final StorageExecutor executor;
     private final Clones clones;
+    private final VolumeGenerations generations;
     private final TransferServer transfers;
     private final Thread sweeping;
 
@@ -29,7 +28,6 @@ public final class NodeStorage implements AutoCloseable {
     public NodeStorage(Containers containers, Path runDirectory) {
         var node = containers.node();
         this.layout = new StorageLayout(node.volumes().root());
-        this.holds = node.volumes().holds();
         this.executor = new StorageExecutor(layout);
         var disk = new Disk(layout.volumes(), node.facts().hostname());
         var users = new VolumeUsers(containers);
@@ -38,7 +36,8 @@ public final class NodeStorage implements AutoCloseable {
         var reader = new VolumeReader(node, layout, disk, runDirectory);
         var copier = new Copier(disk, node.nanoClock());
         this.clones = new Clones(layout, reader, copier, freezer);
-        var sender = new Sender(layout, reader, clones, users);
+        this.generations = new VolumeGenerations(node.volumes(), disk.hostname());
+        var sender = new Sender(layout, reader, clones, users, generations);
         this.transfers = new TransferServer(sender);
         var installer = new Installer(layout, disk, users);
         var receiver = new Receiver(layout, disk, copier, installer, transfers, node.nanoClock());
@@ -46,13 +45,9 @@ public final class NodeStorage implements AutoCloseable {
         executor.onFailure(work -> sweeper.discard(work.getOperationId()));
         executor.handle(StorageWork.KindCase.PREPARE, (work, _) -> prepare(new StartCheck(node), work.getPrepare()));
         executor.handle(StorageWork.KindCase.SEND, (work, _) -> sender.serve(work, transfers));
-        executor.handle(StorageWork.KindCase.RECEIVE, (work, _) -> receiver.receive(work));
-        executor.handle(
-                StorageWork.KindCase.INSTALL,
-                (work, _) -> installer.install(
-                        work.getOperationId(),
-                        layout.copies(work, work.getInstall().getStandby()),
-                        true));
+        executor.handle(StorageWork.KindCase.RECEIVE, receiver::receive);
+        executor.handle(StorageWork.KindCase.INSTALL, installer::install);
+        executor.handle(StorageWork.KindCase.ADOPT, generations::adopt);
         executor.handle(StorageWork.KindCase.RETIRE, (work, _) -> {
             sweeper.discard(work.getRetire().getInstalledBy());
             installer.retire(work);
@@ -86,16 +81,16 @@ public final class NodeStorage implements AutoCloseable {
         return transfers;
     }
 
-    public VolumeHolds holds() {
-        return holds;
-    }
-
     public StorageLayout layout() {
         return layout;
     }
 
     public StorageExecutor executor() {
         return executor;
+    }
+
+    public VolumeGenerations generations() {
+        return generations;
     }
 
     public Clones clones() {

@@ -1,7 +1,9 @@
 package dev.muster.worker.storage;
 
+import dev.muster.api.DataVersion;
 import dev.muster.api.Peer;
 import dev.muster.api.ReceiveWork;
+import dev.muster.api.StorageReport;
 import dev.muster.api.StorageWork;
 import dev.muster.api.TransferFrame;
 import dev.muster.api.TransferGrpc;
@@ -11,6 +13,7 @@ import dev.muster.pki.ManagerAddress;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.rpc.Conversation;
 import dev.muster.wire.GrpcConversation;
+import dev.muster.worker.volume.VolumeVersions;
 import io.grpc.ManagedChannel;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
@@ -18,7 +21,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -44,35 +46,45 @@ record Receiver(
     /** The first clone without reflinks is a whole copy. */
     private static final Duration CLONE_TIMEOUT = Duration.ofHours(6);
 
-    void receive(StorageWork work) throws IOException, InterruptedException {
+    void receive(StorageWork work, StorageReport.Builder report) throws IOException, InterruptedException {
         var directories = layout.copies(work, work.getReceive().getMode() == ReceiveWork.Mode.STANDBY);
         switch (work.getReceive().getMode()) {
             case AHEAD -> {
                 installer.requireVacant(directories.keySet());
                 copier.ahead(() -> disk.syncAlong(() -> pass(work, directories, false)));
             }
-            case STANDBY -> disk.syncAlong(() -> pass(work, directories, false));
+            case STANDBY -> {
+                var pass = TransferPass.newBuilder();
+                disk.syncAlong(() -> pass.mergeFrom(pass(work, directories, false)));
+                // Last, so that a copy with a generation is complete and on the disk.
+                for (var copy : directories.entrySet()) {
+                    VolumeVersions.store(
+                            copy.getValue(),
+                            pass.getVolumesOrThrow(copy.getKey()).getGeneration());
+                    report.putVersions(
+                            copy.getKey(), VolumeVersions.read(copy.getValue()).orElseThrow());
+                }
+            }
             case LAST -> {
                 // Once a volume is installed, all copies are complete and on the disk.
                 if (directories.keySet().stream()
                         .noneMatch(name -> installer.isInstalled(name, work.getOperationId()))) {
                     pass(work, directories, true);
                 }
-                installer.install(work.getOperationId(), directories, false);
+                installer.install(work, report);
             }
             case UNRECOGNIZED -> throw new WorkFailure("this node's version of Muster cannot do that: upgrade it");
         }
     }
 
-    private void pass(StorageWork work, Map<String, Path> directories, boolean last)
+    private TransferPass pass(StorageWork work, Map<String, Path> directories, boolean last)
             throws IOException, InterruptedException {
         long deadline = nanoClock.getAsLong() + PATIENCE.toNanos();
         int breaks = 0;
         while (true) {
             long begun = nanoClock.getAsLong();
             try {
-                attempt(work, directories, last);
-                return;
+                return attempt(work, directories, last);
             } catch (CopySource.Unavailable e) {
                 long now = nanoClock.getAsLong();
                 if (now - begun > PATIENCE.toNanos() && ++breaks <= MAX_BREAKS) {
@@ -89,7 +101,7 @@ record Receiver(
         }
     }
 
-    private void attempt(StorageWork work, Map<String, Path> directories, boolean last)
+    private TransferPass attempt(StorageWork work, Map<String, Path> directories, boolean last)
             throws IOException, InterruptedException {
         var settings = transfers.settings();
         var order = work.getReceive();
@@ -110,25 +122,24 @@ record Receiver(
                 release(pass, directories);
             }
             (order.getMode() == ReceiveWork.Mode.AHEAD ? copier.live() : copier).pass(source, pass, directories, last);
+            return pass;
         } finally {
             channel.shutdownNow();
         }
     }
 
-    /**
-     * Lets standby copies be overwritten: they count as incomplete until the pass has ended. The options have the time of a
-     * volume's creation. If they differ, the home has lost its volume and made a new one, so the copy is all that is left.
-     */
+    /** Lets standby copies be overwritten: they count as incomplete until the pass has ended. */
     private void release(TransferPass pass, Map<String, Path> directories) throws IOException {
         for (var copy : directories.entrySet()) {
-            var options = copy.getValue().resolve(StorageLayout.OPTIONS);
-            if (Files.exists(options)
-                    && !Arrays.equals(
-                            Files.readAllBytes(options),
-                            pass.getVolumesOrThrow(copy.getKey()).getOptions().toByteArray())) {
-                installer.setAside(copy.getKey(), copy.getValue());
-            }
-            Files.deleteIfExists(options);
+            var source = pass.getVolumesOrThrow(copy.getKey());
+            installer.keepUncovered(
+                    copy.getKey(),
+                    DataVersion.newBuilder()
+                            .setId(VolumeVersions.id(source.getOptions().toByteArray()))
+                            .setGeneration(source.getPreviousGeneration())
+                            .build());
+            Files.deleteIfExists(copy.getValue().resolve(StorageLayout.OPTIONS));
+            VolumeVersions.store(copy.getValue(), 0);
         }
     }
 

@@ -37,9 +37,11 @@ final class Sender extends TransferGrpc.TransferImplBase {
     private final VolumeReader reader;
     private final Clones clones;
     private final VolumeUsers users;
+    private final VolumeGenerations generations;
     private final Map<String, Offer> offers = new ConcurrentHashMap<>();
 
-    Sender(StorageLayout layout, VolumeReader reader, Clones clones, VolumeUsers users) {
+    Sender(StorageLayout layout, VolumeReader reader, Clones clones, VolumeUsers users, VolumeGenerations generations) {
+        this.generations = generations;
         this.layout = layout;
         this.reader = reader;
         this.clones = clones;
@@ -213,9 +215,11 @@ final class Sender extends TransferGrpc.TransferImplBase {
         private TransferPass begin(boolean last) throws IOException, InterruptedException {
             try (var _ = beginning.holdInterruptibly()) {
                 begun = false;
+                generations.check(work);
                 TransferPass pass;
                 if (work.getSend().getClone()) {
                     pass = clones.pass(names.stream().collect(Collectors.toMap(name -> name, layout::clone)));
+                    pass = generations.advance(work, pass);
                 } else {
                     if (last && hold.isEmpty()) {
                         hold = Optional.of(

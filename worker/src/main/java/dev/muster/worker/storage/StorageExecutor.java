@@ -157,8 +157,14 @@ public final class StorageExecutor implements AutoCloseable {
                 : Optional.empty());
     }
 
+    /** Takes the reports of works. */
+    @FunctionalInterface
+    public interface Managers {
+        void accept(StorageReport report) throws InterruptedException;
+    }
+
     /** Sends the report of each assigned work that has ended or ends, once for each call. Never returns normally. */
-    public void report(Consumer<StorageReport> managers) throws InterruptedException {
+    public void report(Managers managers) throws InterruptedException {
         var sent = new HashSet<Run>();
         while (true) {
             var due = new ArrayList<StorageReport>();
@@ -171,7 +177,9 @@ public final class StorageExecutor implements AutoCloseable {
                 }
                 return !due.isEmpty();
             });
-            due.forEach(managers);
+            for (var report : due) {
+                managers.accept(report);
+            }
         }
     }
 

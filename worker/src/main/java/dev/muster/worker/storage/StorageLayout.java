@@ -4,6 +4,7 @@ import dev.muster.api.ReceiveWork;
 import dev.muster.api.StorageWork;
 import dev.muster.api.WorkVolume;
 import dev.muster.host.AtomicFiles;
+import dev.muster.worker.volume.VolumeReporter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -42,11 +43,16 @@ public record StorageLayout(Path volumes) {
     }
 
     Path standby(String name) {
-        return child(root().resolve("standby"), name);
+        return child(volumes.resolve(VolumeReporter.STANDBY), name);
     }
 
     Path standby(WorkVolume volume) {
         return standby(volume.getName()).resolve(Integer.toString(volume.getDirectory()));
+    }
+
+    /** Both directories of a standby copy. */
+    List<Path> standbyDirectories(String name) {
+        return List.of(standby(name).resolve("0"), standby(name).resolve("1"));
     }
 
     /** The work's standby or incoming directories, or the old copies that it names, by the volume's name. */
@@ -73,7 +79,7 @@ public record StorageLayout(Path volumes) {
 
     /** Holds the volumes that were replaced or have moved. */
     Path aside() {
-        return root().resolve("aside");
+        return volumes.resolve(VolumeReporter.ASIDE);
     }
 
     /** The directory that the managers have chosen for an old copy. */
@@ -120,7 +126,7 @@ public record StorageLayout(Path volumes) {
                         volume(name),
                         work.getInstall().getStandby() ? standby(name) : incoming(work.getOperationId(), name));
             case RETIRE -> List.of(work.getRetire().getStandby() ? standby(name) : volume(name));
-            case PREPARE, PRUNE, KIND_NOT_SET -> List.of();
+            case PREPARE, ADOPT, PRUNE, KIND_NOT_SET -> List.of();
         };
     }
 }

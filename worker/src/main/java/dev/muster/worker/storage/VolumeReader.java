@@ -9,6 +9,7 @@ import dev.muster.host.Program;
 import dev.muster.host.RunningProgram;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.task.NodeServices;
+import dev.muster.worker.volume.VolumeInventory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -101,7 +102,9 @@ final class VolumeReader {
     }
 
     private TransferPass synced(TransferPass.Builder pass, boolean last) throws InterruptedException {
-        if (!last) {
+        // A read-only disk has nothing to write, and may refuse to try.
+        if (!last
+                && !pass.getVolumesMap().keySet().stream().map(layout::volume).allMatch(VolumeInventory::isReadOnly)) {
             disk.sync();
         }
         return pass.build();

@@ -60,9 +60,13 @@ public record AssignedTask(
                 .or(() -> PredefinedNetwork.of(id).map(PredefinedNetwork::network));
     }
 
-    /** The task as only the journal has it. A job or a hook does not start: it may have run elsewhere meanwhile. */
+    /**
+     * The task as only the journal has it. A job or a hook does not start: it may have run elsewhere meanwhile. Nor does a task
+     * with data: the journal may be from the same old disk.
+     */
     public AssignedTask unconfirmed() {
-        return task.getDesiredState() != TaskState.TASK_COMPLETE
+        boolean hasData = task.getDesiredState() == TaskState.TASK_RUNNING && task.getExpectedVolumesCount() > 0;
+        return task.getDesiredState() != TaskState.TASK_COMPLETE && !hasData
                 ? this
                 : new AssignedTask(
                         task.toBuilder().setDesiredState(TaskState.TASK_READY).build(),

@@ -231,6 +231,7 @@ final class TaskController {
             new Teardown(node, taskId).release();
             progress.ended(Optional.empty());
         }
+        new TaskMounts(node).requireData(assigned().task(), true);
         var preparation = new Preparation(node, hooks.next());
         if (!hooks.beforePreparation() || !progress.whilePlanned(new TaskStep.Prepare(), preparation::gather)) {
             return;
@@ -245,6 +246,7 @@ final class TaskController {
 
     private void startContainer() throws InterruptedException {
         long begun = node.nanoClock().getAsLong();
+        new TaskMounts(node).requireData(assigned().task(), false);
         int pid = new HeldContainer(node, taskId, spec).start();
         startedNanos = node.nanoClock().getAsLong();
         node.startTimes().started(startedNanos - begun);

@@ -26,11 +26,13 @@ public final class TaskFailure extends RuntimeException {
     private final boolean temporary;
     private final Duration notBefore;
     private final Code code;
+    private final String subject;
 
     private TaskFailure(String message, boolean temporary, Throwable cause) {
         super(message, cause);
         this.temporary = temporary;
         this.notBefore = cause instanceof ImageFailure image ? image.notBefore() : Duration.ZERO;
+        this.subject = "";
         this.code = switch (cause) {
             case ImageFailure image -> image.code();
             case OverlayException overlay -> overlay.isPortInUse() ? Code.PORT_IN_USE : Code.NETWORK_FAILED;
@@ -39,11 +41,12 @@ public final class TaskFailure extends RuntimeException {
         };
     }
 
-    private TaskFailure(Code code, String message, boolean temporary) {
+    private TaskFailure(Code code, String subject, String message, boolean temporary) {
         super(message);
         this.temporary = temporary;
         this.notBefore = Duration.ZERO;
         this.code = code;
+        this.subject = subject;
     }
 
     static TaskFailure fatal(String message) {
@@ -51,7 +54,7 @@ public final class TaskFailure extends RuntimeException {
     }
 
     static TaskFailure fatal(Code code, String message) {
-        return new TaskFailure(code, message, false);
+        return new TaskFailure(code, "", message, false);
     }
 
     /** A failure that a retry may fix. */
@@ -60,7 +63,11 @@ public final class TaskFailure extends RuntimeException {
     }
 
     static TaskFailure temporary(Code code, String message) {
-        return new TaskFailure(code, message, true);
+        return new TaskFailure(code, "", message, true);
+    }
+
+    static TaskFailure wrongData(String volume, String message, boolean waits) {
+        return new TaskFailure(Code.WRONG_DATA, volume, message, waits);
     }
 
     /** @param image the one that the failed step was to run */
@@ -72,7 +79,7 @@ public final class TaskFailure extends RuntimeException {
         }
         return getCause() instanceof RuntimeFailure runtime
                 ? new Explained(runtime.reason(), text)
-                : Explained.of(code, getCause() instanceof ImageFailure ? image : "", text);
+                : Explained.of(code, getCause() instanceof ImageFailure ? image : subject, text);
     }
 
     /** True if the same step may succeed later with nothing changed. */
@@ -80,9 +87,9 @@ public final class TaskFailure extends RuntimeException {
         return temporary;
     }
 
-    /** True if the task waits for the cluster, so that another node would do no better. */
+    /** True if the task waits for the cluster or for its data, so that another node would do no better. */
     boolean waits() {
-        return getCause() instanceof CsiFailure csi && csi.waits();
+        return code == Code.WRONG_DATA || (getCause() instanceof CsiFailure csi && csi.waits());
     }
 
     /** The minimum wait before a retry, if a registry has asked for a pause; otherwise zero. */

@@ -5,6 +5,7 @@ import dev.muster.api.Driver;
 import dev.muster.api.Mount;
 import dev.muster.api.NestedMounts;
 import dev.muster.api.Reason.Code;
+import dev.muster.api.Task;
 import dev.muster.api.VolumeOptions;
 import dev.muster.api.container.DockerDirectory;
 import dev.muster.api.container.MountRules;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Turns a spec's mounts into what the runtime mounts. */
@@ -74,6 +76,22 @@ record TaskMounts(NodeServices node) {
                 .filter(target -> NestedMounts.inNamedVolume(effective.getMountsList(), target))
                 .limit(MAX_HIDDEN)
                 .toList();
+    }
+
+    /**
+     * Fails unless the task's volumes have the data that the managers expect. Creates nothing.
+     *
+     * @param waits false once the container is created: it would keep the wrong directory, so its replacement must wait
+     */
+    void requireData(Task task, boolean waits) {
+        new TreeMap<>(task.getExpectedVolumesMap()).forEach((name, expected) -> {
+            var problem = node.volumes()
+                    .inventory()
+                    .problem(name, expected, node.facts().hostname());
+            if (problem.isPresent()) {
+                throw TaskFailure.wrongData(name, problem.get() + "; see: muster volume status", waits);
+            }
+        });
     }
 
     /** The mounts in the spec's order. Volumes are created, mounted and filled as a side effect. */

@@ -1,5 +1,6 @@
 package dev.muster.worker.volume;
 
+import dev.muster.api.DataCheck;
 import dev.muster.host.AtomicFiles;
 import dev.muster.host.FileTrees;
 import dev.muster.worker.event.HostEvents;
@@ -7,7 +8,6 @@ import dev.muster.worker.lock.StateLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +27,11 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class LocalVolumes {
     static final String CONTENT = "_data";
 
-    /** The directory in which the first content is collected, so that a volume is either empty or complete. */
-    private static final String FILLING = "_new";
-
     private final Path root;
     private final InstantSource clock;
     private final VolumeMounts mounts;
-    private final KeptVolumes kept;
+    private final VolumeInventory inventory;
+    private final VolumeReporter reporter;
     private final RemovedVolumes removed;
     private final VolumePlugins plugins;
     private final PluginVolumes external;
@@ -56,30 +54,37 @@ public final class LocalVolumes {
         }
     }
 
-    private LocalVolumes(Path root, InstantSource clock, VolumePlugins plugins, HostEvents events) throws IOException {
+    private LocalVolumes(Path root, InstantSource clock, VolumePlugins plugins, HostEvents events, String boot)
+            throws IOException {
         this.events = events;
         this.root = root;
         this.clock = clock;
         this.mounts = new VolumeMounts();
         this.plugins = plugins;
         this.external = new PluginVolumes(root, plugins);
-        this.kept = new KeptVolumes(root);
+        this.inventory = new VolumeInventory(root, boot);
         this.removed = new RemovedVolumes(root);
+        this.reporter = new VolumeReporter(root, inventory, removed, slots::containsKey, DataCheck.MAX_LISTED);
         removed.finish();
     }
 
     /** For a node without plugins. */
     public static LocalVolumes open(Path root, InstantSource clock, HostEvents events) {
-        return open(root, clock, events, new VolumePlugins(List.of(), VolumePlugins.TIMEOUT));
+        return open(root, clock, events, new VolumePlugins(List.of(), VolumePlugins.TIMEOUT), "");
     }
 
-    /** Makes the directory if it is missing. */
-    public static LocalVolumes open(Path root, InstantSource clock, HostEvents events, VolumePlugins plugins) {
+    /**
+     * Makes the directory if it is missing.
+     *
+     * @param boot differs after each boot of the host
+     */
+    public static LocalVolumes open(
+            Path root, InstantSource clock, HostEvents events, VolumePlugins plugins, String boot) {
         try {
             Files.createDirectories(root, AtomicFiles.mode("rwx--x---"));
-            return new LocalVolumes(root.toRealPath(), clock, plugins, events);
+            return new LocalVolumes(root.toRealPath(), clock, plugins, events, boot);
         } catch (IOException e) {
-            throw io("could not create the directory for volumes " + root, e);
+            throw VolumeFailure.io("could not create the directory for volumes " + root, e);
         }
     }
 
@@ -113,13 +118,13 @@ public final class LocalVolumes {
         }
         try {
             Files.createDirectories(directory, AtomicFiles.mode("rwx-----x"));
-            makeContent(volume.mountpoint());
+            VolumeContent.make(volume.mountpoint());
             limitNew(volume);
             VolumeFile.write(directory, volume);
             events.volume("create", volume.name());
             return volume;
         } catch (IOException e) {
-            throw io("could not create volume " + request.name(), e);
+            throw VolumeFailure.io("could not create volume " + request.name(), e);
         }
     }
 
@@ -127,16 +132,11 @@ public final class LocalVolumes {
         try {
             SizeLimits.enforce(volume);
         } catch (VolumeFailure e) {
-            if (isEmpty(volume.mountpoint())) {
+            if (VolumeContent.isEmpty(volume.mountpoint())) {
                 FileTrees.delete(root.resolve(volume.name()));
             }
             throw e;
         }
-    }
-
-    private static void makeContent(Path content) throws IOException {
-        Files.createDirectories(content);
-        Files.setPosixFilePermissions(content, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     /**
@@ -160,7 +160,7 @@ public final class LocalVolumes {
             if (options.isPresent()) {
                 mounts.mount(volume, options.get(), () -> unmountUnused(volume));
             }
-            fill(volume, !volume.options().isEmpty(), filler);
+            VolumeContent.fill(volume, !volume.options().isEmpty(), filler);
             events.volume("mount", volume.name());
             return volume;
         }
@@ -171,30 +171,6 @@ public final class LocalVolumes {
             if (slot.users.isEmpty()) {
                 mounts.unmount(volume);
             }
-        }
-    }
-
-    private void fill(Volume volume, boolean inPlace, VolumeFiller filler) {
-        var content = volume.mountpoint();
-        try {
-            if (!isEmpty(content)) {
-                return;
-            }
-            if (inPlace) {
-                filler.fill(content);
-                return;
-            }
-            var beside = content.resolveSibling(FILLING);
-            FileTrees.delete(beside);
-            makeContent(beside);
-            if (filler.fill(beside)) {
-                // Moving over an empty directory is atomic: the volume is empty or complete, even after a crash.
-                AtomicFiles.rename(beside, content);
-            } else {
-                FileTrees.delete(beside);
-            }
-        } catch (IOException e) {
-            throw io("could not populate volume " + volume.name(), e);
         }
     }
 
@@ -237,11 +213,12 @@ public final class LocalVolumes {
         }
         mounts.unmount(volume.get());
         events.volume("unmount", name);
+        changed(volume.get());
         if (removeAnonymous && volume.get().anonymous()) {
             if (volume.get().ofPlugin()) {
                 external.remove(volume.get(), true);
             }
-            delete(directory);
+            delete(volume.get());
             // No other user ever uses this name.
             slots.remove(name);
         }
@@ -272,7 +249,7 @@ public final class LocalVolumes {
             if (volume.get().ofPlugin()) {
                 external.remove(volume.get(), force);
             }
-            delete(root.resolve(name));
+            delete(volume.get());
             slots.remove(name);
         }
     }
@@ -282,7 +259,7 @@ public final class LocalVolumes {
         try (var _ = lock(name)) {
             inspect(name).ifPresent(volume -> {
                 mounts.unmount(volume);
-                delete(root.resolve(name));
+                delete(volume);
             });
         }
     }
@@ -293,12 +270,21 @@ public final class LocalVolumes {
         }
     }
 
-    private void delete(Path directory) {
+    private void delete(Volume volume) {
         try {
-            removed.delete(directory);
-            events.volume("destroy", directory.getFileName().toString());
+            removed.delete(root.resolve(volume.name()), !volume.anonymous() && volume.onThisDisk());
+            events.volume("destroy", volume.name());
         } catch (IOException e) {
-            throw io("could not remove volume " + directory.getFileName(), e);
+            throw VolumeFailure.io("could not remove volume " + volume.name(), e);
+        } finally {
+            changed(volume);
+        }
+    }
+
+    /** The next task may be placed at once, and its place depends on the volume's content. */
+    private void changed(Volume volume) {
+        if (!volume.anonymous()) {
+            reporter.wake();
         }
     }
 
@@ -317,13 +303,16 @@ public final class LocalVolumes {
             }
             return volumes;
         } catch (IOException e) {
-            throw io("could not list volumes in " + root, e);
+            throw VolumeFailure.io("could not list volumes in " + root, e);
         }
     }
 
-    /** The names of the volumes whose content exists only on this host and is not about to be removed. */
-    public List<String> kept() {
-        return kept.names();
+    public VolumeInventory inventory() {
+        return inventory;
+    }
+
+    public VolumeReporter reporter() {
+        return reporter;
     }
 
     public VolumePlugins plugins() {
@@ -380,16 +369,6 @@ public final class LocalVolumes {
             Thread.currentThread().interrupt();
             throw new VolumeFailure(VolumeFailure.Kind.IO, "waiting for volume " + name + " was interrupted", e);
         }
-    }
-
-    private static boolean isEmpty(Path directory) throws IOException {
-        try (var entries = Files.list(directory)) {
-            return entries.findAny().isEmpty();
-        }
-    }
-
-    private static VolumeFailure io(String what, IOException e) {
-        return new VolumeFailure(VolumeFailure.Kind.IO, what + ": " + e.getMessage(), e);
     }
 
     /** The directory of all volumes, in the data directory of the node. */

@@ -1,5 +1,6 @@
 package dev.muster.worker.volume;
 
+import java.io.IOException;
 import java.util.Collection;
 
 /** A volume cannot be created, used or removed. The message gives the volume, the reason and the remedy. */
@@ -34,6 +35,10 @@ public final class VolumeFailure extends RuntimeException {
     public static VolumeFailure inUse(String name, Collection<String> users) {
         return new VolumeFailure(
                 Kind.IN_USE, "remove " + name + ": volume is in use - [" + String.join(", ", users) + "]");
+    }
+
+    static VolumeFailure io(String what, IOException e) {
+        return new VolumeFailure(Kind.IO, what + ": " + e.getMessage(), e);
     }
 
     public Kind kind() {

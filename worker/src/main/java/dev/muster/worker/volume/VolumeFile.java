@@ -3,13 +3,16 @@ package dev.muster.worker.volume;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.api.Ids;
 import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,6 +21,8 @@ import java.util.TreeMap;
 final class VolumeFile {
     private static final String NAME = "opts.json";
     private static final ObjectMapper JSON = JsonMapper.builder().build();
+
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     private VolumeFile() {}
 
@@ -48,8 +53,21 @@ final class VolumeFile {
         }
     }
 
+    /** A volume without an id is known by its time of creation, which its copies have too. */
+    static String id(byte[] content) throws IOException {
+        var root = JSON.readTree(content);
+        try {
+            var created = Instant.parse(root.path("createdAt").asText());
+            return root.path("id").asText(VolumeVersions.DERIVED + created.getEpochSecond() + "-" + created.getNano());
+        } catch (DateTimeParseException e) {
+            throw new IOException(NAME + " is damaged", e);
+        }
+    }
+
+    /** For a new volume: it gets a new id. */
     static void write(Path directory, Volume volume) throws IOException {
         var root = JSON.createObjectNode();
+        root.put("id", Ids.create(RANDOM));
         root.put("driver", volume.driver());
         root.put("createdAt", volume.createdAt().toString());
         root.put("anonymous", volume.anonymous());

@@ -14,9 +14,12 @@ import dev.muster.host.Program;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.LocalConversation;
 import dev.muster.worker.backup.ResticWatch.Limits;
+import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.storage.StorageHandler;
 import dev.muster.worker.storage.StorageLayout;
-import dev.muster.worker.volume.VolumeHolds;
+import dev.muster.worker.storage.VolumeGenerations;
+import dev.muster.worker.volume.LocalVolumes;
+import dev.muster.worker.volume.VolumeRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,7 +47,7 @@ final class BackupLab {
     /** What was done to containers, in order. */
     final List<String> steps = new CopyOnWriteArrayList<>();
 
-    VolumeHolds holds = new VolumeHolds();
+    final LocalVolumes volumes;
     Runnable beforeRestic = () -> {};
     Instant now = START;
     String nodeId = "";
@@ -59,6 +62,7 @@ final class BackupLab {
         this.root = root;
         this.directory = root.resolve("target/volumes");
         this.layout = new StorageLayout(root.resolve("volumes"));
+        this.volumes = LocalVolumes.open(layout.volumes(), () -> now, new HostEvents());
         for (var part : List.of("keys", "locks", "snapshots", "index", "data")) {
             Files.createDirectories(directory.resolve(part));
         }
@@ -87,8 +91,8 @@ final class BackupLab {
     }
 
     Path write(String volume, String text) throws IOException {
-        var content = Files.createDirectories(layout.volume(volume).resolve("_data"));
-        Files.writeString(content.resolveSibling("opts.json"), "{}");
+        var content = volumes.create(new VolumeRequest(volume, "", Map.of(), Map.of(), false))
+                .mountpoint();
         return Files.writeString(content.resolve("file"), text);
     }
 
@@ -99,14 +103,13 @@ final class BackupLab {
     private BackupWorks works() {
         return new BackupWorks(
                 layout,
-                holds,
+                new VolumeGenerations(volumes, "node-1"),
                 this::copy,
                 new BeforeCommands(this::exec, commandLimit),
                 _ -> {
                     beforeRestic.run();
                     return restic();
                 },
-                "node-1",
                 () -> now);
     }
 

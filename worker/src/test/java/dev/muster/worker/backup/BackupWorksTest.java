@@ -14,9 +14,8 @@ import dev.muster.api.VolumeBackup;
 import dev.muster.host.Program;
 import dev.muster.host.SearchPath;
 import dev.muster.worker.backup.ResticWatch.Limits;
-import dev.muster.worker.event.HostEvents;
-import dev.muster.worker.volume.LocalVolumes;
 import dev.muster.worker.volume.VolumeRequest;
+import dev.muster.worker.volume.VolumeVersions;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -24,7 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +65,7 @@ class BackupWorksTest {
                 .isEqualTo(VolumeBackup.newBuilder()
                         .setAt(Timestamps.of(START))
                         .setNode("node-1")
-                        .setBytes(5)
+                        .setBytes(3 + Files.size(lab.layout.volume("db").resolve("opts.json")))
                         .build());
         assertThat(lab.fetch(volume("copy").setSeries("logs@n1"), Optional.empty())
                         .getBackupsMap())
@@ -276,12 +275,12 @@ class BackupWorksTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theRemovalOfAVolumeWaitsForItsBackup(boolean live) throws Exception {
-        var volumes = LocalVolumes.open(lab.layout.volumes(), InstantSource.system(), new HostEvents());
+        var volumes = lab.volumes;
         var content = volumes.create(new VolumeRequest("logs", "", Map.of(), Map.of(), false))
                 .mountpoint();
         var file = Files.writeString(content.resolve("file"), "line");
         var removal = Thread.ofPlatform().unstarted(() -> volumes.remove("logs", false));
-        lab.holds = volumes.holds();
+
         lab.beforeRestic = () -> {
             lab.beforeRestic = () -> {};
             removal.start();
@@ -295,6 +294,34 @@ class BackupWorksTest {
         assertThat(file).doesNotExist();
         lab.fetch(volume("copy").setSeries("logs"), Optional.empty());
         assertThat(fetched("copy")).hasContent("line");
+    }
+
+    @Test
+    void theBackupsOfANewVolumeDoNotPushOutThoseOfADeletedOne() throws Exception {
+        var snapshots = new ArrayList<String>();
+        for (int hour = 0; hour < 4; hour++) {
+            if (hour == 2) {
+                lab.volumes.remove("db", false);
+            }
+            lab.write("db", "hour " + hour);
+            lab.now = lab.now.plus(Duration.ofHours(1));
+            snapshots.add(lab.backup(volume("db")).getBackupsOrThrow("db").getSnapshot());
+        }
+
+        var report = lab.prune(volume("db").putKeep("last", 1));
+
+        assertThat(report.getForgottenList()).containsExactly(snapshots.get(0), snapshots.get(2));
+    }
+
+    @Test
+    void aDiskFromBeforeTheLastBackupIsNotBackedUp() throws Exception {
+        lab.write("db", "new");
+        var saved = lab.backup(volume("db").setGeneration(7)).getVersionsOrThrow("db");
+        VolumeVersions.store(lab.layout.volume("db"), 6);
+
+        assertThatThrownBy(() -> lab.backup(volume("db").setExpected(saved).setGeneration(9)))
+                .hasMessage("volume db has outdated data on node-1");
+        assertThat(lab.restic().snapshots()).map(Restic.Snapshot::dataId).containsExactly(saved.getId());
     }
 
     static boolean hasRestic() {

@@ -275,10 +275,16 @@ class LocalVolumesTest {
         assertThatThrownBy(() -> volumes.remove("db", false)).hasMessageContaining("could not remove volume db");
 
         new Program("chattr", "-R", "-i", temporary.toString()).run().check();
+        var left = volumes.root()
+                .resolve(".removed")
+                .toFile()
+                .listFiles()[0]
+                .toPath()
+                .resolve("db/_data");
+        assertThat(left).exists();
         assertThat(volumes.list()).isEmpty();
         assertThat(reopened().create(named("db", Map.of())).mountpoint()).isEmptyDirectory();
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> volumes.root().resolve(".removed").toFile().list().length == 0);
+        await().atMost(Duration.ofMinutes(1)).until(() -> Files.notExists(left));
     }
 
     @Test

@@ -94,7 +94,8 @@ class PluginVolumesTest {
                 home.resolve("volumes"),
                 () -> Instant.EPOCH,
                 new HostEvents(),
-                new VolumePlugins(List.of(home), timeout));
+                new VolumePlugins(List.of(home), timeout),
+                "");
     }
 
     private static Volume use(LocalVolumes volumes, String user, String name, String driver) {

@@ -58,7 +58,7 @@ class SizeLimitsTest {
         var content = volumes.use("a", LIMITED, VolumeFiller.none()).mountpoint();
         Files.writeString(content.resolve("row"), "1");
         assertThat(shell(flood)).isNotZero();
-        assertThat(volumes.kept()).containsExactly("db");
+        assertThat(volumes.inventory().names()).containsExactly("db");
         volumes.release("a", false);
         assertThat(shell("cd disk; cp -a volumes/db copy; rm copy/_data/flood; mv volumes/db old; mv copy volumes/db"))
                 .isZero();
@@ -69,6 +69,7 @@ class SizeLimitsTest {
         volumes.release("b", false);
         volumes.remove("db", false);
         assertThat(volumes.root()).isDirectoryNotContaining("glob:**/db");
+        volumes.reporter().new Session(_ -> true).report();
         assertThat(volumes.root().resolve(".removed")).isEmptyDirectory();
     }
 

@@ -1,5 +1,6 @@
 package dev.muster.cli.volume;
 
+import dev.muster.api.AdoptVolumeRequest;
 import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.CancelStorageOperationRequest;
 import dev.muster.api.ForgetVolumeRequest;
@@ -24,6 +25,12 @@ final class DataCommands {
 
     static List<Command> commands() {
         return List.of(
+                Command.of(
+                        "adopt",
+                        "[OPTIONS] VOLUME NODE",
+                        "Make what a node has the data of a volume",
+                        () -> waiting().bool("force", 'f', "Use it even if another node has the newest data"),
+                        DataCommands::adopt),
                 Command.of(
                         "backup",
                         "[OPTIONS] VOLUME",
@@ -51,12 +58,13 @@ final class DataCommands {
                 Command.of(
                         "promote",
                         "[OPTIONS] VOLUME",
-                        "Use the standby copy of a volume whose node is lost",
+                        "Use the standby copy of a volume whose node or data is lost",
                         () -> waiting()
+                                .text("at", "The old copy of this time, as `muster backup status` shows it")
                                 .bool(
                                         "force",
                                         'f',
-                                        "Use it even if a backup is newer, or tasks have started with an empty volume"),
+                                        "Use it even if a backup is newer, or the volume may have newer data"),
                         DataCommands::promote),
                 Command.of(
                         "restore",
@@ -98,7 +106,17 @@ final class DataCommands {
     private static void promote(Invocation invocation) {
         var request =
                 PromoteVolumeRequest.newBuilder().setName(invocation.first()).setForce(invocation.is("force"));
+        TimeFlag.instant(invocation, "at")
+                .ifPresent(at -> request.getAtBuilder().setSeconds(at.getEpochSecond()));
         await(invocation, invocation.call(StorageCalls.promoteVolume(), request.build()));
+    }
+
+    private static void adopt(Invocation invocation) {
+        var request = AdoptVolumeRequest.newBuilder()
+                .setName(invocation.first())
+                .setNode(invocation.operands().getLast())
+                .setForce(invocation.is("force"));
+        await(invocation, invocation.call(StorageCalls.adoptVolume(), request.build()));
     }
 
     private static Flags restoreFlags() {

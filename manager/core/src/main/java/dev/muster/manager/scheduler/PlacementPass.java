@@ -143,6 +143,7 @@ final class PlacementPass {
             Candidate.formerOf(state, task).filter(TaskStates::active).ifPresent(candidates::leaves);
         }
         var free = new ArrayList<VolumeHomes>();
+        var restricted = new ArrayList<VolumeHomes>();
         for (var task : group.tasks()) {
             if (full()) {
                 return;
@@ -153,11 +154,20 @@ final class PlacementPass {
             if (obstacle.isPresent()) {
                 explain(List.of(task), obstacle.get());
             } else if (waitedFor.isEmpty()) {
-                free.add(homes);
+                (homes.restriction().isPresent() ? restricted : free).add(homes);
             } else {
                 // In a group of its own, or it could take the place that is kept for another slot.
                 bringHome(new TaskGroup(group.revision(), List.of(task)), task, homes, waitedFor);
             }
+        }
+        for (var homes : restricted) {
+            var one = new TaskGroup(group.revision(), List.of(homes.task()));
+            var filters = NodeFilter.of(state, one, addresses, clusterVolumes);
+            spread(
+                    one,
+                    List.of(homes),
+                    Stream.concat(filters.stream(), homes.restriction().stream())
+                            .toList());
         }
         if (!free.isEmpty()) {
             var rest = new TaskGroup(
@@ -167,7 +177,7 @@ final class PlacementPass {
     }
 
     private void spread(TaskGroup group, List<VolumeHomes> tasks, List<NodeFilter> filters) {
-        var tree = tree(group, Math.min(remaining, tasks.size()), filters);
+        var tree = tree(group, Math.clamp(remaining, 1, tasks.size()), filters);
         var shrinking = filters.stream().filter(filter -> !filter.lasting()).toList();
         Predicate<Candidate> fits = candidate -> passes(shrinking, candidate, Optional.empty());
         var left = new ArrayList<Task>();

@@ -4,14 +4,17 @@ import dev.muster.api.Explained;
 import dev.muster.api.Node;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.StorageOperations;
+import dev.muster.api.Task;
 import dev.muster.api.Volume;
 import dev.muster.manager.service.fit.FilterDetails;
-import dev.muster.manager.service.volume.NewestCopy;
-import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.SlotVolumes;
+import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What the records of a task's volumes say about its place. A recorded home wins over what nodes report, which may be
@@ -20,15 +23,13 @@ import java.util.stream.Stream;
  * @param records of those volumes that only this task of its service uses
  */
 record RecordedHome(ClusterState state, List<Volume> records) {
-    /** @param lastNode where the task's slot was last; a volume with a record of its own there is not the recorded one */
-    static RecordedHome of(ClusterState state, List<String> names, String lastNode) {
+    /** @param lastNode where the task's slot was last */
+    static RecordedHome of(ClusterState state, Task task, List<String> names, String lastNode) {
         return new RecordedHome(
                 state,
                 names.stream()
-                        .filter(name -> !VolumeRecords.hasOwn(state, name, lastNode))
-                        .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
-                        .filter(volume -> !volume.getHome().isEmpty()
-                                || !volume.getHeldBy().isEmpty())
+                        .flatMap(name -> SlotVolumes.record(state, task, name, lastNode).stream())
+                        .sorted(Comparator.comparing(Volume::getImplicit))
                         .toList());
     }
 
@@ -42,18 +43,27 @@ record RecordedHome(ClusterState state, List<Volume> records) {
                         volume.getName().equals(name) && volume.getHome().equals(nodeId));
     }
 
-    /** Why the task cannot be placed anywhere now. */
+    /** Why the task cannot be placed anywhere now. For wrong data it waits on its node, which alone knows when that changes. */
     Optional<Explained> obstacle() {
-        return records.stream()
-                .flatMap(volume -> held(volume).stream())
-                .findFirst()
-                .or(() -> records.stream()
-                        .flatMap(volume -> NewestCopy.of(state, volume)
-                                .advice()
-                                .map(text -> Explained.of(Code.VOLUME_ELSEWHERE, volume.getName(), text))
-                                .stream())
-                        .findFirst())
-                .or(this::apart);
+        var held = records.stream().flatMap(volume -> held(volume).stream()).findFirst();
+        if (held.isPresent()) {
+            return held;
+        }
+        var apart = apart();
+        for (var volume : records) {
+            var found = VolumeState.of(state, volume);
+            if (found instanceof VolumeState.Lost || (found instanceof VolumeState.Wrong && apart.isPresent())) {
+                return VolumeAdvice.of(state, volume).map(VolumeAdvice::reason);
+            }
+            if (found instanceof VolumeState.Unconfirmed(var nodeId) && !nodeId.equals(volume.getHome())) {
+                return Optional.of(Explained.of(
+                        Code.VOLUME_HELD,
+                        volume.getName(),
+                        "volume " + volume.getName() + " is held until " + NodeName.of(state, nodeId)
+                                + " has reported its copy, or is down"));
+            }
+        }
+        return apart;
     }
 
     private Optional<Explained> held(Volume volume) {

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Gives each waiting task a node, or the reason why there is none. A task without a suitable node is checked again when
@@ -121,7 +122,8 @@ public final class SchedulerReconciler implements ControlLoop {
                     .subMap(serviceId + ".", serviceId + "/")
                     .forEach((revisionId, tasks) -> groups.computeIfAbsent(revisionId, _ -> group(state, tasks)));
         }
-        if (touched.touches(Kind.KIND_VOLUME) || touched.touches(Kind.KIND_SERVICE)) {
+        if (Stream.of(Kind.KIND_VOLUME, Kind.KIND_REPORTED_VOLUME, Kind.KIND_SERVICE)
+                .anyMatch(touched::touches)) {
             state.taskQueries().waitingTasks().forEach((revisionId, tasks) -> {
                 if (HomeVolumes.hasLocal(
                         state.revision(tasks.firstEntry().getValue()).getTask())) {

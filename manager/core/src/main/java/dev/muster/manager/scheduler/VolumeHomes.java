@@ -16,8 +16,9 @@ import dev.muster.manager.service.fit.FilterDetails;
 import dev.muster.manager.service.fit.NodeFilter;
 import dev.muster.manager.service.fit.TaskGroup;
 import dev.muster.manager.service.placement.Constraints;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.HomeVolumes;
-import dev.muster.manager.service.volume.RejoinedHosts;
+import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
 import java.util.Comparator;
@@ -30,7 +31,8 @@ import java.util.stream.Collectors;
  * Where the named volumes of a task have content. A volume is on one node: on any other the task would begin with an
  * empty one. A task waits for the node of the volumes that it alone uses in its service, since an empty database that
  * takes new data does more harm than a database that is down. A volume that all replicas mount is on each node anyway:
- * a new task goes back to where its slot was, if it can, else wherever there is room. Pure.
+ * a new task goes back to where its slot was, if it can, else wherever there is room. For numbered replicas, see
+ * {@link NumberedHome}. Pure.
  */
 final class VolumeHomes {
     /** How many nodes and volumes a text names; limited because the text is stored with the task. */
@@ -46,6 +48,7 @@ final class VolumeHomes {
     private final List<String> volumes;
 
     private final RecordedHome recorded;
+    private final Optional<NumberedHome> numbered;
 
     VolumeHomes(ClusterState state, TaskGroup group, Task task) {
         this.state = state;
@@ -60,7 +63,9 @@ final class VolumeHomes {
         this.volumes = exclusive.isEmpty() ? all : exclusive;
         this.recorded = exclusive.isEmpty() || state.volumes().isEmpty()
                 ? new RecordedHome(state, List.of())
-                : RecordedHome.of(state, exclusive, last().map(Task::getNodeId).orElse(""));
+                : RecordedHome.of(
+                        state, task, exclusive, last().map(Task::getNodeId).orElse(""));
+        this.numbered = NumberedHome.of(state, task, exclusive);
     }
 
     Task task() {
@@ -79,6 +84,17 @@ final class VolumeHomes {
 
     /** The nodes that have the task's volumes; the task waits for one of them. Empty if it can start anywhere. */
     List<Node> nodes() {
+        var nodes = nodesOfExclusive();
+        return nodes.isEmpty() ? numbered.flatMap(NumberedHome::node).stream().toList() : nodes;
+    }
+
+    /** For a task without {@link #nodes}: keeps it away from the data of other slots. */
+    Optional<NodeFilter> restriction() {
+        return numbered.map(NumberedHome::awayFromOthers);
+    }
+
+    /** Without a record, the tasks and the reported names choose the first home. */
+    private List<Node> nodesOfExclusive() {
         if (exclusive.isEmpty()) {
             return List.of();
         }
@@ -141,6 +157,7 @@ final class VolumeHomes {
 
     private boolean has(Node node, String volume) {
         return recorded.has(volume, node.getId())
+                || numbered.filter(home -> home.has(volume, node.getId())).isPresent()
                 || state.nodesWithVolume(volume).contains(node.getId());
     }
 
@@ -221,17 +238,22 @@ final class VolumeHomes {
                 .filter(volume -> has(home, volume))
                 .limit(MAX_NAMED)
                 .toList();
+        if (!here.isEmpty() && NodeEligibility.unreachable(Optional.of(home))) {
+            return VolumeAdvice.ofLost(state, here, home.getId()).reason();
+        }
         var text = reasons
                 + (here.size() == 1 ? "volume " : "volumes ")
                 + String.join(", ", here)
                 + (here.size() == 1 ? " is on " : " are on ")
                 + FilterDetails.name(home)
                 + obstacle.map(which -> ", " + which).orElse("")
-                + (obstacle.isPresent() && home.getStatus().getState() == NodeState.NODE_READY && !here.isEmpty()
+                + (obstacle.isPresent()
+                                && home.getStatus().getState() == NodeState.NODE_READY
+                                && !here.isEmpty()
+                                && !exclusive.isEmpty()
                         ? "; to move the data too: muster volume move " + here.getFirst()
                         : "")
-                + RejoinedHosts.advice(state, here, home.getId())
-                        .or(() -> HomeVolumes.startEmptyAdvice(state, here))
+                + HomeVolumes.startEmptyAdvice(state, here)
                         .map(advice -> "; " + advice)
                         .orElse("");
         return Explained.of(Code.VOLUME_ELSEWHERE, here, text);

@@ -131,7 +131,12 @@ public final class ClusterState {
 
     /** Ids of the nodes that have content in a volume of the name. */
     public Set<String> nodesWithVolume(String name) {
-        return indexes.nodes().byVolume().at(name).keySet();
+        return indexes.volumes()
+                .nodesWithContent(name, indexes.nodes().byVolume().at(name).keySet());
+    }
+
+    public VolumeIndex volumeIndex() {
+        return indexes.volumes();
     }
 
     public Optional<Node> node(String id) {
@@ -235,7 +240,7 @@ public final class ClusterState {
                 : RegistryNames.ofImage(image).map(name -> logins().get(name));
     }
 
-    /** The records of volumes, by id. Most volumes have none. */
+    /** The records of volumes, by id. */
     public SortedMap<String, Volume> volumes() {
         return table(Kind.KIND_VOLUME);
     }

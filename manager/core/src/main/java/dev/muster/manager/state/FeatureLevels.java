@@ -11,6 +11,7 @@ import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.Service;
+import dev.muster.api.StorageOperation;
 import dev.muster.api.StoredObject;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +32,9 @@ public final class FeatureLevels {
     }
 
     private static int needed(StoredObject object) {
+        if (isNewIn030(object)) {
+            return FeatureLevel.V0_3_0;
+        }
         if (isNewIn020(object)) {
             return FeatureLevel.V0_2_0;
         }
@@ -38,6 +42,13 @@ public final class FeatureLevels {
             return FeatureLevel.V0_1_0;
         }
         return isNewInDevBuild2(object) ? FeatureLevel.DEV_BUILD_2 : 0;
+    }
+
+    private static boolean isNewIn030(StoredObject object) {
+        return object.hasReportedVolume()
+                || object.getNode().hasVolumeList()
+                || object.getVolume().hasVersion()
+                || object.getOperation().getType() == StorageOperation.Type.ADOPT;
     }
 
     private static boolean isNewIn020(StoredObject object) {

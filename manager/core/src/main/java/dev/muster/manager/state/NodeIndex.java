@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param byHostname nodes by the {@link #caseKey} of their hostnames
  * @param byAddress nodes by the address at which others reach them
  * @param byIp the same by number, for IPv4 addresses
- * @param byVolume ids of nodes by the volumes with content that they have
+ * @param byVolume ids of the nodes that report only names, by their volumes with content
  */
 record NodeIndex(
         PersistentMap<String, Node> managers,
@@ -56,13 +56,14 @@ record NodeIndex(
     private static boolean sameVolumes(@Nullable Node before, @Nullable Node after) {
         return before != null
                 && after != null
+                && before.hasVolumeList() == after.hasVolumeList()
                 && before.getDescription()
                         .getVolumesList()
                         .equals(after.getDescription().getVolumesList());
     }
 
     private static Set<String> volumes(@Nullable Node node) {
-        return node == null || node.getDescription().getVolumesCount() == 0
+        return node == null || node.hasVolumeList() || node.getDescription().getVolumesCount() == 0
                 ? Set.of()
                 : new TreeSet<>(node.getDescription().getVolumesList());
     }

@@ -121,6 +121,7 @@ final class ReferenceRules {
             case KIND_TASK,
                     KIND_CLUSTER,
                     KIND_VOLUME,
+                    KIND_REPORTED_VOLUME,
                     KIND_AUDIT,
                     KIND_USER,
                     KIND_STACK,

@@ -17,6 +17,7 @@ record StateIndexes(
         NodeRanking ranking,
         Selections selections,
         RouteIndex routes,
+        VolumeIndex volumes,
         Index<Integer, AuditEntry> auditByGroup) {
     static final StateIndexes EMPTY = new StateIndexes(
             NodeIndex.EMPTY,
@@ -26,6 +27,7 @@ record StateIndexes(
             NodeRanking.EMPTY,
             Selections.EMPTY,
             RouteIndex.EMPTY,
+            VolumeIndex.EMPTY,
             Index.rankedBy(Integer::longValue));
 
     /** The indexes after an object was created ({@code before} null), changed, or deleted ({@code after} null). */
@@ -46,6 +48,7 @@ record StateIndexes(
                 node ? ranking.with(key.id(), (Node) after, tasks.load(key.id()).activeTasks()) : ranking,
                 selections.with(key, before, after),
                 routes.with(key, before, after),
+                volumes.with(key, before, after),
                 key.kind() == Kind.KIND_AUDIT
                         ? auditByGroup.with(key.id(), category(before), category(after), (AuditEntry) after)
                         : auditByGroup);
@@ -59,7 +62,15 @@ record StateIndexes(
         var to = after == null ? "" : after.getNodeId();
         var newRanking = moved(from.equals(to) ? ranking : moved(ranking, from, next), to, next);
         return new StateIndexes(
-                nodes, next, references, addresses.with(before, after), newRanking, selections, routes, auditByGroup);
+                nodes,
+                next,
+                references,
+                addresses.with(before, after),
+                newRanking,
+                selections,
+                routes,
+                volumes,
+                auditByGroup);
     }
 
     private static @Nullable Integer category(@Nullable Message object) {

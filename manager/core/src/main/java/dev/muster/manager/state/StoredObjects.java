@@ -17,6 +17,7 @@ import dev.muster.api.Migration;
 import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
+import dev.muster.api.ReportedVolume;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
@@ -48,6 +49,7 @@ public final class StoredObjects {
             case SECRET -> stored.getSecret();
             case CONFIG -> stored.getConfig();
             case VOLUME -> stored.getVolume();
+            case REPORTED_VOLUME -> stored.getReportedVolume();
             case AUDIT -> stored.getAudit();
             case USER -> stored.getUser();
             case STACK -> stored.getStack();
@@ -77,6 +79,7 @@ public final class StoredObjects {
             case Secret secret -> stored.setSecret(secret).build();
             case Config config -> stored.setConfig(config).build();
             case Volume volume -> stored.setVolume(volume).build();
+            case ReportedVolume volume -> stored.setReportedVolume(volume).build();
             case AuditEntry entry -> stored.setAudit(entry).build();
             case User user -> stored.setUser(user).build();
             case Stack stack -> stored.setStack(stack).build();
@@ -106,6 +109,7 @@ public final class StoredObjects {
             case Secret secret -> new ObjectKey(Kind.KIND_SECRET, secret.getId());
             case Config config -> new ObjectKey(Kind.KIND_CONFIG, config.getId());
             case Volume volume -> new ObjectKey(Kind.KIND_VOLUME, volume.getId());
+            case ReportedVolume volume -> new ObjectKey(Kind.KIND_REPORTED_VOLUME, volume.getId());
             case AuditEntry entry -> new ObjectKey(Kind.KIND_AUDIT, entry.getId());
             case User user -> new ObjectKey(Kind.KIND_USER, user.getId());
             case Stack stack -> new ObjectKey(Kind.KIND_STACK, stack.getId());
@@ -139,6 +143,7 @@ public final class StoredObjects {
             case Secret secret -> secret.getMeta();
             case Config config -> config.getMeta();
             case Volume volume -> volume.getMeta();
+            case ReportedVolume volume -> volume.getMeta();
             case AuditEntry entry -> entry.getMeta();
             case User user -> user.getMeta();
             case Stack stack -> stack.getMeta();
@@ -167,6 +172,7 @@ public final class StoredObjects {
             case Secret secret -> secret.toBuilder().setMeta(meta).build();
             case Config config -> config.toBuilder().setMeta(meta).build();
             case Volume volume -> volume.toBuilder().setMeta(meta).build();
+            case ReportedVolume volume -> volume.toBuilder().setMeta(meta).build();
             case AuditEntry entry -> entry.toBuilder().setMeta(meta).build();
             case User user -> user.toBuilder().setMeta(meta).build();
             case Stack stack -> stack.toBuilder().setMeta(meta).build();

@@ -232,6 +232,7 @@ public final class Touched {
                     || !before.getStatus().getAddress().equals(after.getStatus().getAddress())
                     || before.getAttachmentsCount() < after.getAttachmentsCount()
                     || before.getRole() != after.getRole()
+                    || !before.getVolumeList().equals(after.getVolumeList())
                     || !before.getSpec().equals(after.getSpec())
                     || !before.getDescription().equals(after.getDescription());
         }

@@ -11,9 +11,12 @@ import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.time.Duration;
@@ -94,13 +97,16 @@ public final class BackupStatus {
     /** Those with a record, and those that tasks have on nodes without one. */
     private Stream<CopyStatus.Builder> local() {
         var recorded = state.volumes().values().stream()
-                .filter(volume -> !volume.getHome().isEmpty())
+                .filter(volume ->
+                        VolumeRecords.hasHome(volume) && (!volume.getImplicit() || uses.containsKey(volume.getName())))
                 .map(volume -> withCopies(volume, row(volume.getName(), volume.getHome(), volume.getHomeName())));
         var deleted = state.volumes().values().stream()
                 .filter(volume -> volume.hasOldCopy() || uses.containsKey(volume.getName()))
                 .flatMap(volume -> DeletedVolumes.advice(state, volume).stream()
                         .map(advice -> withTimes(NewestCopy.of(state, volume), row(volume.getName(), "", ""))
-                                .addNotes("it was deleted. " + advice)))
+                                .addNotes("it was deleted. " + advice)
+                                .addAllNotes(DeletedVolumes.earlierData(state, volume)
+                                        .toList())))
                 .toList();
         var deletedNames = deleted.stream().map(CopyStatus.Builder::getName).collect(Collectors.toSet());
         var others = uses.entrySet().stream()
@@ -119,7 +125,7 @@ public final class BackupStatus {
                                 : Stream.of(id))
                         .distinct()
                         .filter(id -> VolumeRecords.on(state, entry.getKey(), id)
-                                .filter(volume -> !volume.getHome().isEmpty())
+                                .filter(VolumeRecords::hasHome)
                                 .isEmpty())
                         .map(id -> row(entry.getKey(), id, NodeName.of(state, id))));
         return Stream.of(recorded, deleted.stream(), others).flatMap(rows -> rows);
@@ -184,15 +190,20 @@ public final class BackupStatus {
         } else if (VolumePolicies.standbyLate(volume, now)) {
             row.addProblems("standby copy overdue");
         } else if (volume.getPolicy().hasStandby()
-                && state.node(volume.getStandby().getNodeId()).isEmpty()) {
+                && CopyList.existing(state, volume.getName(), volume.getStandby())
+                        .isEmpty()) {
             row.addNotes("there is no standby copy yet");
         }
-        if (!NodeEligibility.unreachable(state.node(volume.getHome()))) {
-            DeletedVolumes.earlierData(state, volume).ifPresent(row::addNotes);
-        } else if (volume.hasPolicy()) {
+        DeletedVolumes.earlierData(state, volume).forEach(row::addNotes);
+        var advice = VolumeAdvice.of(state, volume).map(VolumeAdvice::line);
+        if (!(VolumeState.of(state, volume) instanceof VolumeState.Lost)) {
+            advice.ifPresent(row::addProblems);
+            return row;
+        }
+        if (volume.hasPolicy()) {
             row.addProblems("no copies are made while its node is lost");
         }
-        newest.rejoined().flatMap(_ -> newest.advice()).ifPresent(row::addNotes);
+        VolumeAdvice.rejoined(state, volume).flatMap(_ -> advice).ifPresent(row::addNotes);
         return row;
     }
 

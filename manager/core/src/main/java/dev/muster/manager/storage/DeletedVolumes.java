@@ -1,8 +1,10 @@
 package dev.muster.manager.storage;
 
 import dev.muster.api.ServiceRevision;
+import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
+import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
@@ -11,7 +13,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** What users should know of a volume that was deleted on its home, while copies of it remain. Pure. */
-final class DeletedVolumes {
+public final class DeletedVolumes {
     /** A volume may be named after its slot. */
     private static final int MAX_SLOTS = 100;
 
@@ -20,17 +22,21 @@ final class DeletedVolumes {
     /** Empty unless the volume was deleted, no node has a new one, and there is a copy. */
     static Optional<String> advice(ClusterState state, Volume volume) {
         return Optional.of(volume)
-                .filter(_ -> volume.getId().equals(volume.getName())
-                        && volume.getHome().isEmpty()
+                .filter(_ -> VolumeRecords.isSingle(volume)
+                        && !VolumeRecords.hasHome(volume)
                         && volume.getHeldBy().isEmpty()
                         && state.nodesWithVolume(volume.getName()).isEmpty())
                 .flatMap(_ -> advice(NewestCopy.of(state, volume)));
     }
 
-    /** For a volume that was created again, while the copy of the deleted data remains. */
-    static Optional<String> earlierData(ClusterState state, Volume volume) {
-        var before = NewestCopy.beforeDeletion(state, volume);
-        return before.standby().map(_ -> "earlier data remains. " + promotion(before));
+    /** For each copy of data that the volume no longer has, except the one that {@link #advice} names. */
+    static Stream<String> earlierData(ClusterState state, Volume volume) {
+        var newest = NewestCopy.toBringBack(state, volume);
+        var first = newest.standby().orElse(StandbyCopy.getDefaultInstance());
+        return CopyList.existing(state, volume).stream()
+                .filter(copy -> copy.getReplaced()
+                        && (VolumeRecords.hasHome(volume) || !newest.isStandby() || !copy.equals(first)))
+                .map(copy -> "earlier data remains. " + promotion(state, volume, copy, !copy.equals(first)));
     }
 
     /** For a service that is about to be deployed. */
@@ -47,16 +53,22 @@ final class DeletedVolumes {
     }
 
     private static Optional<String> advice(NewestCopy copies) {
-        var name = copies.volume().getName();
         return copies.isStandby()
-                ? Optional.of(promotion(copies))
-                : copies.backup()
-                        .map(backup -> "To get " + copies.backupText() + ": muster volume restore --at "
-                                + StorageOperations.time(backup.getAt()) + " " + name);
+                ? Optional.of(promotion(
+                        copies.state(), copies.volume(), copies.standby().orElseThrow(), false))
+                : copies.backup().map(_ -> restore(copies));
     }
 
-    private static String promotion(NewestCopy copies) {
-        return "To get " + copies.standbyText() + ": muster volume promote --force "
+    /** How to get the newest backup, also after later ones of other data. */
+    public static String restore(NewestCopy copies) {
+        return "To get " + copies.backupText() + ": muster volume restore --at "
+                + StorageOperations.time(copies.backup().orElseThrow().getAt()) + " "
                 + copies.volume().getName();
+    }
+
+    /** @param byTime whether a promotion would choose another copy by itself */
+    public static String promotion(ClusterState state, Volume volume, StandbyCopy copy, boolean byTime) {
+        return "To get " + CopyList.text(state, copy) + ", which is kept for a day: muster volume promote --force "
+                + (byTime ? "--at " + StorageOperations.time(copy.getAt()) + " " : "") + volume.getName();
     }
 }

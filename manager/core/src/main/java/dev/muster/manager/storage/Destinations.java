@@ -1,21 +1,17 @@
 package dev.muster.manager.storage;
 
-import com.google.protobuf.Timestamp;
 import dev.muster.api.Node;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
-import dev.muster.api.Timestamps;
-import dev.muster.api.Volume;
 import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.Slot;
 import dev.muster.manager.state.settings.HostListeners;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,30 +23,27 @@ import java.util.function.Predicate;
 
 /** Judges nodes as the home of volumes, and remembers what earlier choices will need there. One thread. */
 public final class Destinations {
-    /** A node lists a volume that it has set aside until its next heartbeat. */
-    private static final Duration STILL_LISTED = Duration.ofSeconds(30);
-
     private final ClusterState state;
-    private final Instant now;
+
     private final Fit fit;
     private final boolean forCopies;
     private final Map<Slot, Fit.NextTask> nextTasks = new HashMap<>();
     private final Map<String, List<VolumeGroup.Use>> planned = new HashMap<>();
 
-    public Destinations(ClusterState state, Instant now) {
-        this(state, now, false);
+    public Destinations(ClusterState state) {
+        this(state, false);
     }
 
-    private Destinations(ClusterState state, Instant now, boolean forCopies) {
+    private Destinations(ClusterState state, boolean forCopies) {
         this.state = state;
-        this.now = now;
+
         this.fit = new Fit(state);
         this.forCopies = forCopies;
     }
 
     /** For standby copies: one on a node that cannot take the tasks at once is better than none. */
-    public static Destinations forCopies(ClusterState state, Instant now) {
-        return new Destinations(state, now, true);
+    public static Destinations forCopies(ClusterState state) {
+        return new Destinations(state, true);
     }
 
     /**
@@ -59,7 +52,7 @@ public final class Destinations {
      * @param arriving the volumes of the group that are to be put there
      */
     public Optional<String> choose(VolumeGroup group, Collection<String> arriving, String except) {
-        var best = forCopies ? new Destinations(state, now).choose(group, arriving, except) : Optional.<String>empty();
+        var best = forCopies ? new Destinations(state).choose(group, arriving, except) : Optional.<String>empty();
         if (best.isPresent()) {
             return best;
         }
@@ -106,6 +99,9 @@ public final class Destinations {
                 .or(() -> NodeEligibility.takesTasks(node)
                         ? Optional.empty()
                         : Optional.of(host + " is not available for new tasks"))
+                .or(() -> Optional.of(host + " cannot write to its volumes")
+                        .filter(_ -> node.getVolumeList().getReadOnly()
+                                || !node.getVolumeList().getError().isEmpty()))
                 .or(() -> unfit(group, node))
                 .or(() -> arriving.stream()
                         .filter(name -> hasOwn(name, node.getId()))
@@ -113,25 +109,19 @@ public final class Destinations {
                         .map(name -> host + " has its own volume " + name
                                 + ", whose data may exist nowhere else: save what you need (muster volume backup"
                                 + " --node "
-                                + host + " " + name + "), then run `muster volume rm " + name + "` there"));
+                                + host + " " + name + "), then run `muster volume rm " + name
+                                + "` there. To use that data instead: muster volume adopt " + name + " " + host));
     }
 
-    /** An outdated copy that the node sets aside, or has just set aside, does not count. The node checks again itself. */
+    /** An outdated copy that the node sets aside does not count. The node checks again itself. */
     private boolean hasOwn(String name, String nodeId) {
-        var setAsideAt = state.volumes()
-                .getOrDefault(name, Volume.getDefaultInstance())
-                .getSetAsideAtOrDefault(nodeId, Timestamp.getDefaultInstance());
         return state.nodesWithVolume(name).contains(nodeId)
-                && !mayStillBeListed(setAsideAt, now)
+                && !LegacyVolumes.mayListOldCopy(state, name, nodeId)
                 && state.operations().values().stream()
                         .noneMatch(one -> one.getType() == StorageOperation.Type.RETIRE
                                 && !one.getRetire().getStandby()
                                 && one.getTo().equals(nodeId)
                                 && StorageOperations.names(one).contains(name));
-    }
-
-    static boolean mayStillBeListed(Timestamp setAsideAt, Instant now) {
-        return Timestamps.instant(setAsideAt).plus(STILL_LISTED).isAfter(now);
     }
 
     /** Tries the group's tasks on the node, after those of earlier choices. */

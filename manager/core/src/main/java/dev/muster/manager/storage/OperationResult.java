@@ -2,24 +2,31 @@ package dev.muster.manager.storage;
 
 import dev.muster.api.BackupTarget;
 import dev.muster.api.Cluster;
+import dev.muster.api.DataVersion;
 import dev.muster.api.RetireWork;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageFailure;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperation.Step;
+import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.VolumeOrBuilder;
 import dev.muster.api.WorkVolume;
 import dev.muster.manager.service.schedule.Schedule;
-import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.DataGenerations;
+import dev.muster.manager.service.volume.LegacyVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** What the end of an operation's work changes in the records of its volumes and of the target. One thread, used once. */
 record OperationResult(
@@ -33,8 +40,8 @@ record OperationResult(
             case BACKUP -> records(this::backedUp);
             case STANDBY -> records(this::copied);
             case PRUNE -> pruned();
-            case RETIRE -> records(this::retired);
-            case UNRECOGNIZED -> {}
+            case ADOPT -> records(volume -> DataGenerations.confirm(volume, version(volume)));
+            case RETIRE, UNRECOGNIZED -> {}
         }
     }
 
@@ -61,7 +68,7 @@ record OperationResult(
                 forget();
                 target(target -> target.setPruneFailure(failure));
             }
-            case RETIRE, UNRECOGNIZED -> {}
+            case ADOPT, RETIRE, UNRECOGNIZED -> {}
         }
     }
 
@@ -90,21 +97,19 @@ record OperationResult(
                         .setAt(Timestamps.of(changes.at()))
                         .build())
                 .filter(_ -> operation.getType() == StorageOperation.Type.MOVE)
-                .flatMap(copy -> OldCopies.of(state, copy, changes.at(), random));
+                .flatMap(copy -> CopyList.setAside(state, copy, changes.at(), random));
         records(volume -> {
-            // A move keeps the copy of deleted data in the record, because that data exists nowhere else.
-            if (operation.getType() != StorageOperation.Type.MOVE
-                    || NewestCopy.beforeDeletion(state, volume.build())
-                            .standby()
-                            .isEmpty()) {
-                left.ifPresentOrElse(volume::setOldCopy, volume::clearOldCopy);
-            }
-            Operations.homed(state, volume, to, changes.at()).clearHeldBy().clearStandbyFailure();
+            install(volume, left);
             // The next standby copy would overwrite what was written after the backup or the old copy.
-            if (older || volume.getStandby().getNodeId().equals(to)) {
+            if (older
+                    || (volume.getStandby().getNodeId().equals(to)
+                            && !(left.isPresent() && volume.getStandby().getReplaced()))) {
                 Operations.retireStandby(state, volume, older, changes, random);
             }
         });
+        if (operation.getHomeLost()) {
+            giveUpLostCompanions();
+        }
         if (!operation.getFrom().equals(to)) {
             var aside = left.map(StandbyCopy::getAside).orElse("");
             retire(
@@ -116,14 +121,61 @@ record OperationResult(
         }
     }
 
-    private void retired(Volume.Builder volume) {
-        if (!operation.getRetire().getStandby()) {
-            var times = new TreeMap<>(volume.getSetAsideAtMap());
-            times.values().removeIf(time -> !Destinations.mayStillBeListed(time, changes.at()));
-            volume.clearSetAsideAt()
-                    .putAllSetAsideAt(times)
-                    .putSetAsideAt(operation.getTo(), Timestamps.of(changes.at()));
+    /** The volume as the operation names it. */
+    private WorkVolume order(VolumeOrBuilder volume) {
+        return operation.getVolumesList().stream()
+                .filter(one -> one.getId().equals(volume.getId()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** False if the volume was deleted and made anew since the operation began. */
+    boolean isAsOrdered(Volume volume) {
+        var order = order(volume);
+        return !volume.getStandby().getReplaced()
+                && (!order.hasExpected()
+                        || order.getExpected()
+                                .getId()
+                                .equals(volume.getVersion().getId()));
+    }
+
+    /** Of the data that the node has copied or installed. An older node names none. */
+    private DataVersion version(VolumeOrBuilder volume) {
+        return operation.getReport().getVersionsOrDefault(volume.getName(), DataVersion.getDefaultInstance());
+    }
+
+    private void install(Volume.Builder volume, Optional<StandbyCopy> left) {
+        var order = order(volume);
+        var before = volume.build();
+        var last = before.getVersion().toBuilder().setGeneration(Math.max(0, order.getGeneration() - 1));
+        // Replaced data exists nowhere else, so its copies stay listed.
+        CopyList.setOld(
+                volume,
+                Stream.concat(
+                        left.map(copy -> copy.toBuilder().setVersion(last).build()).stream(),
+                        CopyList.old(volume).stream()
+                                .filter(old ->
+                                        old.getReplaced() && !old.getAside().equals(order.getAside()))));
+        VolumeRecords.homed(state, volume, operation.getTo(), changes.at())
+                .clearHeldBy()
+                .clearStandbyFailure();
+        if (LegacyVolumes.reportsVersions(state, operation.getTo())
+                && operation.getReport().containsVersions(volume.getName())) {
+            volume.setVersion(version(volume));
         }
+        if (DataGenerations.isFromLaterState(before, before.getVersion())) {
+            DataGenerations.confirm(volume, before.getVersion());
+        }
+    }
+
+    /** The request has said that the volumes without copies start empty. */
+    private void giveUpLostCompanions() {
+        var uses = VolumeGroup.uses(state);
+        StorageOperations.names(operation).stream()
+                .flatMap(name -> VolumeGroup.of(state, uses, name, operation.getFrom()).names().stream())
+                .flatMap(name -> VolumeRecords.on(state, name, operation.getFrom()).stream())
+                .filter(volume -> volume.getImplicit() && VolumeState.of(state, volume) instanceof VolumeState.Lost)
+                .forEach(changes::delete);
     }
 
     private void owed(Volume.Builder volume) {
@@ -142,9 +194,11 @@ record OperationResult(
                     .setMessage("the node reported no snapshot")));
             return;
         }
+        DataGenerations.confirm(volume, version(volume));
         volume.clearBackupFailure()
                 .clearBackupDueAt()
                 .addBackups(report.getBackupsOrThrow(volume.getId()).toBuilder()
+                        .setVersion(version(volume))
                         .setNode(volume.getHomeName())
                         .setRepository(state.cluster()
                                 .orElseThrow()
@@ -165,15 +219,13 @@ record OperationResult(
         if (!volume.getStandby().getNodeId().equals(operation.getTo())) {
             Operations.retireStandby(state, volume, false, changes, random);
         }
-        var written = operation.getVolumesList().stream()
-                .filter(one -> one.getId().equals(volume.getId()))
-                .findFirst()
-                .orElseThrow();
+        DataGenerations.confirm(volume, version(volume));
         // The clone was made after the step began.
         var copy = volume.clearStandbyFailure()
                 .getStandbyBuilder()
                 .setNodeId(operation.getTo())
-                .setDirectory(written.getDirectory())
+                .setDirectory(order(volume).getDirectory())
+                .setVersion(version(volume))
                 .setAt(operation.getStepAt());
         if (!volume.getPolicy().hasStandby()) {
             copy.setUnwantedSince(Timestamps.of(changes.at()));

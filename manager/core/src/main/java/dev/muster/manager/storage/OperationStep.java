@@ -21,8 +21,10 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.DataGenerations;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
@@ -81,7 +83,8 @@ public final class OperationStep {
         } else if (operation.getStep() == Step.WAITING) {
             awaited.map(other -> Operations.title(state, other))
                     .or(this::runningPreStart)
-                    .ifPresentOrElse(this::await, () -> prepare(operation.toBuilder()));
+                    .or(this::missingReport)
+                    .ifPresentOrElse(this::await, () -> prepare(ordered(operation.toBuilder(), false)));
         } else if (operation.getStep() == Step.STOPPING) {
             runningPreStart().ifPresentOrElse(this::await, this::stopTasks);
         } else if (operation.getStep() == Step.STARTING) {
@@ -92,8 +95,9 @@ public final class OperationStep {
     /** Whether another operation is about to give the volumes another home or other content, or has done so. */
     private boolean isOvertaken() {
         return Operations.records(state, operation).stream()
-                .anyMatch(volume ->
-                        !volume.getHeldBy().isEmpty() || !volume.getHome().equals(operation.getFrom()));
+                .anyMatch(volume -> !volume.getHeldBy().isEmpty()
+                        || !volume.getHome().equals(operation.getFrom())
+                        || !result.isAsOrdered(volume));
     }
 
     private Optional<Explained> obstacle() {
@@ -108,20 +112,81 @@ public final class OperationStep {
                 && !state.cluster().orElseThrow().hasBackupTarget()) {
             return Optional.of(Explained.of(Code.OTHER, "the backup target was removed"));
         }
-        if (operation.getHomeLost()
-                && operation.getStep() != Step.SWITCHING
-                && !NodeEligibility.unreachable(state.node(operation.getFrom()))) {
-            return Optional.of(Explained.of(
-                    Code.OTHER,
-                    NodeName.of(state, operation.getFrom()) + " is back with newer data, so nothing was replaced"));
-        }
         boolean readsHome = Set.of(
                         StorageOperation.Type.BACKUP, StorageOperation.Type.MOVE, StorageOperation.Type.STANDBY)
                 .contains(type);
+        for (var volume : Operations.records(state, operation)) {
+            var obstacle = obstacle(volume, readsHome);
+            if (obstacle.isPresent()) {
+                return obstacle;
+            }
+        }
         return Stream.of(readsHome ? operation.getFrom() : "", operation.getTo())
                 .filter(id -> !id.isEmpty())
                 .flatMap(id -> obstacle(id).stream())
                 .findFirst();
+    }
+
+    private Optional<Explained> obstacle(Volume volume, boolean readsHome) {
+        var found = VolumeState.of(state, volume);
+        if (readsHome && found instanceof VolumeState.Wrong(var check, var reported)) {
+            return Optional.of(Explained.of(
+                    Code.WRONG_DATA,
+                    volume.getName(),
+                    "volume " + volume.getName() + " "
+                            + check.text(volume.getHomeName(), volume.getVersion(), reported)));
+        }
+        if (operation.getHomeLost()
+                && operation.getStep() != Step.SWITCHING
+                && found.isReadable()
+                && !found.isUnusable()) {
+            return Optional.of(Explained.of(
+                    Code.OTHER,
+                    NodeName.of(state, operation.getFrom()) + " is back with newer data, so nothing was replaced"));
+        }
+        if (StorageOperations.switches(operation) && DataGenerations.isFromLaterState(volume, volume.getVersion())) {
+            return Optional.of(Explained.of(
+                    Code.OTHER,
+                    "volume " + volume.getName()
+                            + " has newer data than the managers knew of, so nothing was replaced"));
+        }
+        return Optional.empty();
+    }
+
+    /** The title of a report that could show that the records are out of date. */
+    private Optional<String> missingReport() {
+        for (var volume : Operations.records(state, operation)) {
+            if (VolumeState.of(state, volume) instanceof VolumeState.Unconfirmed(var nodeId)) {
+                return Optional.of("list of volumes of " + NodeName.of(state, nodeId));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Adds what the nodes must find, and the generations that they store. An operation that switches gets those when it holds. */
+    private StorageOperation.Builder ordered(StorageOperation.Builder next, boolean holding) {
+        for (var volume : next.getVolumesBuilderList()) {
+            var before = state.volumes().get(volume.getId());
+            if (before == null || operation.getType() == StorageOperation.Type.PRUNE) {
+                continue;
+            }
+            var record = before.toBuilder();
+            if (before.hasVersion() && operation.getType() != StorageOperation.Type.PROMOTE) {
+                volume.setExpected(before.getVersion());
+            }
+            if (holding
+                    ? state.featureLevel() >= FeatureLevel.V0_3_0
+                    : before.hasVersion() && !StorageOperations.switches(operation)) {
+                volume.setGeneration(DataGenerations.issue(state, record, changes.at()));
+            }
+            if (holding) {
+                record.setHeldBy(operation.getId());
+            }
+            if (!record.build().equals(before)) {
+                changes.update(record.build());
+            }
+        }
+        return next;
     }
 
     private Optional<Explained> obstacle(String nodeId) {
@@ -176,7 +241,7 @@ public final class OperationStep {
     }
 
     private void hold(StorageOperation.Builder next) {
-        var obstacle = new Destinations(state, changes.at()).obstacle(operation);
+        var obstacle = new Destinations(state).obstacle(operation);
         if (obstacle.isPresent()) {
             fail(Explained.of(Code.NODES_UNSUITABLE, obstacle.get()));
             return;
@@ -185,9 +250,10 @@ public final class OperationStep {
             // A copy that was under way may have been completed since the request.
             for (var volume : next.getVolumesBuilderList()) {
                 var record = state.volumes().getOrDefault(volume.getId(), Volume.getDefaultInstance());
-                var copy = (operation.getHomeLost() || operation.getFrom().isEmpty()
-                                ? NewestCopy.of(state, record)
-                                : NewestCopy.beforeDeletion(state, record))
+                var copy = (volume.getAside().isEmpty()
+                                ? NewestCopy.toBringBack(state, record)
+                                : NewestCopy.among(
+                                        state, record, old -> old.getAside().equals(volume.getAside())))
                         .standby()
                         .orElse(StandbyCopy.getDefaultInstance());
                 if (!copy.getNodeId().equals(operation.getTo())) {
@@ -195,11 +261,16 @@ public final class OperationStep {
                             Code.OTHER, "the standby copy of " + volume.getName() + " is no longer on that node"));
                     return;
                 }
-                volume.setDirectory(copy.getDirectory()).setAside(copy.getAside());
+                volume.setDirectory(copy.getDirectory())
+                        .setAside(copy.getAside())
+                        .setExpected(copy.getVersion());
+                if (!copy.getAside().isEmpty()) {
+                    // What a move has left is newer than the generation on its disk.
+                    volume.getExpectedBuilder().clearGeneration();
+                }
             }
         }
-        result.records(volume -> volume.setHeldBy(operation.getId()));
-        step(next, Step.STOPPING);
+        step(ordered(next, true), Step.STOPPING);
     }
 
     /** The tasks of a node that is down are given up, and not waited for: only a restore or a promotion goes on without it. */
@@ -233,7 +304,8 @@ public final class OperationStep {
             return;
         }
         result.succeeded();
-        if (switches && state.featureLevel() >= FeatureLevel.V0_2_0) {
+        boolean adopts = operation.getType() == StorageOperation.Type.ADOPT && operation.getRequested();
+        if ((switches || adopts) && state.featureLevel() >= FeatureLevel.V0_2_0) {
             step(next, Step.STARTING);
         } else {
             report.getBackupsMap().values().stream()

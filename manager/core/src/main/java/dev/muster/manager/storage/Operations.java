@@ -126,7 +126,9 @@ public final class Operations {
                 .setId(volume.getId())
                 .setName(volume.getName())
                 .setDirectory(volume.getStandby().getDirectory())
-                .setAside(volume.getStandby().getAside());
+                .setAside(volume.getStandby().getAside())
+                .setExpected(volume.getStandby().getVersion())
+                .setGeneration(volume.getStandby().getVersion().getGeneration());
         retire(
                 state,
                 List.of(copy.build()),
@@ -156,12 +158,12 @@ public final class Operations {
                 : Optional.empty();
     }
 
-    /** The record with the node as its home. */
-    public static Volume.Builder homed(ClusterState state, Volume.Builder volume, String nodeId, Instant now) {
-        return volume.setHome(nodeId)
-                .setHomeName(NodeName.of(state, nodeId))
-                .setHomedAt(Timestamps.of(now))
-                .setGeneration(volume.getGeneration() + 1);
+    /** Has the common home of the volumes give them new generations. */
+    public static StorageOperation.Builder adoption(List<Volume> volumes, RandomGenerator random, Instant now) {
+        var home = volumes.getFirst().getHome();
+        return of(StorageOperation.Type.ADOPT, volumes, random, now)
+                .setFrom(home)
+                .setTo(home);
     }
 
     /**
@@ -170,7 +172,7 @@ public final class Operations {
      * @param copy whether it is a copy of the present one
      */
     public static List<Volume> withRepository(ClusterState state, Repository repository, boolean copy) {
-        return state.volumes().values().stream()
+        return state.volumeIndex().explicit().values().stream()
                 .flatMap(volume -> {
                     var listed = volume.getBackupsList().stream()
                             .map(backup -> copy

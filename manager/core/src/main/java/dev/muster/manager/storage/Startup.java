@@ -8,9 +8,12 @@ import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
 import dev.muster.host.DurationText;
 import dev.muster.manager.service.dependency.Dependencies;
-import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,23 +80,25 @@ public sealed interface Startup {
                 .toList();
         var away = volumes.stream()
                 .filter(volume ->
-                        !volume.getHome().isEmpty() && !volume.getHome().equals(operation.getTo()))
+                        VolumeRecords.hasHome(volume) && !volume.getHome().equals(operation.getTo()))
                 .findFirst();
         if (away.isPresent()) {
-            boolean comes = Operations.active(state).stream()
-                    .filter(StorageOperations::switches)
-                    .flatMap(Operations::volumeIds)
-                    .anyMatch(away.get().getId()::equals);
-            return comes
+            return comes(state, away.get())
                     ? new Pending()
                     : new Failed(Explained.of(
                             Code.VOLUME_ELSEWHERE,
                             away.get().getName(),
                             "service " + use.serviceName() + " still waits: "
-                                    + NewestCopy.of(state, away.get())
-                                            .advice()
+                                    + VolumeAdvice.of(state, away.get())
+                                            .map(VolumeAdvice::line)
                                             .orElse("volume " + away.get().getName() + " is on "
                                                     + away.get().getHomeName())));
+        }
+        for (var volume : volumes) {
+            if (VolumeState.of(state, volume) instanceof VolumeState.Wrong && !comes(state, volume)) {
+                var reason = VolumeAdvice.of(state, volume).orElseThrow().reason();
+                return new Failed(reason.withText("service " + use.serviceName() + " still waits: " + reason.text()));
+            }
         }
         var since = volumes.stream()
                 .map(volume -> Timestamps.instant(volume.getHomedAt()))
@@ -133,6 +138,14 @@ public sealed interface Startup {
                 .orElse(Explained.of(
                         Code.NO_TASK_HAS_RUN, "no task has stayed up within " + DurationText.exact(RUNNING_WITHIN)));
         return new Failed(error.withText("service " + use.serviceName() + " does not run: " + error.text()));
+    }
+
+    /** Whether an operation is about to give the volume another home or other content. */
+    private static boolean comes(ClusterState state, Volume volume) {
+        return Operations.active(state).stream()
+                .filter(one -> StorageOperations.switches(one) && one.getStep() != StorageOperation.Step.STARTING)
+                .flatMap(Operations::volumeIds)
+                .anyMatch(volume.getId()::equals);
     }
 
     private static Instant reported(Task task) {

@@ -117,10 +117,11 @@ public record VolumeGroup(Set<String> names, List<Use> uses) {
                 .toList();
     }
 
-    /** The records of those volumes that have one home. */
+    /** The records of those volumes that have one home, and may have copies. */
     public List<Volume> records(ClusterState state) {
         return names.stream()
-                .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
+                .flatMap(
+                        name -> Stream.ofNullable(state.volumeIndex().explicit().get(name)))
                 .toList();
     }
 }

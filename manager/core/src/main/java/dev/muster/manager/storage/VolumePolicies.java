@@ -18,6 +18,8 @@ import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.ReplicaIdentity;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +45,7 @@ public final class VolumePolicies {
     /** Whether a backup that is owed is late, whatever the cause. */
     public static boolean overdue(Volume volume, Instant now) {
         return volume.hasBackupDueAt()
-                && !volume.getHome().isEmpty()
+                && VolumeRecords.hasHome(volume)
                 && Timestamps.instant(volume.getBackupDueAt())
                         .plus(OVERDUE_AFTER)
                         .isBefore(now);
@@ -52,7 +54,7 @@ public final class VolumePolicies {
     /** Whether the standby copy is much older than asked for, or still missing, whatever the cause. */
     public static boolean standbyLate(Volume volume, Instant now) {
         return volume.getPolicy().hasStandby()
-                && !volume.getHome().isEmpty()
+                && VolumeRecords.hasHome(volume)
                 && standbyAwaitedSince(volume)
                         .plus(Durations.duration(volume.getPolicy().getStandby())
                                 .multipliedBy(2))
@@ -163,6 +165,17 @@ public final class VolumePolicies {
                 .setTask(spec.getTask())
                 .build();
         gaps(state, spec, revision).map(CopyGap::warning).forEach(warnings::add);
+        var exclusive = HomeVolumes.exclusive(spec, revision, 1);
+        if (Replicas.isReplicated(spec)
+                && ReplicaIdentity.has(spec.getTask())
+                && spec.getTask().getPlacement().getMaxReplicas() != 1) {
+            revision.getTask().getContainer().getMountsList().stream()
+                    .filter(mount -> HomeVolumes.staysWhereItIs(mount) && !mount.getReadOnly())
+                    .flatMap(mount -> HomeVolumes.name(revision, mount.getSource(), 1).stream())
+                    .filter(name -> !exclusive.contains(name))
+                    .forEach(name -> warnings.add("numbered replicas that start on one node share volume " + name
+                            + ". To give each a new one of its own, use name: \"" + name + "-{{.Task.Slot}}\""));
+        }
         DeletedVolumes.warnings(state, revision, Replicas.of(spec)).forEach(warnings::add);
         if (anyIn(spec) && state.featureLevel() < FeatureLevel.V0_1_0) {
             warnings.add("backups and standby copies begin when all managers are upgraded");

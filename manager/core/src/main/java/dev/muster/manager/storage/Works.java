@@ -119,6 +119,7 @@ public final class Works {
             }
             case PROMOTE -> work.getInstallBuilder().setStandby(true);
             case PRUNE -> work.getPruneBuilder().setRepository(repository).setCheck(operation.getCheck());
+            case ADOPT -> work.getAdoptBuilder().setEmptied(operation.getRequested());
             case RETIRE -> work.setRetire(operation.getRetire());
             case UNRECOGNIZED ->
                 throw new IllegalStateException("operation " + operation.getId() + " has an unknown type");

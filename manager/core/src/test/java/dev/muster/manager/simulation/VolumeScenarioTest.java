@@ -106,7 +106,8 @@ class VolumeScenarioTest {
         assertThat(cluster.tasks("db"))
                 .singleElement()
                 .satisfies(task -> assertThat(task.getStatus().getErr())
-                        .startsWith("volume dbdata is on " + home + ", which is down" + REMEDY));
+                        .startsWith("volume dbdata is on " + home + ", which is down; start " + home)
+                        .contains(REMEDY));
 
         cluster.nodeState(home, NodeState.NODE_READY);
         cluster.run(LONG);

@@ -17,7 +17,7 @@ class DestinationsTest {
         var state = cluster.state();
         var group = VolumeGroup.of(state, VolumeGroup.uses(state), "d1", "node1");
 
-        var obstacle = new Destinations(state, cluster.now())
+        var obstacle = new Destinations(state)
                 .obstacle(group, List.of("d1"), state.node("node2").orElseThrow());
 
         assertThat(obstacle.isEmpty())

@@ -21,8 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens while the node of a volume is down, and what users are told. */
 class LostHomeTest {
@@ -70,10 +68,9 @@ class LostHomeTest {
         assertThat(cluster.task("db").getNodeId()).isEqualTo(standby);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aVolumeMayMoveBackWhileItsFormerHomeStillListsIt(boolean setAside) {
-        promoteAndReturn(setAside);
+    @Test
+    void aVolumeMayMoveBackBeforeItsFormerHomeHasSetItAside() {
+        promoteAndReturn(false);
 
         var move = cluster.move("data", home);
         cluster.succeed();
@@ -83,7 +80,7 @@ class LostHomeTest {
     }
 
     @Test
-    void aVolumeThatAFormerHomeListsMuchLaterIsItsOwn() {
+    void aVolumeThatAFormerHomeListsAfterwardsIsItsOwn() {
         promoteAndReturn(true);
         cluster.run(Duration.ofMinutes(1));
 
@@ -153,8 +150,7 @@ class LostHomeTest {
         cluster.simulation.nodeState(backUpAndMove(), NodeState.NODE_DOWN);
         cluster.run(Duration.ofSeconds(1));
         var aside = cluster.volume("data").getOldCopy().getAside();
-        assertThat(cluster.task("db").getStatus().getErr())
-                .contains(home + " has a copy", "muster volume promote data");
+        assertThat(cluster.task("db").getStatus().getErr()).contains("the old copy of", "muster volume promote data");
 
         var begun = cluster.calls.restore(MISSING);
         cluster.succeed();

@@ -276,8 +276,10 @@ class MovesTest {
         cluster.run(Duration.ofHours(1));
         assertThat(cluster.task("db").getStatus().getErr())
                 .isEqualTo(
-                        "volume data is on " + from + ", which is down; " + to
-                                + " has a copy from 40 seconds earlier: muster volume promote data if the host is lost; the task may still run there, and is kept until the node returns");
+                        "volume data is on " + from + ", which is down; start " + from
+                                + " to go on without loss; if the host is lost, use the standby copy of 2026-01-01T00:00:01Z on "
+                                + to
+                                + " (40 seconds earlier): muster volume promote data; the task may still run there, and is kept until the node returns");
 
         cluster.calls.promote(promote);
         cluster.succeed();

@@ -1,5 +1,6 @@
 package dev.muster.manager.storage;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
 import dev.muster.api.MoveVolumeRequest;
 import dev.muster.api.Node;
@@ -32,8 +33,15 @@ public final class StorageCluster {
     /** What nodes find that keeps tasks from starting. */
     String cannotStart = "";
 
+    /** Its nodes report only the names of their volumes. */
     public StorageCluster(long seed) {
         this(new Simulation(seed), seed);
+        state().nodes()
+                .keySet()
+                .forEach(id -> simulation.node(
+                        id,
+                        node -> node.setDescription(
+                                node.getDescription().toBuilder().setFeatureLevel(FeatureLevel.V0_2_0))));
     }
 
     /** For a simulation that has its nodes. */

@@ -133,6 +133,7 @@ public record Calls(Control control, HttpCaller caller) {
         on(StorageCalls.moveNodeVolumes(), (control, q) -> control.storage().moveAll(q));
         on(StorageCalls.restoreVolume(), (control, q) -> control.storage().restore(q));
         on(StorageCalls.promoteVolume(), (control, q) -> control.storage().promote(q));
+        on(StorageCalls.adoptVolume(), (control, q) -> control.storage().adopt(q));
         on(StorageCalls.forgetVolume(), (control, q) -> control.storage().forget(q));
         on(
                 StorageCalls.cancelStorageOperation(),

@@ -22,10 +22,10 @@ import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
-import dev.muster.manager.storage.Operations;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -124,7 +124,7 @@ record MigratedServices(ClusterState state, ChangeSetBuilder changes, RandomGene
             var record = state.volumes()
                     .getOrDefault(
                             name, Volume.newBuilder().setId(name).setName(name).build());
-            changes.createOrUpdate(Operations.homed(state, record.toBuilder(), volume.getNodeIds(0), changes.at())
+            changes.createOrUpdate(VolumeRecords.homed(state, record.toBuilder(), volume.getNodeIds(0), changes.at())
                     .build());
         }
     }

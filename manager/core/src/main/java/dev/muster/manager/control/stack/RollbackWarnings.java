@@ -12,6 +12,7 @@ import dev.muster.api.StackAction;
 import dev.muster.api.Timestamps;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,7 @@ record RollbackWarnings(StackRollback rollback) {
         var state = rollback.state();
         return Optional.ofNullable(state.volumes().get(name))
                 .filter(volume ->
-                        !volume.getHome().isEmpty() && NodeEligibility.unreachable(state.node(volume.getHome())))
+                        VolumeRecords.hasHome(volume) && NodeEligibility.unreachable(state.node(volume.getHome())))
                 .map(volume -> "; its new tasks cannot start, since " + volume.getHomeName() + ", the node of " + name
                         + ", is down or removed");
     }

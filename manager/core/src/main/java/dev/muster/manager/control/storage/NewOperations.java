@@ -6,7 +6,9 @@ import dev.muster.api.StorageResponse;
 import dev.muster.api.Volume;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
-import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
@@ -14,6 +16,7 @@ import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.Destinations;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
+import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -34,7 +37,7 @@ final class NewOperations {
         this.changes = changes;
         this.random = random;
         this.finder = new VolumeFinder(state, changes.at());
-        this.destinations = new Destinations(state, changes.at());
+        this.destinations = new Destinations(state);
     }
 
     /** An operation that brings volumes with the same home to a node. */
@@ -43,11 +46,35 @@ final class NewOperations {
         return Operations.of(type, volumes, random, changes.at())
                 .setFrom(from)
                 .setTo(to)
-                .setHomeLost(isLost(volumes.getFirst()));
+                .setHomeLost(
+                        type != StorageOperation.Type.MOVE && volumes.stream().allMatch(this::isUnusable));
     }
 
     boolean isLost(Volume volume) {
-        return !volume.getHome().isEmpty() && NodeEligibility.unreachable(state.node(volume.getHome()));
+        return VolumeState.of(state, volume) instanceof VolumeState.Lost;
+    }
+
+    boolean isUnusable(Volume volume) {
+        return VolumeState.of(state, volume).isUnusable();
+    }
+
+    /** A further sentence with the ways out, if the volume is unusable. */
+    String advice(Volume volume) {
+        return VolumeAdvice.of(state, volume)
+                .map(advice -> ". " + Words.capitalized(advice.line()))
+                .orElse("");
+    }
+
+    /** A choice between copies needs to know what the nodes have now. */
+    void requireHeard(Volume volume, String other) {
+        for (var id : List.of(volume.getHome(), volume.getStandby().getNodeId(), other)) {
+            if (VolumeState.isUnheard(state, id)) {
+                throw refusal(
+                        volume,
+                        "may be on " + NodeName.of(state, id)
+                                + ", which is not marked as down yet and has not reported its volumes: try again in a minute");
+            }
+        }
     }
 
     /** One volume that is refused does not keep the others. Those that an earlier one has taken along are skipped. */
@@ -80,8 +107,12 @@ final class NewOperations {
         response.addOperations(operation);
     }
 
+    /** The user has decided with all that the record says, so none of it is news from a later state any more. */
     void store(Volume volume) {
-        var _ = volume.hasMeta() ? changes.update(volume) : changes.create(volume);
+        changes.createOrUpdate(volume.toBuilder()
+                .clearImplicit()
+                .setIssued(Math.max(volume.getIssued(), volume.getVersion().getGeneration()))
+                .build());
     }
 
     /** @param nodeId empty if the cluster is to choose */
@@ -125,7 +156,7 @@ final class NewOperations {
                 .filter(use ->
                         use.names().contains(volume.getName()) && !use.single().contains(volume.getName()))
                 .findFirst();
-        if (spread.isPresent() || !volume.getId().equals(volume.getName())) {
+        if (spread.isPresent() || !VolumeRecords.isSingle(volume)) {
             throw refusal(
                     volume,
                     "is not on a single node: each node"

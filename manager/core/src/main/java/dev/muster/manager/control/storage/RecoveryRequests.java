@@ -3,40 +3,39 @@ package dev.muster.manager.control.storage;
 import static dev.muster.manager.control.storage.NewOperations.refusal;
 
 import dev.muster.api.NodeState;
-import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
-import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The requests that put an older copy in a volume's place: restores and promotions. Each takes the {@link NewestCopy} unless
+ * The requests to restore volumes. Each takes the {@link NewestCopy} unless
  * the user has chosen another, and says what is lost. One thread.
  */
 record RecoveryRequests(NewOperations begun) {
 
     /** Says which volumes depend on a node that a new leader has not heard from yet: their home, or else that of a copy. */
     static Stream<String> undecided(ClusterState state) {
-        return state.volumes().values().stream().flatMap(volume -> undecided(state, volume).stream());
+        return state.volumeIndex().explicit().values().stream().flatMap(volume -> undecided(state, volume).stream());
     }
 
     private static Optional<String> undecided(ClusterState state, Volume volume) {
-        boolean lost = !volume.getHome().isEmpty() && NodeEligibility.unreachable(state.node(volume.getHome()));
+        boolean lost = VolumeState.of(state, volume) instanceof VolumeState.Lost;
         var nodeId = lost ? NewestCopy.of(state, volume).standbyNode() : volume.getHome();
         return state.node(nodeId)
                 .filter(node -> node.getStatus().getState() == NodeState.NODE_UNKNOWN)
@@ -47,8 +46,13 @@ record RecoveryRequests(NewOperations begun) {
     void restore(RestoreVolumeRequest request) {
         if (request.getMissing()) {
             undecided(begun.state).forEach(begun.response::addRefusals);
+            // The data of a home that is up may come back, so each of these needs its own decision.
+            begun.state.volumeIndex().explicit().values().stream()
+                    .filter(volume -> !begun.isLost(volume))
+                    .flatMap(volume -> VolumeAdvice.of(begun.state, volume).stream())
+                    .forEach(advice -> begun.response.addRefusals(advice.line()));
             begun.each(
-                    begun.state.volumes().values().stream()
+                    begun.state.volumeIndex().explicit().values().stream()
                             .filter(volume -> begun.isLost(volume)
                                     && undecided(begun.state, volume).isEmpty())
                             .toList(),
@@ -88,12 +92,12 @@ record RecoveryRequests(NewOperations begun) {
         var group = begun.finder.group(volume);
         var newest = NewestCopy.toBringBack(begun.state, volume);
         boolean homeLives = !NodeEligibility.unreachable(begun.state.node(volume.getHome()));
-        requireNotRejoined(volume, request.hasAt(), "--at");
+        new Replacement(begun).requireNotRejoined(volume, request.hasAt(), "--at");
         if (!request.hasAt() && newest.isUsableStandby()) {
             throw refusal(
                     volume,
                     "has " + newest.standbyText() + ", which is newer than its backups: muster volume promote "
-                            + (homeLives ? "--force " : "") + volume.getName()
+                            + (homeLives && !newest.isNewerThanHome() ? "--force " : "") + volume.getName()
                             + ". To use a backup anyway, specify its time with --at");
         }
         var volumes = withNested(request, volume, group);
@@ -111,7 +115,7 @@ record RecoveryRequests(NewOperations begun) {
             to = begun.destination(volume, group, volumes, to);
         }
         restore(request, group, volumes, to);
-        warnOfEmpty(group, volume, to);
+        new Replacement(begun).bringCompanions(group, volume, to);
     }
 
     /** What the container sees in a volume is restored with it. Earlier versions made no backups of nested volumes. */
@@ -131,7 +135,7 @@ record RecoveryRequests(NewOperations begun) {
     /** Brings back a volume whose home is lost, and those that its tasks use with it, each from its newest copy. */
     private void bringBack(RestoreVolumeRequest request, Volume volume) {
         var group = begun.finder.group(volume);
-        requireNotRejoined(volume, request.hasAt(), "--at");
+        new Replacement(begun).requireNotRejoined(volume, request.hasAt(), "--at");
         if (!isPromoted(request, volume) && !hasBackups(volume)) {
             var reason = volume.hasStandby() && !request.hasAt()
                     ? "has no backup, and the node of its standby copy is lost too"
@@ -171,20 +175,18 @@ record RecoveryRequests(NewOperations begun) {
                 Stream.concat(promoted.stream(), restored.stream()).toList(),
                 nodeId);
         if (!promoted.isEmpty()) {
-            promote(group, promoted, to);
+            new Promotions(begun)
+                    .begin(
+                            group,
+                            promoted.stream()
+                                    .map(one -> NewestCopy.of(begun.state, one))
+                                    .toList(),
+                            to);
         }
         if (!restored.isEmpty()) {
             restore(request, group, restored, to);
         }
-        warnOfEmpty(group, volume, to);
-    }
-
-    /** @param chosen whether the user has given the flag that asks for an older copy */
-    private void requireNotRejoined(Volume volume, boolean chosen, String flag) {
-        var newest = NewestCopy.of(begun.state, volume);
-        if (!chosen && newest.rejoined().isPresent()) {
-            throw refusal(volume, newest.rejoinedAdvice() + ". To use an older copy instead, add " + flag);
-        }
+        new Replacement(begun).bringCompanions(group, volume, to);
     }
 
     private boolean isPromoted(RestoreVolumeRequest request, Volume volume) {
@@ -201,13 +203,14 @@ record RecoveryRequests(NewOperations begun) {
         for (var volume : volumes) {
             var newest = NewestCopy.toBringBack(begun.state, volume);
             var backup = backup(request, volume);
-            if (!volume.getHome().isEmpty()) {
+            if (VolumeRecords.hasHome(volume)) {
                 // The target may have backups that the record does not list.
-                warnOfLoss(
-                        volume,
-                        backup.map(one -> "a backup of " + StorageOperations.time(one.getAt())
-                                        + (request.hasAt() ? "" : " or later"))
-                                .orElse("a backup"));
+                new Replacement(begun)
+                        .warnOfLoss(
+                                volume,
+                                backup.map(one -> "a backup of " + StorageOperations.time(one.getAt())
+                                                + (request.hasAt() ? "" : " or later"))
+                                        .orElse("a backup"));
             }
             if (newest.standby().isPresent() && (request.hasAt() || newest.isStandby() || !begun.isLost(volume))) {
                 begun.response.addWarnings("volume " + volume.getName() + " does not get " + newest.standbyText()
@@ -231,104 +234,11 @@ record RecoveryRequests(NewOperations begun) {
         return request.hasAt() ? operation.setNotAfter(request.getAt()) : operation;
     }
 
-    void promote(PromoteVolumeRequest request) {
-        var volume = begun.finder.recorded(request.getName());
-        requireNotRejoined(volume, request.getForce(), "--force");
-        var to = NewestCopy.toBringBack(begun.state, volume).standbyNode();
-        boolean homeLives = !NodeEligibility.unreachable(begun.state.node(volume.getHome()));
-        if (to.isEmpty() && NewestCopy.of(begun.state, volume).standby().isEmpty()) {
-            throw refusal(volume, "has no standby copy");
-        }
-        if (homeLives && (to.isEmpty() || !request.getForce())) {
-            throw refusal(
-                    volume, "is on " + volume.getHomeName() + ", which is not down. " + adviceForLivingHome(volume));
-        }
-        var group = begun.finder.group(volume);
-        var volumes = group.records(begun.state).stream()
-                .filter(other -> other.getHome().equals(volume.getHome())
-                        && NewestCopy.toBringBack(begun.state, other)
-                                .standbyNode()
-                                .equals(to))
-                .toList();
-        if (!to.equals(volume.getHome())) {
-            if (homeLives && volumes.size() < group.names().size()) {
-                throw refusal(
-                        volume,
-                        "is used together with other volumes on " + volume.getHomeName()
-                                + ". First move them all to the node of its old copy: muster volume move "
-                                + volume.getName() + " " + NodeName.of(begun.state, to));
-            }
-            begun.destination(volume, group, volumes, to);
-        }
-        for (var one : volumes) {
-            var newest = NewestCopy.of(begun.state, one);
-            if (!newest.isStandby() && !request.getForce()) {
-                throw refusal(
-                        one,
-                        "has " + newest.backupText() + ", which is newer than " + newest.standbyText()
-                                + ": muster volume restore " + (group.names().size() == 1 ? one.getName() : "--missing")
-                                + ". To use the standby copy anyway, add --force");
-            }
-        }
-        promote(group, volumes, to);
-        warnOfEmpty(group, volume, to);
-    }
-
-    private String adviceForLivingHome(Volume volume) {
-        var before = NewestCopy.beforeDeletion(begun.state, volume);
-        if (before.standby().isPresent()) {
-            return "To replace its current data with " + before.standbyText() + ", add --force";
-        }
-        return "A promotion would lose the newest writes: use `muster volume move`"
-                + (begun.state.nodesWithVolume(volume.getName()).contains(volume.getHome())
-                        ? ""
-                        : ". If the volume was just deleted there, try again in two minutes");
-    }
-
-    private void promote(VolumeGroup group, List<Volume> volumes, String to) {
-        var oldest = volumes.stream()
-                .map(volume -> NewestCopy.toBringBack(begun.state, volume)
-                        .standby()
-                        .orElseThrow()
-                        .getAt())
-                .min(Comparator.comparing(Timestamps::instant));
-        begun.begin(begun.of(StorageOperation.Type.PROMOTE, volumes, to).setDataAt(oldest.orElseThrow()), volumes);
-        volumes.forEach(volume ->
-                warnOfLoss(volume, NewestCopy.toBringBack(begun.state, volume).standbyText()));
-        begun.warnOfGaps(group, volumes);
-    }
-
-    private void warnOfLoss(Volume volume, String copy) {
-        var kept = begun.state.node(volume.getHome()).isEmpty()
-                ? ""
-                : ". " + volume.getHomeName() + " keeps its data for a day"
-                        + (begun.isLost(volume) ? " after it returns" : "") + ", in volumes/.storage/aside";
-        begun.response.addWarnings(
-                "volume " + volume.getName() + " gets " + copy + ", and loses what was written after that" + kept);
-        Optional.of(volume)
-                .filter(begun::isLost)
-                .flatMap(lost -> NewestCopy.of(begun.state, lost).unreachableText())
-                .ifPresent(other -> begun.response.addWarnings(
-                        "volume " + volume.getName() + " does not get " + other + ", which is down"));
-    }
-
     /** Where volumes of the group are that were brought back before. */
     private Optional<String> placeOfOthers(VolumeGroup group) {
         return group.records(begun.state).stream()
                 .map(Volume::getHome)
                 .filter(home -> !NodeEligibility.unreachable(begun.state.node(home)))
                 .findFirst();
-    }
-
-    /** Volumes without a record do not come along: they are on the lost home, or where a deleted volume was. */
-    private void warnOfEmpty(VolumeGroup group, Volume arriving, String to) {
-        group.names().stream()
-                .filter(name -> !name.equals(arriving.getName())
-                        && !begun.state.volumes().containsKey(name))
-                .filter(name -> begun.isLost(arriving)
-                        || (arriving.getHome().isEmpty()
-                                && !begun.state.nodesWithVolume(name).contains(to)))
-                .forEach(name -> begun.response.addWarnings(
-                        "volume " + name + " is used by the same tasks and has no copy: it starts empty"));
     }
 }

@@ -4,11 +4,11 @@ import dev.muster.api.TaskState;
 import dev.muster.api.Volume;
 import dev.muster.api.container.MountRules;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
-import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.rpc.RpcCode;
 import java.time.Instant;
@@ -46,9 +46,23 @@ final class VolumeFinder {
     Volume toForget(String id) {
         return uses.getOrDefault(id, List.of()).stream()
                 .flatMap(use -> on(id, use.nodeId()).stream())
-                .filter(volume -> NewestCopy.of(state, volume).rejoined().isPresent())
+                .filter(volume -> VolumeAdvice.rejoined(state, volume).isPresent())
                 .findFirst()
                 .orElseGet(() -> recorded(id));
+    }
+
+    /** The node's own volume if that has the wrong data, or else the one that tasks follow. */
+    Volume toAdopt(String name, String nodeId) {
+        var here = VolumeRecords.on(state, name, nodeId);
+        if (here.isPresent() && VolumeState.of(state, here.get()).isUnusable()) {
+            return here.get();
+        }
+        if (state.volumes().containsKey(name)) {
+            return recorded(name);
+        }
+        // Without a record, the node of its tasks counts as its home.
+        var used = uses.getOrDefault(name, List.of()).stream().flatMap(use -> on(name, use.nodeId()).stream());
+        return used.filter(VolumeRecords::isSingle).findFirst().orElseGet(() -> existing(name, nodeId));
     }
 
     /** @param nodeId empty if the user names none */
@@ -64,9 +78,8 @@ final class VolumeFinder {
         if (!nodeId.isEmpty()) {
             return on(name, nodeId);
         }
-        var recorded = Optional.ofNullable(state.volumes().get(name))
-                .filter(volume -> !volume.getHome().isEmpty());
-        if (recorded.isPresent()) {
+        var recorded = Optional.ofNullable(state.volumes().get(name)).filter(VolumeRecords::hasHome);
+        if (recorded.isPresent() && !(recorded.get().getImplicit() && isUsedElsewhere(recorded.get()))) {
             return recorded;
         }
         // Data beside that of its tasks is older.
@@ -88,19 +101,25 @@ final class VolumeFinder {
         return nodes.stream().findFirst().flatMap(id -> on(name, id));
     }
 
+    private boolean isUsedElsewhere(Volume volume) {
+        var name = volume.getName();
+        return uses.getOrDefault(name, List.of()).stream()
+                .anyMatch(use -> !use.nodeId().equals(volume.getHome()) && has(name, use.nodeId()));
+    }
+
     /** The volume on this node, if there is one. */
     Optional<Volume> on(String name, String nodeId) {
         return VolumeRecords.on(state, name, nodeId)
-                .filter(volume -> !volume.getHome().isEmpty())
+                .filter(VolumeRecords::hasHome)
                 .or(() -> {
                     var named = state.volumes().getOrDefault(name, blank(name, name));
-                    boolean single = named.getHome().isEmpty()
+                    boolean single = !VolumeRecords.hasHome(named)
                             && uses.getOrDefault(name, List.of()).stream()
                                     .allMatch(use -> use.single().contains(name)
                                             && (use.nodeId().equals(nodeId) || !has(name, use.nodeId())));
                     var ownId = VolumeRecords.ownId(name, nodeId);
                     var volume = state.volumes().getOrDefault(ownId, single ? named : blank(ownId, name));
-                    return Optional.of(Operations.homed(state, volume.toBuilder(), nodeId, now)
+                    return Optional.of(VolumeRecords.homed(state, volume.toBuilder(), nodeId, now)
                                     .build())
                             .filter(_ -> has(name, nodeId));
                 });
@@ -123,8 +142,7 @@ final class VolumeFinder {
     /** For a volume that does not exist yet. */
     Volume fresh(String name) {
         if (!state.nodesWithVolume(name).isEmpty()
-                || Stream.ofNullable(state.volumes().get(name))
-                        .anyMatch(volume -> !volume.getHome().isEmpty())) {
+                || Stream.ofNullable(state.volumes().get(name)).anyMatch(VolumeRecords::hasHome)) {
             throw ControlFailure.exists("volume " + name + " exists: choose another name");
         }
         return state.volumes().getOrDefault(name, valid(name));
@@ -136,8 +154,9 @@ final class VolumeFinder {
                 .filter(entry ->
                         entry.getValue().stream().anyMatch(use -> use.single().contains(entry.getKey())))
                 .filter(entry -> Optional.ofNullable(state.volumes().get(entry.getKey()))
-                        .filter(volume -> !volume.getHome().isEmpty())
-                        .map(volume -> volume.getHome().equals(nodeId))
+                        .filter(VolumeRecords::hasHome)
+                        .map(volume -> volume.getHome().equals(nodeId)
+                                || (volume.getImplicit() && VolumeRecords.hasOwn(state, entry.getKey(), nodeId)))
                         .orElseGet(() -> entry.getValue().stream()
                                 .anyMatch(use -> use.nodeId().equals(nodeId)
                                         || (use.nodeId().isEmpty()

@@ -1,5 +1,6 @@
 package dev.muster.manager.control.storage;
 
+import dev.muster.api.AdoptVolumeRequest;
 import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.CancelStorageOperationRequest;
 import dev.muster.api.ForgetVolumeRequest;
@@ -16,7 +17,9 @@ import dev.muster.api.Volume;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.service.placement.NodeEligibility;
-import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.BackupStatus;
@@ -49,8 +52,14 @@ public final class VolumeOperations {
 
     public ListStorageResponse list(ListStorageRequest request) {
         var state = transactions.read();
-        var response =
-                ListStorageResponse.newBuilder().addAllVolumes(state.volumes().values());
+        var uses = VolumeGroup.uses(state);
+        var volumes = state.volumes().values().stream()
+                .filter(volume -> !volume.getImplicit()
+                        || (uses.containsKey(volume.getName())
+                                && VolumeState.of(state, volume).isUnusable()))
+                .toList();
+        var response = ListStorageResponse.newBuilder();
+        volumes.forEach(volume -> response.addVolumes(withExistingCopies(state, volume)));
         // Commands may have passwords in them.
         Operations.all(state)
                 .forEach(operation ->
@@ -61,7 +70,7 @@ public final class VolumeOperations {
                     cluster.getBackupTarget().toBuilder().clearVolumes().clearState());
         }
         Stream.concat(
-                        state.volumes().values().stream()
+                        volumes.stream()
                                 .flatMap(volume -> Stream.of(
                                         volume.getHome(),
                                         volume.getStandby().getNodeId(),
@@ -76,9 +85,11 @@ public final class VolumeOperations {
                         response.addDown(node.getId());
                     }
                 });
-        var uses = VolumeGroup.uses(state);
-        for (var volume : state.volumes().values()) {
-            NewestCopy.of(state, volume).advice().ifPresent(advice -> response.putAdvice(volume.getId(), advice));
+
+        for (var volume : volumes) {
+            VolumeAdvice.of(state, volume)
+                    .map(VolumeAdvice::line)
+                    .ifPresent(advice -> response.putAdvice(volume.getId(), advice));
             var gaps = CopyGap.of(VolumeGroup.of(state, uses, volume.getName(), volume.getHome()), volume.getName());
             if (!gaps.isEmpty()) {
                 response.putGaps(
@@ -87,11 +98,21 @@ public final class VolumeOperations {
             }
         }
         var now = clock.instant();
-        return response.addAllOverdue(state.volumes().values().stream()
+        return response.addAllOverdue(volumes.stream()
                         .filter(volume -> VolumePolicies.overdue(volume, now))
                         .map(Volume::getId)
                         .toList())
                 .build();
+    }
+
+    /** A standby copy that its node has lost is not shown. */
+    private static Volume withExistingCopies(ClusterState state, Volume volume) {
+        var shown = volume.toBuilder();
+        if (state.node(volume.getStandby().getNodeId()).isPresent()) {
+            CopyList.existing(state, volume.getName(), volume.getStandby())
+                    .ifPresentOrElse(shown::setStandby, shown::clearStandby);
+        }
+        return shown.build();
     }
 
     public GetBackupStatusResponse status(GetBackupStatusRequest request) {
@@ -122,11 +143,15 @@ public final class VolumeOperations {
     }
 
     public StorageResponse promote(PromoteVolumeRequest request) {
-        return commit("PromoteVolume", begun -> new RecoveryRequests(begun).promote(request));
+        return commit("PromoteVolume", begun -> new Promotions(begun).promote(request));
+    }
+
+    public StorageResponse adopt(AdoptVolumeRequest request) {
+        return commit("AdoptVolume", begun -> new HomeRequests(begun).adopt(request));
     }
 
     public StorageResponse forget(ForgetVolumeRequest request) {
-        return commit("ForgetVolume", begun -> new StorageRequests(begun).forget(request));
+        return commit("ForgetVolume", begun -> new HomeRequests(begun).forget(request));
     }
 
     public StorageResponse cancel(CancelStorageOperationRequest request) {

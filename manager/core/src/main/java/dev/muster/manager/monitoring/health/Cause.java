@@ -87,6 +87,7 @@ public record Cause(Explained stored, String text, String brief) {
             case CONSTRAINTS_NO_LONGER_MET, RESOURCES_NO_LONGER_FREE -> "node no longer suitable";
             case NODE_DOWN -> "its node is down";
             case VOLUME_HELD -> "its volume is held";
+            case WRONG_DATA -> "its volume lacks its data";
             case VOLUME_ELSEWHERE -> "its volume is on another node";
             case WAITS_FOR_SERVICE, SERVICE_FAILED, SERVICE_UNAVAILABLE ->
                 "waits for " + (subject.isEmpty() ? "a missing service" : subject);
@@ -129,7 +130,7 @@ public record Cause(Explained stored, String text, String brief) {
             case PORT_CLOSED -> "Check on which port and address its program listens.";
             case CONSTRAINTS, NO_NODE_AVAILABLE -> "Compare its placement with the nodes: muster node ls";
             case RESOURCES, MAX_REPLICAS -> "Add a node, or lower the service's requirements.";
-            case VOLUME_ELSEWHERE -> "See where its data and its copies are: muster volume status";
+            case VOLUME_ELSEWHERE, WRONG_DATA -> "See where its data and its copies are: muster volume status";
             case SERVICE_FAILED, SERVICE_UNAVAILABLE -> "Fix or start the service that it waits for.";
             default -> "See its tasks: muster service ps --no-trunc " + service;
         };

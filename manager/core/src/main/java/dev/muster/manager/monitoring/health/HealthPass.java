@@ -6,9 +6,11 @@ import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Kind;
 import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeState;
+import dev.muster.api.Reason;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.route.RouteStatuses;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ChangedServices;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.PersistentMap;
@@ -68,7 +70,7 @@ final class HealthPass {
         stacks();
         Stream.concat(erring.stream(), before.findings().erring().stream()).forEach(changed::add);
         routes(changed);
-        volumes();
+        volumes(nodes, changed);
         cluster(!nodes.isEmpty() || !changed.isEmpty());
         return new Health.Findings(
                 services,
@@ -154,13 +156,24 @@ final class HealthPass {
         }
     }
 
-    private void volumes() {
+    private void volumes(List<String> nodes, Set<String> changedServices) {
         var ids = new HashSet<>(changed(Kind.KIND_VOLUME));
+        changed(Kind.KIND_REPORTED_VOLUME).forEach(id -> ids.addAll(List.of(id, VolumeRecords.nameIn(id))));
+        nodes.forEach(id -> ids.addAll(state.volumeIndex().homedOn(id).keySet()));
+        // The advice depends on other nodes and on tasks too.
+        problems.subMap(Topic.VOLUME + "/", Topic.VOLUME + "0").values().forEach(problem -> ids.add(problem.getId()));
+        for (var id : changedServices) {
+            var problem = problems.get(Problems.key(Topic.SERVICE, id));
+            if (problem != null && problem.getReason().getCode() == Reason.Code.WRONG_DATA) {
+                ids.addAll(problem.getReason().getSubjectsList());
+            }
+        }
         if (review || StorageHealth.hasTarget(state) != StorageHealth.hasTarget(before.state())) {
             ids.addAll(state.volumes().keySet());
         }
         for (var id : ids) {
             var volume = Optional.ofNullable(state.volumes().get(id));
+            put(Topic.VOLUME, id, volume.flatMap(one -> StorageHealth.data(state, one, now)));
             put(Topic.BACKUP, id, volume.flatMap(one -> StorageHealth.backup(state, one, now)));
             put(Topic.STANDBY, id, volume.flatMap(one -> StorageHealth.standby(one, now)));
         }

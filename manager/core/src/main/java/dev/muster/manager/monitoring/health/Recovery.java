@@ -5,6 +5,9 @@ import dev.muster.api.DeployRecord.Result;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
+import dev.muster.manager.service.volume.SlotVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.state.StackDeploys;
@@ -19,8 +22,7 @@ public final class Recovery {
     /** The text that follows the object's name. Empty while it is not known to work, as during another attempt. */
     public static Optional<String> of(Health health, Topic topic, String id) {
         var state = health.state();
-        var volume = Optional.ofNullable(state.volumes().get(id))
-                .filter(one -> !one.getHome().isEmpty());
+        var volume = Optional.ofNullable(state.volumes().get(id)).filter(VolumeRecords::hasHome);
         var target = state.cluster().orElse(Cluster.getDefaultInstance()).getBackupTarget();
         return switch (topic) {
             case NODE -> state.node(id).map(_ -> "is ready again").or(() -> REMOVED);
@@ -49,6 +51,7 @@ public final class Recovery {
                 state.service(id)
                         .map(_ -> "has no open problem with a rollback")
                         .or(() -> REMOVED);
+            case VOLUME -> volume.isEmpty() ? Optional.of("was deleted or given up") : data(state, volume.get());
             case BACKUP -> volume.map(Recovery::backup).orElse(Optional.of("is no longer backed up"));
             case STANDBY ->
                 Optional.of(volume.filter(one -> one.getPolicy().hasStandby())
@@ -77,6 +80,13 @@ public final class Recovery {
         var marks = health.routes(host).stream().map(RouteHealth::mark).toList();
         return Optional.of(marks.contains(Mark.OK) ? "works again" : "is stopped")
                 .filter(_ -> marks.stream().allMatch(mark -> mark == Mark.OK || mark == Mark.OFF));
+    }
+
+    private static Optional<String> data(ClusterState state, Volume volume) {
+        if (VolumeState.of(state, volume) instanceof VolumeState.Available) {
+            return Optional.of("can be used again, on " + volume.getHomeName());
+        }
+        return SlotVolumes.services(state, volume).isEmpty() ? Optional.of("is no longer in use") : Optional.empty();
     }
 
     private static Optional<String> backup(Volume volume) {

@@ -7,8 +7,14 @@ import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Reason;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.StorageFailure;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.manager.service.volume.SlotVolumes;
+import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ImageHealth;
 import dev.muster.manager.storage.VolumePolicies;
@@ -18,8 +24,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** What is wrong with backups, standby copies, shared images and the saved state of the cluster. Pure. */
+/** What is wrong with volumes, backups, standby copies, shared images and the saved state of the cluster. Pure. */
 public final class StorageHealth {
     private static final String SEE_TARGET = "Check the backup target: muster backup status";
 
@@ -48,8 +55,55 @@ public final class StorageHealth {
         return problems;
     }
 
+    /** A home that is lost is the problem of its node, and of the services that wait. */
+    static Optional<HealthProblem> data(ClusterState state, Volume volume, Instant now) {
+        var found = VolumeState.of(state, volume);
+        if (!found.isUnusable() || found instanceof VolumeState.Lost) {
+            return Optional.empty();
+        }
+        var services = SlotVolumes.services(state, volume);
+        var users = VolumeRecords.users(state, List.of(volume.getName()), volume.getHome());
+        if (services.isEmpty()) {
+            services = users.stream()
+                    .filter(task -> SlotVolumes.owned(state, task).contains(volume.getName()))
+                    .map(Task::getServiceName)
+                    .distinct()
+                    .toList();
+        }
+        if (services.isEmpty() && !volume.hasPolicy()) {
+            return Optional.empty();
+        }
+        var advice = VolumeAdvice.of(state, volume).orElseThrow();
+        var why = new ArrayList<String>();
+        if (!services.isEmpty()) {
+            why.add(Words.few(services)
+                    + (found instanceof VolumeState.ReadOnly
+                            ? " cannot write to it."
+                            : users.stream().anyMatch(TaskStates::runs)
+                                    ? " may be running on the wrong data."
+                                    : " cannot start."));
+        }
+        if (volume.hasPolicy()) {
+            why.add("Its copies stay as they are.");
+        }
+        return Optional.of(Problems.of(
+                        Topic.VOLUME,
+                        volume.getId(),
+                        services.isEmpty() ? Mark.WARN : Mark.BAD,
+                        Timestamps.of(now),
+                        volume.getName(),
+                        advice.cause())
+                .setWhy(String.join(" ", why))
+                .setFix(advice.ways().stream()
+                        .map(way ->
+                                Words.capitalized(way.line()) + (way.command().isEmpty() ? "." : ""))
+                        .collect(Collectors.joining("\n")))
+                .setReason(Reason.newBuilder().setCode(Code.WRONG_DATA).addSubjects(volume.getName()))
+                .build());
+    }
+
     static Optional<HealthProblem> backup(ClusterState state, Volume volume, Instant now) {
-        if (volume.getHome().isEmpty()) {
+        if (!VolumeRecords.hasHome(volume)) {
             return Optional.empty();
         }
         if (volume.hasBackupDueAt() && !hasTarget(state)) {
@@ -127,7 +181,7 @@ public final class StorageHealth {
     }
 
     private static HealthProblem.Builder problem(Topic topic, Volume volume, Timestamp since, String text) {
-        var where = volume.getId().equals(volume.getName()) ? "" : "on " + volume.getHomeName() + " ";
+        var where = VolumeRecords.isSingle(volume) ? "" : "on " + volume.getHomeName() + " ";
         return Problems.of(topic, volume.getId(), Mark.WARN, since, volume.getName(), where + text);
     }
 

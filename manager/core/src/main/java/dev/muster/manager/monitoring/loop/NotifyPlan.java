@@ -114,7 +114,7 @@ final class NotifyPlan {
 
                     case ROUTE -> "Route ";
                     case DEPLOY, STACK -> "Stack ";
-                    case BACKUP, STANDBY -> "Volume ";
+                    case VOLUME, BACKUP, STANDBY -> "Volume ";
                     default -> "";
                 }
                 + problem.getName();

@@ -15,8 +15,8 @@ public final class StorageMetrics {
     private StorageMetrics() {}
 
     public static void add(ClusterState state, Instant now, Families to) {
-        var labels = OwnLabels.of(state.volumes().values(), Volume::getId, Volume::getMeta);
-        for (var volume : state.volumes().values()) {
+        var labels = OwnLabels.of(state.volumeIndex().explicit().values(), Volume::getId, Volume::getMeta);
+        for (var volume : state.volumeIndex().explicit().values()) {
             var label = labels.of(volume.getId(), volume.getId());
             addProblems(volume, label, now, to);
             // Times cannot be added up.

@@ -16,6 +16,7 @@ import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.StorageReport;
 import dev.muster.api.UpdateTaskStatusRequest;
+import dev.muster.api.VolumeReport;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
@@ -276,6 +277,13 @@ final class Dispatcher implements AutoCloseable {
     void reportWork(String nodeId, String sessionId, CsiReport report) {
         session(nodeId, sessionId);
         nodeReports.worked(nodeId, report).ifPresent(this::require);
+    }
+
+    /** Whether the report is stored. One that is refused must not end the session. */
+    boolean reportVolumes(String nodeId, String sessionId, VolumeReport report) {
+        var result = nodeReports.volumes(nodeId, report, () -> session(nodeId, sessionId));
+        result.filter(one -> !(one instanceof ProposalResult.Refused)).ifPresent(this::require);
+        return result.filter(ProposalResult::accepted).isPresent();
     }
 
     LayerSources layers(String nodeId, String sessionId) {

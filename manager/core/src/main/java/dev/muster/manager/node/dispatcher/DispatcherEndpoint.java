@@ -20,6 +20,8 @@ import dev.muster.api.ReportLayersRequest;
 import dev.muster.api.ReportLayersResponse;
 import dev.muster.api.ReportStorageWorkRequest;
 import dev.muster.api.ReportStorageWorkResponse;
+import dev.muster.api.ReportVolumesRequest;
+import dev.muster.api.ReportVolumesResponse;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.UpdateNodeDescriptionRequest;
@@ -204,6 +206,16 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
             dispatcher.reportWork(nodeId, request.getSessionId(), request.getReport());
             return ReportStorageWorkResponse.getDefaultInstance();
         });
+    }
+
+    @Override
+    public void reportVolumes(ReportVolumesRequest request, StreamObserver<ReportVolumesResponse> observer) {
+        answer(
+                "ReportVolumes",
+                observer,
+                (dispatcher, nodeId) -> ReportVolumesResponse.newBuilder()
+                        .setStored(dispatcher.reportVolumes(nodeId, request.getSessionId(), request.getReport()))
+                        .build());
     }
 
     @Override

@@ -7,12 +7,14 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.storage.CsiWorks;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -31,6 +33,7 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
         var before = update.before();
         var after = update.after();
         var changes = new NodeChanges(new HashMap<>(), new HashSet<>());
+        var homes = new HashSet<String>();
         for (var key : update.touched().keys()) {
             var id = key.id();
             switch (key.kind()) {
@@ -46,15 +49,7 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                         tasksPinnedTo(after, id).forEach(changes::add);
                     }
                 }
-                case KIND_NODE -> {
-                    if (!before.node(id)
-                                    .map(Node::getAttachmentsList)
-                                    .equals(after.node(id).map(Node::getAttachmentsList))
-                            || before.selections().servesPorts(id)
-                                    != after.selections().servesPorts(id)) {
-                        changes.own.add(id);
-                    }
-                }
+                case KIND_NODE -> changes.compareNode(before, after, id);
                 case KIND_NETWORK -> {
                     if (!before.network(id)
                             .map(NodeItems::forAgents)
@@ -62,6 +57,15 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                         changes.own.addAll(after.nodesIn(id).keySet());
                     }
                 }
+                case KIND_VOLUME ->
+                    Stream.of(before, after)
+                            .flatMap(state -> Stream.ofNullable(state.volumes().get(id)))
+                            .forEach(volume -> homes.add(volume.getHome()));
+                case KIND_SERVICE ->
+                    after.service(id)
+                            .filter(service ->
+                                    HomeVolumes.hasLocal(service.getSpec().getTask()))
+                            .ifPresent(_ -> changes.addStarting(after.tasksByService(id)));
                 case KIND_CLUSTER_VOLUME ->
                     Stream.of(before, after)
                             .flatMap(state ->
@@ -88,6 +92,7 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                 default -> {}
             }
         }
+        homes.forEach(id -> changes.addStarting(after.tasksByNode(id).values()));
         if (update.touched().touches(Kind.KIND_SECRET)) {
             after.clusterVolumes().values().stream()
                     .filter(volume -> volume.getSpec().getSecretsCount() > 0)
@@ -95,6 +100,21 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                     .forEach(changes.own::add);
         }
         return changes;
+    }
+
+    private void compareNode(ClusterState before, ClusterState after, String id) {
+        if (!before.node(id).map(Node::getAttachmentsList).equals(after.node(id).map(Node::getAttachmentsList))
+                || before.selections().servesPorts(id) != after.selections().servesPorts(id)) {
+            own.add(id);
+        }
+        if (!before.node(id).map(Node::hasVolumeList).equals(after.node(id).map(Node::hasVolumeList))) {
+            addStarting(after.tasksByNode(id).values());
+        }
+    }
+
+    /** These may expect other data in their volumes now. */
+    private void addStarting(Collection<Task> tasks) {
+        tasks.stream().filter(NodeItems::hasYetToStart).forEach(this::add);
     }
 
     private void compare(Optional<Task> before, Optional<Task> after) {

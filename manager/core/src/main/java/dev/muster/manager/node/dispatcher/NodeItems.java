@@ -4,6 +4,7 @@ import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentKey;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
+import dev.muster.api.DataVersion;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.ImageBuilds;
 import dev.muster.api.LoginAssignment;
@@ -17,12 +18,14 @@ import dev.muster.api.SharedImage;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.storage.CsiWorks;
 import dev.muster.manager.storage.Works;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,6 +56,18 @@ final class NodeItems {
             });
         }
         return items;
+    }
+
+    /** A task that has yet to start names the data that its node must have. */
+    static Task withExpectedVolumes(ClusterState state, Task task) {
+        var expected = hasYetToStart(task) ? SlotVolumes.expected(state, task) : Map.<String, DataVersion>of();
+        return expected.isEmpty()
+                ? task
+                : task.toBuilder().putAllExpectedVolumes(expected).build();
+    }
+
+    static boolean hasYetToStart(Task task) {
+        return !TaskStates.reached(task, TaskState.TASK_RUNNING);
     }
 
     /**

@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.ContainerAttachment;
 import dev.muster.api.CsiReport;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeState;
@@ -13,6 +14,7 @@ import dev.muster.api.NodeStatus;
 import dev.muster.api.StorageReport;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.VolumeReport;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
@@ -20,6 +22,7 @@ import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
 import dev.muster.manager.state.ReadFailedException;
 import dev.muster.manager.storage.CsiWorks;
+import dev.muster.manager.storage.VolumeReports;
 import dev.muster.manager.storage.Works;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,6 +43,9 @@ final class NodeReports {
 
     /** Others write a node too (allocator, users), but each only now and then. */
     private static final int MAX_TRIES = 10;
+
+    /** So that other changes get into the log beside a long list of volumes. */
+    private static final int VOLUMES_AT_ONCE = 500;
 
     /**
      * How long the tasks of a daemon that has stopped in order stay. An upgrade on a busy host takes under a minute. A
@@ -71,7 +77,7 @@ final class NodeReports {
      * a new leader is not written.
      */
     Optional<ProposalResult> ready(String nodeId, NodeDescription description, String address) {
-        UnaryOperator<Node> ready = node -> node.toBuilder()
+        UnaryOperator<Node> ready = node -> VolumeReports.registered(node)
                 .setDescription(NodeClaims.description(states.current(), node, description))
                 .setStatus(status(node, NodeState.NODE_READY, "").setAddress(address))
                 .build();
@@ -129,6 +135,44 @@ final class NodeReports {
                                 .setStatus(status(node, NodeState.NODE_DISCONNECTED, RESTART_MESSAGE)
                                         .setAwaitedUntil(until))
                                 .build());
+    }
+
+    /**
+     * The node says which data it has. Empty if the cluster cannot store that yet.
+     *
+     * @param inSession throws if a later session may have reported since
+     */
+    Optional<ProposalResult> volumes(String nodeId, VolumeReport report, Runnable inSession) {
+        for (int tries = 1; ; tries++) {
+            var state = states.current();
+            inSession.run();
+            if (state.featureLevel() < FeatureLevel.V0_3_0) {
+                return Optional.empty();
+            }
+            var failure = propose(new VolumeReports(state, nodeId, clock.instant()).changes(report));
+            if (failure.isEmpty() || failure.get() instanceof ProposalResult.Refused) {
+                // A full state cuts the list.
+                var status = VolumeReports.status(report, failure.isPresent());
+                var written = write(
+                        nodeId,
+                        false,
+                        node -> node.toBuilder().setVolumeList(status).build());
+                return failure.isPresent() ? failure : written;
+            }
+            if (tries == MAX_TRIES || !(failure.get() instanceof ProposalResult.Rejected)) {
+                return failure;
+            }
+        }
+    }
+
+    /** Proposes all, and returns the first result that is not an acceptance. */
+    private Optional<ProposalResult> propose(List<ChangeSet> changeSets) {
+        var results = new ArrayList<ProposalResult>();
+        for (int from = 0; from < changeSets.size(); from += VOLUMES_AT_ONCE) {
+            results.addAll(
+                    proposer.propose(changeSets.subList(from, Math.min(changeSets.size(), from + VOLUMES_AT_ONCE))));
+        }
+        return results.stream().filter(result -> !result.accepted()).findFirst();
     }
 
     /** The node has finished work on volumes. Empty if there is nothing to record. */

@@ -58,6 +58,7 @@ public final class AccessRules {
                 DispatcherGrpc.getAttachContainersMethod(),
                 DispatcherGrpc.getReportStorageWorkMethod(),
                 DispatcherGrpc.getReportCsiWorkMethod(),
+                DispatcherGrpc.getReportVolumesMethod(),
                 DispatcherGrpc.getFindSourceMethod(),
                 DispatcherGrpc.getReportLayersMethod(),
                 DispatcherGrpc.getAssignmentsMethod(),

@@ -12,6 +12,7 @@ import dev.muster.api.TaskTimes;
 import dev.muster.api.Volume;
 import dev.muster.api.container.DeviceNames;
 import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SlotNames;
@@ -100,6 +101,12 @@ public final class KeptPlaces {
                 || HomeVolumes.of(state.revision(last), last.getSlot()).contains(name);
         if (Replicas.isGlobal(state.service(last.getServiceId()).orElseThrow().getSpec())
                 && HomeVolumes.of(revision, 0).stream().anyMatch(used)) {
+            return true;
+        }
+        var owner = SlotVolumes.owner(state, next);
+        if (SlotVolumes.owned(state, next).stream()
+                .flatMap(name -> state.volumeIndex().owned(name, owner).stream())
+                .anyMatch(volume -> volume.getHome().equals(last.getNodeId()))) {
             return true;
         }
         for (var name : exclusive(state, next)) {

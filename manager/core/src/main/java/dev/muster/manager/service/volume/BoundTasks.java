@@ -49,31 +49,15 @@ public final class BoundTasks {
         var service = state.service(task.getServiceId()).orElseThrow();
         var down = NodeName.of(state, task.getNodeId()) + ", which is down";
         var volumes = volumes(service, task);
-        return volumes.stream()
-                .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
-                .map(volume -> NewestCopy.of(state, volume))
-                .flatMap(copies -> copies
-                        .advice()
-                        .map(advice -> Explained.of(
-                                Code.VOLUME_ELSEWHERE,
-                                copies.volume().getName(),
-                                copies.rejoined().isPresent() ? advice : advice + KEPT))
-                        .stream())
-                .findFirst()
-                .or(() -> volumes.stream()
-                        .findFirst()
-                        .map(name -> Explained.of(
-                                Code.VOLUME_ELSEWHERE,
-                                name,
-                                "volume " + name + " is on " + down
-                                        + RejoinedHosts.advice(state, volumes, task.getNodeId())
-                                                .or(() -> HomeVolumes.startEmptyAdvice(state, volumes)
-                                                        .map(advice -> advice + KEPT))
-                                                .map(advice -> "; " + advice)
-                                                .orElse(KEPT))))
-                .or(() -> Optional.of(Explained.of(
-                                Code.NODE_DOWN, task.getNodeId(), "its constraints allow only " + down + KEPT))
-                        .filter(_ -> isPinned(service, node.get())));
+        if (!volumes.isEmpty()) {
+            var advice = VolumeAdvice.ofLost(state, volumes, task.getNodeId());
+            boolean rejoined = advice.ways().getFirst().action() == VolumeAdvice.Action.ADOPT;
+            return Optional.of(advice.reason().withText(advice.line() + (rejoined ? "" : KEPT)));
+        }
+        return isPinned(service, node.get())
+                ? Optional.of(
+                        Explained.of(Code.NODE_DOWN, task.getNodeId(), "its constraints allow only " + down + KEPT))
+                : Optional.empty();
     }
 
     /** A task that has not started serves nobody, so nothing is lost by replacing it. */
@@ -92,8 +76,7 @@ public final class BoundTasks {
                 .filter(own::contains)
                 .filter(name -> VolumeRecords.on(state, name, task.getNodeId()).isPresent()
                         || (state.nodesWithVolume(name).contains(task.getNodeId())
-                                && Stream.ofNullable(state.volumes().get(name))
-                                        .allMatch(volume -> volume.getHome().isEmpty())))
+                                && Stream.ofNullable(state.volumes().get(name)).noneMatch(VolumeRecords::hasHome)))
                 .toList();
     }
 

@@ -3,14 +3,18 @@ package dev.muster.manager.service.volume;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.VolumeOrBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the record of a volume on a node. Pure. */
+/** Finds the record of a volume on a node, and gives it another home. Pure. */
 public final class VolumeRecords {
     private VolumeRecords() {}
 
@@ -19,10 +23,53 @@ public final class VolumeRecords {
         return name + "@" + nodeId;
     }
 
-    /** Whether the node has its own volume of that name, with a record. The record of deleted data only lists its backups. */
+    public static String nameIn(String id) {
+        return id.split("@", 2)[0];
+    }
+
+    /** Whether it is the one volume of its name that tasks follow. Only such a volume can have a standby copy, or move. */
+    public static boolean isSingle(VolumeOrBuilder volume) {
+        return volume.getId().equals(volume.getName());
+    }
+
+    /** False if it is {@link VolumeState.Deleted}. */
+    public static boolean hasHome(VolumeOrBuilder volume) {
+        return !volume.getHome().isEmpty();
+    }
+
+    /** Whether it has data, or is about to get some. The record of deleted data only lists its copies. */
+    static boolean binds(Volume volume) {
+        return hasHome(volume) || !volume.getHeldBy().isEmpty();
+    }
+
+    /** Whether the node has its own volume of that name, with a record. */
     public static boolean hasOwn(ClusterState state, String name, String nodeId) {
-        var own = state.volumes().getOrDefault(ownId(name, nodeId), Volume.getDefaultInstance());
-        return !own.getHome().isEmpty() || !own.getHeldBy().isEmpty();
+        return binds(state.volumes().getOrDefault(ownId(name, nodeId), Volume.getDefaultInstance()));
+    }
+
+    /** The record with the node as its home, and with the data that is there. */
+    public static Volume.Builder homed(ClusterState state, Volume.Builder volume, String nodeId, Instant now) {
+        volume.setHome(nodeId)
+                .setHomeName(NodeName.of(state, nodeId))
+                .setHomedAt(Timestamps.of(now))
+                .setGeneration(volume.getGeneration() + 1)
+                .clearVersion();
+        return identified(state, volume, now);
+    }
+
+    /** The record with the version that its home has reported, if any. What other nodes have now counts as older. */
+    public static Volume.Builder identified(ClusterState state, Volume.Builder volume, Instant now) {
+        var found = state.volumeIndex().reported(volume.getName(), volume.getHome());
+        if (found.hasVersion()) {
+            DataGenerations.issue(state, volume.setVersion(found.getVersion()), now);
+        }
+        return volume;
+    }
+
+    /** The record after a user has deleted its data, or has given it up. */
+    public static Volume.Builder deleted(Volume.Builder volume) {
+        CopyList.markReplaced(volume);
+        return volume.clearHome().clearVersion().clearOwners().clearStandbyFailure();
     }
 
     public static Optional<Volume> on(ClusterState state, String name, String nodeId) {

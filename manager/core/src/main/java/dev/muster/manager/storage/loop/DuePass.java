@@ -6,18 +6,21 @@ import dev.muster.api.Cluster;
 import dev.muster.api.Durations;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
+import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageFailure;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.manager.loop.Decision;
-import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.schedule.Schedule;
+import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.LegacyVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.Destinations;
-import dev.muster.manager.storage.OldCopies;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
 import java.time.Duration;
@@ -38,6 +41,7 @@ import java.util.stream.Stream;
 /** One pass of {@link DueReconciler}. One thread. */
 final class DuePass {
     private static final Duration BACKUP_RETRY = Duration.ofMinutes(5);
+    private static final Duration ADOPTION_RETRY = Duration.ofSeconds(10);
     private static final Duration PRUNE_RETRY = Duration.ofHours(1);
     private static final Duration PRUNE_PAUSE = Duration.ofDays(1);
     private static final Duration CHECK_PAUSE = Duration.ofDays(7);
@@ -74,14 +78,13 @@ final class DuePass {
                             .forEach(volumes -> begin(Operations.backup(state, volumes, random, now), volumes));
                     prune(target);
                 });
-        due(StorageOperation.Type.STANDBY, DuePass::standbyAt).forEach(this::standby);
+        due(StorageOperation.Type.STANDBY, this::standbyAt).forEach(this::standby);
         idle(StorageOperation.Type.STANDBY).filter(Volume::hasStandby).toList().forEach(this::dropStandby);
-        idle(StorageOperation.Type.STANDBY)
-                .filter(volume -> volume.hasOldCopy() && reached(OldCopies.usableUntil(volume.getOldCopy())))
-                .toList()
-                .forEach(volume -> changeSets.add(new ChangeSetBuilder(now, origin)
-                        .update(volume.toBuilder().clearOldCopy().build())
-                        .build()));
+        idle(StorageOperation.Type.STANDBY).filter(Volume::hasOldCopy).toList().forEach(this::dropOldCopies);
+        state.volumeIndex()
+                .duplicated()
+                .flatMap(found -> VolumeRecords.on(state, found.getName(), found.getNodeId()).stream())
+                .forEach(this::leaveClonesBehind);
         return new Decision(changeSets, wakeup);
     }
 
@@ -92,7 +95,7 @@ final class DuePass {
                         || (type == StorageOperation.Type.BACKUP && StorageOperations.switches(one)))
                 .flatMap(Operations::volumeIds)
                 .collect(Collectors.toSet());
-        return state.volumes().values().stream()
+        return state.volumeIndex().explicit().values().stream()
                 .filter(volume ->
                         !busy.contains(volume.getId()) && volume.getHeldBy().isEmpty());
     }
@@ -100,7 +103,7 @@ final class DuePass {
     /** The volumes whose time has come, those of one task together, and those that have waited longest first. */
     private Collection<List<Volume>> due(StorageOperation.Type type, Function<Volume, Optional<Instant>> time) {
         return idle(type)
-                .filter(volume -> !NodeEligibility.unreachable(state.node(volume.getHome())))
+                .filter(volume -> canCopy(type, volume))
                 .flatMap(volume -> time.apply(volume).filter(this::reached).map(at -> Map.entry(at, volume)).stream())
                 .sorted(Map.Entry.comparingByKey())
                 .map(Map.Entry::getValue)
@@ -112,6 +115,45 @@ final class DuePass {
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .values();
+    }
+
+    /** A standby copy needs a clone on the home's disk, which a backup may do without. */
+    private boolean canCopy(StorageOperation.Type type, Volume volume) {
+        var found = VolumeState.of(state, volume);
+        return found instanceof VolumeState.Available
+                || (found instanceof VolumeState.ReadOnly && type == StorageOperation.Type.BACKUP);
+    }
+
+    /** If the home can take a new generation, then another node with the same version is not its disk, but a clone. */
+    private void leaveClonesBehind(Volume volume) {
+        if (volume.hasVersion()
+                && canCopy(StorageOperation.Type.ADOPT, volume)
+                && CopyList.elsewhere(state, volume).isPresent()
+                && active.stream()
+                        .filter(one -> one.getType() != StorageOperation.Type.RETIRE)
+                        .flatMap(Operations::volumeIds)
+                        .noneMatch(volume.getId()::equals)
+                && reached(Timestamps.instant(volume.getMeta().getUpdatedAt()).plus(ADOPTION_RETRY))) {
+            begin(Operations.adoption(List.of(volume), random, now), List.of(volume));
+        }
+    }
+
+    private void dropOldCopies(Volume volume) {
+        var old = CopyList.old(volume);
+        var usable = old.stream()
+                .filter(copy -> !reached(CopyList.usableUntil(copy)))
+                .toList();
+        if (usable.size() < old.size()) {
+            var next = volume.toBuilder();
+            CopyList.setOld(next, usable.stream());
+            changeSets.add(
+                    new ChangeSetBuilder(now, origin).update(next.build()).build());
+        }
+    }
+
+    /** The default instance if its node no longer has it. */
+    private StandbyCopy standbyOf(Volume volume) {
+        return CopyList.existing(state, volume.getName(), volume.getStandby()).orElse(StandbyCopy.getDefaultInstance());
     }
 
     private boolean reached(Instant time) {
@@ -135,14 +177,15 @@ final class DuePass {
                                 List.of(retry, Schedule.parse(schedule).next(failed))));
     }
 
-    private static Optional<Instant> standbyAt(Volume volume) {
+    private Optional<Instant> standbyAt(Volume volume) {
         var last = Timestamps.instant(
                 volume.hasStandbyFailure()
                         ? volume.getStandbyFailure().getAt()
-                        : volume.getStandby().getAt());
+                        : standbyOf(volume).getAt());
         var pause = Durations.duration(volume.getPolicy().getStandby());
         return Optional.of(last.plus(volume.hasStandbyFailure() ? Durations.min(pause, BACKUP_RETRY) : pause))
-                .filter(_ -> volume.getPolicy().hasStandby());
+                .filter(_ ->
+                        volume.getPolicy().hasStandby() && !volume.getStandby().getReplaced());
     }
 
     private void begin(StorageOperation.Builder operation, List<Volume> volumes) {
@@ -163,7 +206,7 @@ final class DuePass {
         uses = uses.or(() -> Optional.of(VolumeGroup.uses(state)));
         var group = VolumeGroup.of(state, uses.orElseThrow(), first.getName(), first.getHome());
         var names = volumes.stream().map(Volume::getName).toList();
-        var destinations = Destinations.forCopies(state, now);
+        var destinations = Destinations.forCopies(state);
         // Where the other volumes of its tasks have their copies, or are getting them.
         var to = Stream.concat(
                         group.records(state).stream()
@@ -194,7 +237,7 @@ final class DuePass {
         for (int i = 0; i < volumes.size(); i++) {
             operation
                     .getVolumesBuilder(i)
-                    .setDirectory(1 - volumes.get(i).getStandby().getDirectory());
+                    .setDirectory(1 - standbyOf(volumes.get(i)).getDirectory());
         }
         begin(operation, volumes);
     }
@@ -213,11 +256,12 @@ final class DuePass {
      * home is lost. A home that has died takes a while to count as down.
      */
     private void dropStandby(Volume volume) {
-        boolean deleted = volume.getHome().isEmpty();
+        boolean deleted = volume.getStandby().getReplaced() || !VolumeRecords.hasHome(volume);
         boolean unwanted = !volume.getPolicy().hasStandby()
                 && state.node(volume.getHome())
                         .filter(home -> home.getStatus().getState() == NodeState.NODE_READY)
                         .isPresent()
+                && VolumeState.of(state, volume) instanceof VolumeState.Available
                 && volume.getStandby().hasUnwantedSince()
                 && reached(Timestamps.instant(volume.getStandby().getUnwantedSince())
                         .plus(STANDBY_AWAITED));
@@ -229,8 +273,11 @@ final class DuePass {
             var changes = new ChangeSetBuilder(now, origin);
             var next = volume.toBuilder();
             if (deleted) {
-                OldCopies.of(state, volume.getStandby(), now, random)
-                        .ifPresent(copy -> next.setStandby(copy).setOldCopy(copy));
+                var kept = CopyList.existing(state, volume.getName(), volume.getStandby())
+                        .orElse(volume.getStandby());
+                CopyList.setAside(state, kept.toBuilder().setReplaced(true).build(), now, random)
+                        .ifPresent(copy -> CopyList.setOld(
+                                next.setStandby(copy), Stream.concat(Stream.of(copy), CopyList.old(volume).stream())));
             }
             Operations.retireStandby(state, next, deleted, changes, random);
             changeSets.add(changes.update(next.build()).build());
@@ -239,7 +286,7 @@ final class DuePass {
 
     /** On the node of the newest backup, which is known to have restic and to reach the target. */
     private void prune(BackupTarget target) {
-        var saved = state.volumes().values().stream()
+        var saved = state.volumeIndex().explicit().values().stream()
                 .filter(volume -> volume.getBackupsCount() > 0)
                 .toList();
         var at = target.hasPruneFailure()
@@ -253,6 +300,7 @@ final class DuePass {
         }
         saved.stream()
                 .filter(volume -> Operations.obstacle(state, volume.getHome()).isEmpty())
+                .filter(volume -> LegacyVolumes.mayPrune(state, volume.getHome(), saved))
                 .max(Comparator.comparing(volume ->
                         Timestamps.instant(volume.getBackupsList().getLast().getAt())))
                 .ifPresent(newest -> begin(

@@ -20,6 +20,7 @@ final class DueReconciler implements ControlLoop {
         boolean relevant = touched.touches(Kind.KIND_VOLUME)
                 || touched.touches(Kind.KIND_OPERATION)
                 || touched.touches(Kind.KIND_CLUSTER)
+                || touched.touches(Kind.KIND_REPORTED_VOLUME)
                 || !touched.roomierNodes().isEmpty();
         return state.volumes().isEmpty() || !relevant
                 ? Decision.NOTHING

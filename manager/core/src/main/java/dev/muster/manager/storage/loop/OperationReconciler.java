@@ -44,7 +44,9 @@ final class OperationReconciler implements ControlLoop {
         }
         boolean any = touched.touches(Kind.KIND_OPERATION)
                 || touched.touches(Kind.KIND_CLUSTER)
-                || touched.touches(Kind.KIND_VOLUME);
+                || touched.touches(Kind.KIND_VOLUME)
+                || touched.touches(Kind.KIND_REPORTED_VOLUME)
+                || touched.touches(Kind.KIND_NODE);
         if (!any
                 && state.operations().values().stream()
                         .noneMatch(one -> touched.nodes().contains(one.getFrom())

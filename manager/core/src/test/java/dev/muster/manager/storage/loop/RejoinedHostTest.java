@@ -11,7 +11,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.Volume;
-import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.Touched;
 import dev.muster.manager.storage.BackupStatus;
@@ -24,11 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The home of volumes is lost, and its host joins again as a new node, with the data. */
+/** The home of volumes is lost before it has reported ids, and its host joins again as a new node, with the data. */
 class RejoinedHostTest {
     private static final Map<String, String> COPIED = Map.of("muster.backup", "@yearly", "muster.standby", "10s");
-    private static final String ADVICE =
-            "has joined again as a new node; to use its data there: muster volume forget data";
+    private static final String ADVICE = "use the same data on the new node node1: muster volume adopt data ";
 
     private final StorageCluster cluster = new StorageCluster(1);
     private String home = "";
@@ -66,16 +65,16 @@ class RejoinedHostTest {
         }
         joinAgain();
 
-        assertThat(cluster.task("db").getStatus().getErr()).endsWith(ADVICE);
+        assertThat(cluster.task("db").getStatus().getErr()).contains(ADVICE);
         assertThat(cluster.calls
                         .list(ListStorageRequest.getDefaultInstance())
                         .getAdviceMap()
                         .get("data"))
-                .endsWith(ADVICE);
+                .contains(ADVICE);
         assertThat(BackupStatus.of(cluster.state(), cluster.simulation.now())
                         .getVolumes(0)
                         .getNotesList())
-                .anyMatch(note -> note.endsWith(ADVICE));
+                .anyMatch(note -> note.contains(ADVICE));
         assertThat(cluster.calls
                         .restore(RestoreVolumeRequest.newBuilder()
                                 .setMissing(true)
@@ -108,21 +107,6 @@ class RejoinedHostTest {
         assertThat(decision.changeSets()).map(Object::toString).noneMatch(changes -> changes.contains("data@"));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aVolumeThatIsEmptyDoesNotHideTheDataThatIsUsedWithIt(boolean filesAreCopied) {
-        lose(COPIED, filesAreCopied ? COPIED : Map.of());
-        joinAgain(List.of("files"));
-        cluster.report(home, "data", false);
-        assertThatThrownBy(() -> cluster.calls.promote(
-                        PromoteVolumeRequest.newBuilder().setName("data").build()))
-                .hasMessageContaining(ADVICE);
-
-        forget();
-
-        assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
-    }
-
     @Test
     void aVolumeThatTheHostHasLostIsNotAdopted() {
         lose(COPIED, Map.of());
@@ -148,7 +132,7 @@ class RejoinedHostTest {
         cluster.report("again", "files", true);
 
         assertThat(cluster.volume("files").getHome()).isEqualTo("again");
-        assertThat(NewestCopy.of(cluster.state(), cluster.volume("data")).rejoined())
+        assertThat(VolumeAdvice.rejoined(cluster.state(), cluster.volume("data")))
                 .isEmpty();
     }
 
@@ -175,7 +159,7 @@ class RejoinedHostTest {
         cluster.report(older, "data", true);
         cluster.report(older, "files", true);
         joinAgain();
-        assertThat(cluster.task("db").getStatus().getErr()).endsWith(ADVICE);
+        assertThat(cluster.task("db").getStatus().getErr()).contains(ADVICE);
 
         forget();
         cluster.simulation.removeNode(home);

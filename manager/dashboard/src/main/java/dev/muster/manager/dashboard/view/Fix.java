@@ -11,6 +11,7 @@ import dev.muster.manager.monitoring.health.Cause;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.monitoring.health.SlotHealth;
 import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.Operations;
@@ -106,7 +107,7 @@ public record Fix(String label, String address, String dialog, UserRole role) {
                 state.serviceNamed(subject).isEmpty()
                         ? List.of()
                         : List.of(link("See what it waits for", "/services/" + subject));
-            case VOLUME_HELD, VOLUME_ELSEWHERE ->
+            case VOLUME_HELD, VOLUME_ELSEWHERE, WRONG_DATA ->
                 subject.isEmpty() ? List.of() : List.of(volume(state, subject, cause.is(Code.VOLUME_HELD)));
             default -> List.of();
         };
@@ -147,10 +148,10 @@ public record Fix(String label, String address, String dialog, UserRole role) {
     /** The best way to go on without the volume's node. Empty unless that node is lost, and there is one. */
     public static Optional<Fix> recovery(ClusterState state, Volume volume) {
         var copies = NewestCopy.of(state, volume);
-        if (copies.advice().isEmpty()) {
+        if (VolumeAdvice.of(state, volume).isEmpty()) {
             return Optional.empty();
         }
-        if (copies.rejoined().isPresent()) {
+        if (VolumeAdvice.rejoined(state, volume).isPresent()) {
             return Optional.of(onVolume("Use the data on " + volume.getHomeName() + "…", volume, "forget"));
         }
         if (copies.isUsableStandby()) {

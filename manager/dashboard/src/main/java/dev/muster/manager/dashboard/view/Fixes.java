@@ -49,6 +49,7 @@ record Fixes(PageModel model, HealthProblem problem) {
             case ROUTE -> route();
             case DEPLOY -> deploy(id);
             case UPDATE -> rolledBack(model.state().service(id).orElseThrow());
+            case VOLUME -> List.of(Fix.link("See the volume", Problem.link(problem)));
             case BACKUP -> backup(Objects.requireNonNull(model.state().volumes().get(id)));
             case STANDBY ->
                 standby(Objects.requireNonNull(model.state().volumes().get(id)));

@@ -48,7 +48,7 @@ public enum NavItem {
             case SERVICE, UPDATE -> SERVICES;
             case ROUTE, ADDRESS -> ROUTES;
             case DEPLOY, STACK -> STACKS;
-            case BACKUP, STANDBY -> VOLUMES;
+            case VOLUME, BACKUP, STANDBY -> VOLUMES;
             case SHARED_IMAGE -> IMAGES;
             case SENT_STATE, PRUNING, NOTIFICATIONS -> SETTINGS;
             case MANAGERS, SAVED_STATE, MIGRATION, UNRECOGNIZED -> HEALTH;

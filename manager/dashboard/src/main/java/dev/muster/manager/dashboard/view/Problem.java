@@ -116,7 +116,7 @@ public record Problem(
             case NETWORK -> "/nodes";
             case ROUTE -> "/routes?q=" + problem.getId();
             case DEPLOY, STACK -> "/stacks/" + problem.getId();
-            case BACKUP, STANDBY -> "/volumes/" + Query.encoded(problem.getName());
+            case VOLUME, BACKUP, STANDBY -> "/volumes/" + Query.encoded(problem.getName());
             case SHARED_IMAGE -> "/images?q=" + Words.shortDigests(problem.getId());
             case SENT_STATE, PRUNING -> "/settings#backups";
             case NOTIFICATIONS -> "/settings#notifications";

@@ -11,6 +11,7 @@ import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.BackupStatus;
@@ -81,7 +82,7 @@ public record DataAtRisk(
     private static Volume record(ClusterState state, CopyStatus status, List<Volume> records) {
         String node = status.getNode().split(" ", 2)[0];
         return records.stream()
-                .filter(volume -> volume.getHome().isEmpty()
+                .filter(volume -> !VolumeRecords.hasHome(volume)
                         ? node.isEmpty()
                         : node.equals(volume.getHomeName()) || node.equals(NodeName.of(state, volume.getHome())))
                 .findFirst()
@@ -93,7 +94,7 @@ public record DataAtRisk(
         Volume volume = record(state, status, records);
         var newest = NewestCopy.of(state, volume);
         boolean target = StorageHealth.hasTarget(state);
-        boolean lost = !volume.getHome().isEmpty() && NodeEligibility.unreachable(state.node(volume.getHome()));
+        boolean lost = VolumeRecords.hasHome(volume) && NodeEligibility.unreachable(state.node(volume.getHome()));
         // Nothing is written while the node is down.
         Instant end = state.node(volume.getHome())
                 .filter(_ -> lost)

@@ -134,7 +134,7 @@ public record StackView(
             case DEPLOY, STACK -> problem.getId().equals(name);
             case SERVICE, UPDATE -> services.contains(problem.getId());
             case ROUTE -> hosts.contains(problem.getId());
-            case BACKUP, STANDBY -> volumes.contains(problem.getName());
+            case VOLUME, BACKUP, STANDBY -> volumes.contains(problem.getName());
             default -> false;
         };
     }

@@ -86,7 +86,7 @@ public record StacksView(Summary summary, Page<Row> stacks, FollowView following
             Stream<String> stacks = switch (problem.getTopic()) {
                 case DEPLOY, STACK -> Stream.of(problem.getId());
                 case UPDATE -> state.service(problem.getId()).stream().map(StacksView::stackOf);
-                case BACKUP, STANDBY ->
+                case VOLUME, BACKUP, STANDBY ->
                     uses.getOrDefault(problem.getName(), List.of()).stream().map(use -> stackOf(use.service()));
                 default -> Stream.empty();
             };

@@ -13,6 +13,8 @@ import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.CopyGap;
@@ -81,7 +83,7 @@ public record VolumeCopies(
             boolean target = StorageHealth.hasTarget(state);
             var copies = NewestCopy.of(state, volume);
             // Tasks wait for a node that is only down, also without a record.
-            boolean empty = !volume.getHome().isEmpty()
+            boolean empty = VolumeRecords.hasHome(volume)
                     && state.node(volume.getHome()).isEmpty()
                     && copies.standby().isEmpty();
             return new Offers(
@@ -89,7 +91,9 @@ public record VolumeCopies(
                     target && volume.getBackupsCount() > 0,
                     readable && movable,
                     lost && copies.standby().isPresent(),
-                    copies.rejoined().isPresent() ? Forget.REJOINED : empty ? Forget.START_EMPTY : Forget.NO);
+                    VolumeAdvice.rejoined(state, volume).isPresent()
+                            ? Forget.REJOINED
+                            : empty ? Forget.START_EMPTY : Forget.NO);
         }
 
         private List<Fix> actions(ClusterState state, Volume volume) {
@@ -133,13 +137,13 @@ public record VolumeCopies(
         var offers = Offers.of(
                 state,
                 volume,
-                volume.getId().equals(volume.getName())
+                VolumeRecords.isSingle(volume)
                         && !destinations.isEmpty()
                         && CopyGap.of(group, volume.getName()).stream()
                                 .allMatch(gap -> gap.kind() == CopyGap.Kind.EXTERNAL));
         return new VolumeCopies(
                 volume.getId(),
-                volume.getHome().isEmpty() ? "" : volume.getHomeName(),
+                !VolumeRecords.hasHome(volume) ? "" : volume.getHomeName(),
                 volume.getPolicy().getSchedule(),
                 volume.getPolicy().getLive(),
                 volume.getBackupsList().reversed().stream()

@@ -9,7 +9,7 @@ import dev.muster.manager.dashboard.view.Problem;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;
-import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.text.Words;
@@ -65,7 +65,7 @@ public record VolumeView(
                 .distinct()
                 .toList();
         var rejoined = use.records().stream()
-                .flatMap(volume -> NewestCopy.of(state, volume).rejoined().stream())
+                .flatMap(volume -> VolumeAdvice.rejoined(state, volume).stream())
                 .toList();
         var uses = VolumeGroup.uses(state);
         return Optional.of(new VolumeView(
@@ -125,7 +125,7 @@ public record VolumeView(
 
     private static Optional<String> advice(ClusterState state, VolumesView.Use use) {
         return use.records().stream()
-                .flatMap(volume -> NewestCopy.of(state, volume).advice().stream())
+                .flatMap(volume -> VolumeAdvice.of(state, volume).map(VolumeAdvice::line).stream())
                 .findFirst();
     }
 

@@ -20,6 +20,7 @@ import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
@@ -167,9 +168,7 @@ public record VolumesView(
 
     /** The nodes on which the volume has content or is mounted. A recorded home wins over what nodes report. */
     static List<Location> locations(ClusterState state, String name, Use use) {
-        var homed = use.records().stream()
-                .filter(volume -> !volume.getHome().isEmpty())
-                .toList();
+        var homed = use.records().stream().filter(VolumeRecords::hasHome).toList();
         Stream<String> reported =
                 homed.stream().anyMatch(volume -> volume.getId().equals(name))
                         ? Stream.empty()

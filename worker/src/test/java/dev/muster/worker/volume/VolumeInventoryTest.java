@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class KeptVolumesTest {
+class VolumeInventoryTest {
     @TempDir
     private Path root;
 
@@ -31,7 +31,7 @@ class KeptVolumesTest {
         volume("unnamed", Map.of(), true, true);
         volume("share", Map.of("type", "nfs", "device", "nas:/x"), false, true);
         Files.createDirectories(root.resolve("half"));
-        var kept = new KeptVolumes(root);
+        var kept = new VolumeInventory(root, "boot");
         assertThat(kept.names()).containsExactly("db");
 
         Files.writeString(root.resolve("empty/_data/file"), "x");
@@ -40,10 +40,20 @@ class KeptVolumesTest {
     }
 
     @Test
+    void volumesThatAreNotListedTakeNoRoomInTheList() throws IOException {
+        for (int i = 0; i < 520; i++) {
+            volume("%064x".formatted(i), Map.of(), true, true);
+        }
+        volume("pgdata", Map.of(), false, true);
+
+        assertThat(new VolumeInventory(root, "boot").names()).containsExactly("pgdata");
+    }
+
+    @Test
     void soManyThatManagersWouldRefuseThemAreCutShort() throws IOException {
         for (int i = 0; i < 200; i++) {
             volume("%03d".formatted(i) + "x".repeat(200), Map.of(), false, true);
         }
-        assertThat(new KeptVolumes(root).names()).hasSizeBetween(100, 199);
+        assertThat(new VolumeInventory(root, "boot").names()).hasSizeBetween(100, 199);
     }
 }

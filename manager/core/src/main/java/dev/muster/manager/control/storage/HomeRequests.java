@@ -1,0 +1,184 @@
+package dev.muster.manager.control.storage;
+
+import static dev.muster.manager.control.storage.NewOperations.refusal;
+
+import dev.muster.api.AdoptVolumeRequest;
+import dev.muster.api.DataCheck;
+import dev.muster.api.ForgetVolumeRequest;
+import dev.muster.api.ReportedVolume;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Volume;
+import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.LegacyVolumes;
+import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.SlotVolumes;
+import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
+import dev.muster.manager.state.NodeName;
+import dev.muster.manager.storage.DeletedVolumes;
+import dev.muster.manager.storage.Operations;
+import dev.muster.manager.text.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The requests that say which data counts: to adopt what a node has, and to forget a volume. They destroy nothing. One thread. */
+record HomeRequests(NewOperations begun) {
+    void adopt(AdoptVolumeRequest request) {
+        var state = begun.state;
+        var nodeId = Lookup.node(state, request.getNode()).getId();
+        var volume = begun.finder.toAdopt(request.getName(), nodeId);
+        var host = NodeName.of(state, nodeId);
+        Operations.obstacle(state, nodeId).ifPresent(obstacle -> {
+            throw refusal(volume, "cannot be adopted: " + obstacle);
+        });
+        begun.requireHeard(volume, nodeId);
+        if (!has(volume, nodeId)) {
+            throw refusal(
+                    volume,
+                    "cannot be adopted: " + host + " has no such volume, or cannot read it" + begun.advice(volume));
+        }
+        if (VolumeState.of(state, volume).isReadable() && !volume.getHome().equals(nodeId) && !request.getForce()) {
+            throw refusal(
+                    volume,
+                    "has its newest data on " + volume.getHomeName() + ". To stop its tasks and use what " + host
+                            + " has instead, add --force");
+        }
+        adopt(volume, nodeId);
+    }
+
+    private boolean has(Volume volume, String nodeId) {
+        return LegacyVolumes.reportsVersions(begun.state, nodeId)
+                ? found(volume, nodeId).hasVersion()
+                : begun.state.nodesWithVolume(volume.getName()).contains(nodeId);
+    }
+
+    private ReportedVolume found(Volume volume, String nodeId) {
+        return begun.state.volumeIndex().reported(volume.getName(), nodeId);
+    }
+
+    private boolean isSameData(Volume volume, String nodeId) {
+        return volume.hasVersion()
+                ? DataCheck.of(volume.getVersion(), found(volume, nodeId)) == DataCheck.OK
+                : volume.getHome().equals(nodeId)
+                        || VolumeAdvice.rejoined(begun.state, volume).equals(Optional.of(nodeId));
+    }
+
+    /** The other volumes of its tasks come along if the node has their newest data. Any other choice is the user's. */
+    private void adopt(Volume volume, String nodeId) {
+        var state = begun.state;
+        var volumes = new ArrayList<>(List.of(volume));
+        if (!volume.getHome().equals(nodeId)) {
+            begun.finder.group(volume).names().stream()
+                    .filter(name -> !name.equals(volume.getName()))
+                    .flatMap(name -> begun.finder.on(name, volume.getHome()).stream())
+                    .filter(other -> VolumeRecords.isSingle(other) && isSameData(other, nodeId))
+                    .forEach(volumes::add);
+            VolumeRecords.users(state, volumes.stream().map(Volume::getName).toList(), volume.getHome()).stream()
+                    .filter(task -> !TaskStates.stopRequested(task))
+                    .forEach(task -> begun.changes.update(
+                            task.toBuilder().setReplaceRequested(true).build()));
+        }
+        volumes.forEach(this::requireIdle);
+        var adopted = volumes.stream().map(one -> adopted(one, nodeId)).toList();
+        if (LegacyVolumes.reportsVersions(state, nodeId)) {
+            begun.begin(Operations.adoption(adopted, begun.random, begun.changes.at()), adopted);
+        } else {
+            adopted.forEach(begun::store);
+        }
+    }
+
+    private Volume adopted(Volume volume, String nodeId) {
+        var state = begun.state;
+        var host = NodeName.of(state, nodeId);
+        var own = state.volumes().get(VolumeRecords.ownId(volume.getName(), nodeId));
+        if (own != null && VolumeRecords.isSingle(volume) && VolumeRecords.hasHome(own)) {
+            var services = SlotVolumes.services(state, own);
+            if (!services.isEmpty()) {
+                throw refusal(volume, "on " + host + " has the data of another task, of " + Words.few(services));
+            }
+            begun.changes.update(VolumeRecords.deleted(own.toBuilder()).build());
+        }
+        var next = volume.toBuilder();
+        if (!isSameData(volume, nodeId)) {
+            CopyList.markReplaced(next);
+            begun.response.addWarnings("volume " + volume.getName() + " now has the data on " + host
+                    + ", and loses what that lacks" + keptCopies(volume));
+        }
+        if (VolumeRecords.hasHome(volume) && !volume.getHome().equals(nodeId)) {
+            begun.response.addWarnings("volume " + volume.getName() + " now has its home on "
+                    + (host.equals(volume.getHomeName()) ? "the new node " : "") + host);
+        }
+        return VolumeRecords.homed(state, next, nodeId, begun.changes.at()).build();
+    }
+
+    private String keptCopies(Volume volume) {
+        var newest = NewestCopy.of(begun.state, volume);
+        return newest.standby()
+                        .map(copy -> ". " + DeletedVolumes.promotion(begun.state, volume, copy, false))
+                        .orElse("")
+                + newest.backup()
+                        .map(_ -> ". " + DeletedVolumes.restore(newest))
+                        .orElse("");
+    }
+
+    void forget(ForgetVolumeRequest request) {
+        var state = begun.state;
+        var volume = begun.finder.toForget(request.getName());
+        requireIdle(volume);
+        var rejoined = VolumeAdvice.rejoined(state, volume);
+        if (begun.isLost(volume) && rejoined.isPresent()) {
+            adopt(volume, rejoined.get());
+        } else if (VolumeState.of(state, volume) instanceof VolumeState.Wrong) {
+            begun.response.addWarnings("volume " + volume.getName() + " loses its data, and its tasks start with what "
+                    + volume.getHomeName() + " has" + keptCopies(volume));
+            begun.changes.update(VolumeRecords.deleted(volume.toBuilder()).build());
+        } else {
+            drop(volume);
+        }
+    }
+
+    private void drop(Volume volume) {
+        var state = begun.state;
+        boolean lost = begun.isLost(volume);
+        var newest = NewestCopy.of(state, volume);
+        if (CopyList.existing(state, volume.getName(), volume.getStandby()).isPresent()
+                && (volume.getPolicy().hasStandby() || lost)) {
+            throw refusal(
+                    volume,
+                    "has a standby copy on "
+                            + NodeName.of(state, volume.getStandby().getNodeId())
+                            + (lost
+                                    ? ": muster volume promote " + volume.getName()
+                                            + ". If that node is lost too, remove it first"
+                                    : ": remove the label muster.standby first"));
+        }
+        for (var copy : CopyList.existing(state, volume)) {
+            if (lost || copy.getReplaced()) {
+                begun.response.addWarnings(
+                        "volume " + volume.getName() + " loses access to " + CopyList.text(state, copy)
+                                + ", which stays there for up to a day, in volumes/.storage/aside");
+            }
+        }
+        if (newest.backup().isPresent()) {
+            begun.response.addWarnings(
+                    lost
+                            ? "unless a node has volume " + volume.getName()
+                                    + ", its tasks now start with an empty one. " + DeletedVolumes.restore(newest)
+                            : "the backups of volume " + volume.getId()
+                                    + " stay at the target, but `muster backup ls` will not list them");
+        }
+        Operations.retireStandby(state, volume.toBuilder(), true, begun.changes, begun.random);
+        begun.changes.delete(volume);
+    }
+
+    private void requireIdle(Volume volume) {
+        Operations.active(begun.state).stream()
+                .filter(one ->
+                        one.getType() != StorageOperation.Type.RETIRE && one.getType() != StorageOperation.Type.PRUNE)
+                .forEach(one -> begun.requireUntouched(volume, one));
+    }
+}

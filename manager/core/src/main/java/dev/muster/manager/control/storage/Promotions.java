@@ -1,0 +1,116 @@
+package dev.muster.manager.control.storage;
+
+import static dev.muster.manager.control.storage.NewOperations.refusal;
+
+import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.StandbyCopy;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.state.NodeName;
+import dev.muster.manager.storage.VolumeGroup;
+import java.util.Comparator;
+import java.util.List;
+
+/** The requests that put a standby copy or an old copy in a volume's place. One thread. */
+record Promotions(NewOperations begun) {
+    void promote(PromoteVolumeRequest request) {
+        var state = begun.state;
+        var volume = begun.finder.recorded(request.getName());
+        var replacement = new Replacement(begun);
+        replacement.requireNotRejoined(volume, request.getForce(), "--force");
+        var to = chosen(request, volume).standbyNode();
+        boolean homeWorks = VolumeRecords.hasHome(volume) && !begun.isUnusable(volume);
+        if (to.isEmpty()) {
+            throw refusal(volume, withoutCopy(request, volume, homeWorks));
+        }
+        var group = begun.finder.group(volume);
+        var copies = group.records(state).stream()
+                .filter(other ->
+                        other.getHome().equals(volume.getHome()) && begun.isUnusable(other) == begun.isUnusable(volume))
+                .map(other -> chosen(request, other))
+                .filter(other -> other.standbyNode().equals(to))
+                .toList();
+        if (!request.getForce()) {
+            copies.forEach(copy -> requireNewest(request, copy, group));
+        }
+        if (!to.equals(volume.getHome())) {
+            if (homeWorks && copies.size() < group.names().size()) {
+                throw refusal(
+                        volume,
+                        "is used together with other volumes on " + volume.getHomeName()
+                                + ". First move them all to the node of its old copy: muster volume move "
+                                + volume.getName() + " " + NodeName.of(state, to));
+            }
+            begun.destination(
+                    volume, group, copies.stream().map(NewestCopy::volume).toList(), to);
+        }
+        begin(group, copies, to);
+        replacement.bringCompanions(group, volume, to);
+    }
+
+    /** A time names one of the old copies. */
+    private NewestCopy chosen(PromoteVolumeRequest request, Volume volume) {
+        return request.hasAt()
+                ? NewestCopy.among(
+                        begun.state,
+                        volume,
+                        copy -> !copy.getAside().isEmpty()
+                                && copy.getAt().getSeconds() == request.getAt().getSeconds())
+                : NewestCopy.toBringBack(begun.state, volume);
+    }
+
+    private String withoutCopy(PromoteVolumeRequest request, Volume volume, boolean homeWorks) {
+        if (request.hasAt()) {
+            return "has no old copy of " + StorageOperations.time(request.getAt())
+                    + ": `muster backup status` lists its copies";
+        }
+        return homeWorks && NewestCopy.of(begun.state, volume).standby().isPresent()
+                ? "is on " + volume.getHomeName()
+                        + ", which is not down. A promotion would lose the newest writes: use `muster volume move`"
+                : "has no standby copy" + begun.advice(volume);
+    }
+
+    private void requireNewest(PromoteVolumeRequest request, NewestCopy copy, VolumeGroup group) {
+        var volume = copy.volume();
+        if (VolumeRecords.hasHome(volume) && (!begun.isUnusable(volume) || request.hasAt())) {
+            throw refusal(
+                    volume,
+                    "is on " + volume.getHomeName() + (begun.isLost(volume) ? "" : ", which is not down")
+                            + ". To replace its current data with " + copy.standbyText() + ", add --force");
+        }
+        if (!copy.isStandby()) {
+            throw refusal(
+                    volume,
+                    "has " + copy.backupText() + ", which is newer than " + copy.standbyText()
+                            + ": muster volume restore "
+                            + (group.names().size() > 1 && begun.isLost(volume) ? "--missing" : volume.getName())
+                            + ". To use the standby copy anyway, add --force");
+        }
+        if (begun.isUnusable(volume) && !begun.isLost(volume) && !copy.isNewerThanHome()) {
+            throw refusal(
+                    volume,
+                    "may have newer data than " + copy.standbyText() + ", so a promotion needs --force"
+                            + begun.advice(volume));
+        }
+    }
+
+    void begin(VolumeGroup group, List<NewestCopy> copies, String to) {
+        var volumes = copies.stream().map(NewestCopy::volume).toList();
+        var chosen = copies.stream().map(copy -> copy.standby().orElseThrow()).toList();
+        var operation = begun.of(StorageOperation.Type.PROMOTE, volumes, to)
+                .setDataAt(chosen.stream()
+                        .map(StandbyCopy::getAt)
+                        .min(Comparator.comparing(Timestamps::instant))
+                        .orElseThrow());
+        for (int i = 0; i < chosen.size(); i++) {
+            operation.getVolumesBuilder(i).setAside(chosen.get(i).getAside());
+        }
+        begun.begin(operation, volumes);
+        copies.forEach(copy -> new Replacement(begun).warnOfLoss(copy.volume(), copy.standbyText()));
+        begun.warnOfGaps(group, volumes);
+    }
+}

@@ -1,0 +1,90 @@
+package dev.muster.manager.control.storage;
+
+import static dev.muster.manager.control.storage.NewOperations.refusal;
+
+import dev.muster.api.DataCheck;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Volume;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeState;
+import dev.muster.manager.storage.VolumeGroup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What restores and promotions have in common: they say what is lost, and look after the other volumes of the tasks. One thread. */
+record Replacement(NewOperations begun) {
+    /** @param chosen whether the user has given the flag that asks for an older copy */
+    void requireNotRejoined(Volume volume, boolean chosen, String flag) {
+        begun.requireHeard(volume, "");
+        if (!chosen && VolumeAdvice.rejoined(begun.state, volume).isPresent()) {
+            var advice = VolumeAdvice.of(begun.state, volume).orElseThrow();
+            throw refusal(
+                    volume,
+                    advice.cause() + "; " + advice.ways().getFirst().line() + ". To use an older copy instead, add "
+                            + flag);
+        }
+    }
+
+    void warnOfLoss(Volume volume, String copy) {
+        var state = begun.state;
+        var kept = switch (VolumeState.of(state, volume)) {
+            case VolumeState.Lost(var removed) -> removed ? "" : kept(volume, " after it returns");
+            case VolumeState.Wrong(var check, var _) -> check == DataCheck.MISSING ? "" : kept(volume, "");
+            case VolumeState.Deleted _ -> "";
+            case VolumeState.Available _, VolumeState.Unconfirmed _, VolumeState.ReadOnly _ -> kept(volume, "");
+        };
+        begun.response.addWarnings(
+                "volume " + volume.getName() + " gets " + copy + ", and loses what was written after that" + kept);
+        if (begun.isUnusable(volume)) {
+            var newest = NewestCopy.of(state, volume);
+            newest.away()
+                    .filter(away -> !newest.standby().equals(Optional.of(away)))
+                    .ifPresent(away -> begun.response.addWarnings(
+                            "volume " + volume.getName() + " does not get " + CopyList.text(state, away)
+                                    + (NodeEligibility.unreachable(state.node(away.getNodeId()))
+                                            ? ", which is down"
+                                            : ", which cannot use it")));
+        }
+    }
+
+    private static String kept(Volume volume, String from) {
+        return ". " + volume.getHomeName() + " keeps its data for a day" + from + ", in volumes/.storage/aside";
+    }
+
+    /** The other volumes of the tasks move along if their node can read them. Those on a lost node that have no copies start empty. */
+    void bringCompanions(VolumeGroup group, Volume arriving, String to) {
+        var state = begun.state;
+        var taken = begun.response.getOperationsList().stream()
+                .flatMap(one -> StorageOperations.names(one).stream())
+                .toList();
+        var moving = new TreeMap<String, List<Volume>>();
+        for (var name : group.names()) {
+            if (taken.contains(name) || arriving.getHome().equals(to)) {
+                continue;
+            }
+            var other = state.volumes().get(name);
+            if (other != null && VolumeState.of(state, other).isReadable()) {
+                if (!other.getHome().equals(to) && !begun.isLost(arriving)) {
+                    moving.computeIfAbsent(other.getHome(), _ -> new ArrayList<>())
+                            .add(other);
+                }
+            } else if (other == null
+                    ? begun.isLost(arriving) || !state.nodesWithVolume(name).contains(to)
+                    : other.getImplicit() && begun.isLost(other)) {
+                begun.response.addWarnings(
+                        "volume " + name + " is used by the same tasks and has no copy: it starts empty");
+            }
+        }
+        for (var volumes : moving.values()) {
+            begun.begin(
+                    begun.of(StorageOperation.Type.MOVE, volumes, begun.destination(arriving, group, volumes, to)),
+                    volumes);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package dev.muster.manager.service.volume;
+
+import dev.muster.api.DataCheck;
+import dev.muster.api.DataVersion;
+import dev.muster.api.Volume;
+import dev.muster.api.VolumeOrBuilder;
+import dev.muster.manager.state.ClusterState;
+import java.time.Instant;
+import java.util.stream.Stream;
+
+/** Names the generations of a volume's data. Pure. */
+public final class DataGenerations {
+    private DataGenerations() {}
+
+    /** The generation for an order, above all that are known. The record remembers it. */
+    public static long issue(ClusterState state, Volume.Builder volume, Instant now) {
+        var index = state.volumeIndex();
+        // Thousands of nodes may have their own volumes of a name, and those have no standby copies.
+        var nodes = VolumeRecords.isSingle(volume)
+                ? index.reportedAs(volume.getName())
+                : index.reportedAs(volume.getName(), volume.getVersion().getId());
+        var reported = nodes.values().stream()
+                .flatMap(one -> Stream.concat(Stream.of(one.getVersion()), one.getStandbyMap().values().stream()))
+                .filter(version -> version.getId().equals(volume.getVersion().getId()));
+        long known = Stream.concat(Stream.of(volume.getVersion()), reported)
+                .mapToLong(DataVersion::getGeneration)
+                .reduce(volume.getIssued(), Math::max);
+        long next = Math.max(known + 1, now.toEpochMilli());
+        volume.setIssued(next + DataCheck.GENERATIONS_PER_ORDER);
+        return next;
+    }
+
+    /** About when a generation was named. */
+    public static Instant time(long generation) {
+        return Instant.ofEpochMilli(generation);
+    }
+
+    /** From now on the home must have this version too, if it is one of the volume's data. */
+    public static void confirm(Volume.Builder volume, DataVersion version) {
+        if (volume.hasVersion() && DataCheck.of(volume.getVersion(), version) == DataCheck.OK) {
+            volume.setVersion(version);
+        }
+    }
+
+    /** Whether other managers have named this generation of the volume's data, in a state that was lost. */
+    public static boolean isFromLaterState(VolumeOrBuilder volume, DataVersion version) {
+        return volume.hasVersion()
+                && volume.getVersion().getId().equals(version.getId())
+                && version.getGeneration() > volume.getIssued();
+    }
+}

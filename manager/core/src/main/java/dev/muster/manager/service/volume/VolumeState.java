@@ -1,0 +1,81 @@
+package dev.muster.manager.service.volume;
+
+import dev.muster.api.DataCheck;
+import dev.muster.api.Node;
+import dev.muster.api.NodeState;
+import dev.muster.api.ReportedVolume;
+import dev.muster.api.Volume;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.state.ClusterState;
+import java.util.List;
+
+/** Whether tasks can use the data of a volume. It follows from the record and from what the nodes have reported. Pure. */
+public sealed interface VolumeState {
+    /** Nothing is known to be wrong. The home checks again before each start and each copy. */
+    record Available() implements VolumeState {}
+
+    /** The home or the standby node is neither down, nor has it said what it has. */
+    record Unconfirmed(String nodeId) implements VolumeState {}
+
+    /** The home has the data, on a disk that takes no writes. */
+    record ReadOnly() implements VolumeState {}
+
+    /** The home is there, and lacks the expected data. */
+    record Wrong(DataCheck check, ReportedVolume found) implements VolumeState {}
+
+    /** The home is down or removed. */
+    record Lost(boolean removed) implements VolumeState {}
+
+    /** A user has deleted the data, or there has been none yet. */
+    record Deleted() implements VolumeState {}
+
+    static VolumeState of(ClusterState state, Volume volume) {
+        if (!VolumeRecords.hasHome(volume)) {
+            return new Deleted();
+        }
+        var home = state.node(volume.getHome());
+        if (NodeEligibility.unreachable(home)) {
+            return new Lost(home.isEmpty());
+        }
+        if (!LegacyVolumes.isChecked(state, volume)) {
+            return new Available();
+        }
+        var list = home.orElseThrow().getVolumeList();
+        var found = list.getError().isEmpty()
+                ? state.volumeIndex().reported(volume.getName(), volume.getHome())
+                : ReportedVolume.newBuilder()
+                        .setContent(ReportedVolume.Content.UNREADABLE)
+                        .setError(list.getError())
+                        .build();
+        var check = DataCheck.of(volume.getVersion(), found);
+        if (check != DataCheck.OK && !(check == DataCheck.MISSING && list.getCut() && !volume.hasVersion())) {
+            return new Wrong(check, found);
+        }
+        for (var nodeId : List.of(volume.getStandby().getNodeId(), volume.getHome())) {
+            if (isUnheard(state, nodeId)) {
+                return new Unconfirmed(nodeId);
+            }
+        }
+        return list.getReadOnly() ? new ReadOnly() : new Available();
+    }
+
+    /** Whether the node is about to report its volumes, or to count as down. */
+    static boolean isUnheard(ClusterState state, String nodeId) {
+        var node = state.node(nodeId).orElse(Node.getDefaultInstance());
+        var status = node.getStatus().getState();
+        return node.hasVolumeList()
+                && (status == NodeState.NODE_UNKNOWN
+                        || (status == NodeState.NODE_READY
+                                && node.getVolumeList().getOutdated()));
+    }
+
+    /** Whether its tasks cannot work until the home recovers, or a user decides. */
+    default boolean isUnusable() {
+        return this instanceof Lost || this instanceof Wrong || this instanceof ReadOnly;
+    }
+
+    /** Whether a move or a backup would get the right data. */
+    default boolean isReadable() {
+        return this instanceof Available || this instanceof Unconfirmed || this instanceof ReadOnly;
+    }
+}

@@ -1,0 +1,194 @@
+package dev.muster.manager.storage.loop;
+
+import dev.muster.api.ReportedVolume;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.TaskTimes;
+import dev.muster.api.Volume;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.LegacyVolumes;
+import dev.muster.manager.service.volume.SlotVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Slot;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Notes in the records on which data each slot has run. One thread, one pass. */
+final class RecordOwners {
+    /** New records of one name are one change set. The next pass goes on. */
+    private static final int MAX_OF_ONE_NAME = 200;
+
+    private final ClusterState state;
+    private final Instant now;
+    private final RecordChanges records;
+    private final Set<String> services = new TreeSet<>();
+    private final Map<String, Integer> claims = new HashMap<>();
+
+    RecordOwners(ClusterState state, Instant now, RecordChanges records) {
+        this.state = state;
+        this.now = now;
+        this.records = records;
+    }
+
+    /** The given services, and those whose slots have got a volume. */
+    Set<String> services(Set<String> others) {
+        services.addAll(others);
+        return services;
+    }
+
+    /** Whether some were left for the next pass. */
+    boolean isFull() {
+        return claims.values().stream().anyMatch(count -> count > MAX_OF_ONE_NAME);
+    }
+
+    void claim(Task task) {
+        if (!SlotVolumes.hasStarted(task)
+                || !HomeVolumes.hasLocal(state.revision(task).getTask())
+                || !isLastOfSlot(task)) {
+            return;
+        }
+        var owned = SlotVolumes.owned(state, task);
+        VolumeRecords.names(state.revision(task), task.getSlot()).forEach(name -> {
+            if (owned.contains(name)) {
+                claim(task, name);
+            } else if (runs(task)) {
+                here(name, task.getNodeId()).ifPresent(volume -> release(task, volume.toBuilder()));
+            }
+        });
+    }
+
+    private boolean isLastOfSlot(Task task) {
+        return state.tasksBySlot(Slot.filed(task)).stream()
+                .noneMatch(other -> !other.getNodeId().isEmpty()
+                        && TaskTimes.created(other).isAfter(TaskTimes.created(task))
+                        && !other.getNodeId().equals(task.getNodeId()));
+    }
+
+    /** Any other task says where the data was, not where it is.  */
+    private boolean runs(Task task) {
+        return TaskStates.active(task)
+                && !task.getReplaceRequested()
+                && !NodeEligibility.unreachable(state.node(task.getNodeId()));
+    }
+
+    /** Whether the service was scaled down to one task, and has not yet chosen which. */
+    private boolean hasRivals(Task task, String owner) {
+        return owner.endsWith(".")
+                && state.slots(task.getServiceId()).size() > 1
+                && HomeVolumes.hasOneTaskOnNode(
+                        state.service(task.getServiceId()).orElseThrow().getSpec())
+                && state.slots(task.getServiceId()).values().stream()
+                        .flatMap(slot -> slot.values().stream())
+                        .anyMatch(other -> TaskStates.active(other)
+                                && !other.getNodeId().isEmpty()
+                                && !other.getNodeId().equals(task.getNodeId()));
+    }
+
+    private Optional<Volume> here(String name, String nodeId) {
+        return Stream.of(name, VolumeRecords.ownId(name, nodeId))
+                .flatMap(id -> records.get(id).stream())
+                .filter(volume -> volume.getHome().equals(nodeId))
+                .findFirst();
+    }
+
+    private void claim(Task task, String name) {
+        var nodeId = task.getNodeId();
+        var owner = SlotVolumes.owner(state, task);
+        var earlier = state.volumeIndex().owned(name, owner).map(Volume::getId);
+        var spec = state.service(task.getServiceId()).orElseThrow().getSpec();
+        boolean single = HomeVolumes.exclusive(spec, state.revision(task), task.getSlot())
+                .contains(name);
+        var here = here(name, nodeId);
+        boolean decided = earlier.isPresent()
+                || (single && here.isEmpty() && records.get(name).isPresent());
+        if ((!runs(task) && (decided || task.getDesiredState() == TaskState.TASK_REMOVE)) || hasRivals(task, owner)) {
+            return;
+        }
+        var id = single && takesName(name, owner, here)
+                ? name
+                : here.map(Volume::getId).orElse(VolumeRecords.ownId(name, nodeId));
+        var next = here.map(volume -> volume.toBuilder().setId(id)).or(() -> created(id, name, nodeId));
+        if (next.isEmpty() || (here.isPresent() && earlier.equals(Optional.of(id)))) {
+            return;
+        }
+        var volume = next.get();
+        if (!LegacyVolumes.reportsVersions(state, nodeId)) {
+            records.put(volume.build());
+        } else if (claims.merge(name, 1, Integer::sum) <= MAX_OF_ONE_NAME) {
+            earlier.flatMap(records::get).ifPresent(other -> store(without(other.toBuilder(), owner::equals)));
+            here.ifPresent(renamed -> records.delete(renamed.getId()));
+            without(
+                    volume,
+                    other -> other.equals(owner)
+                            || state.serviceNamed(SlotVolumes.serviceName(other))
+                                    .isEmpty());
+            records.put(volume.addOwners(owner).build());
+            services.add(task.getServiceId());
+        }
+    }
+
+    /** Whether the record of the slot's only volume can have the plain name as its id, which a move needs. */
+    private boolean takesName(String name, String owner, Optional<Volume> here) {
+        if (here.filter(volume -> !volume.getImplicit()).isPresent()) {
+            return false;
+        }
+        var named = records.get(name);
+        if (named.isEmpty()) {
+            return true;
+        }
+        if (!named.get().getImplicit()) {
+            return here.isEmpty() && !VolumeRecords.hasHome(named.get());
+        }
+        return named.get().getOwnersList().stream().allMatch(owner::equals);
+    }
+
+    /** Empty until the volume has files. A deleted volume's record is used again, since it lists the copies. */
+    private Optional<Volume.Builder> created(String id, String name, String nodeId) {
+        var deleted = records.get(id).filter(volume -> !volume.getImplicit());
+        boolean filled = state.volumeIndex().reported(name, nodeId).getContent() == ReportedVolume.Content.FILLED
+                || (deleted.isPresent()
+                        && !LegacyVolumes.reportsVersions(state, nodeId)
+                        && state.nodesWithVolume(name).contains(nodeId));
+        if (!filled || records.isBusy(id) || state.node(nodeId).isEmpty() || VolumeState.isUnheard(state, nodeId)) {
+            return Optional.empty();
+        }
+        var volume = deleted.map(Volume::toBuilder)
+                .orElseGet(() -> Volume.newBuilder().setId(id).setName(name).setImplicit(true));
+        return Optional.of(VolumeRecords.homed(state, volume, nodeId, now));
+    }
+
+    /** For a task that may use any data. If no other service owns the volume, its backups go on with what the node has. */
+    private void release(Task task, Volume.Builder volume) {
+        without(volume, owner -> SlotVolumes.serviceName(owner).equals(task.getServiceName()));
+        if (volume.getOwnersCount() == 0
+                && !records.isBusy(volume.getId())
+                && VolumeState.of(state, volume.build()) instanceof VolumeState.Wrong(var _, var found)
+                && found.getContent() == ReportedVolume.Content.FILLED) {
+            VolumeRecords.homed(state, VolumeRecords.deleted(volume), task.getNodeId(), now);
+        }
+        store(volume);
+    }
+
+    private static Volume.Builder without(Volume.Builder volume, Predicate<String> leaving) {
+        var owners = volume.getOwnersList().stream().filter(leaving.negate()).toList();
+        return volume.clearOwners().addAllOwners(owners);
+    }
+
+    private void store(Volume.Builder volume) {
+        if (volume.getImplicit() && volume.getOwnersCount() == 0) {
+            records.delete(volume.getId());
+        } else {
+            records.put(volume.build());
+        }
+    }
+}

@@ -1,0 +1,204 @@
+package dev.muster.worker.volume;
+
+import dev.muster.api.DataVersion;
+import dev.muster.api.ReportedVolume;
+import dev.muster.api.VolumeListStatus;
+import dev.muster.api.VolumeReport;
+import dev.muster.api.VolumeReport.Tombstone;
+import dev.muster.worker.lock.StateLock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Tells the managers which volumes and copies this node has, and which volumes users have removed. Thread-safe. */
+public final class VolumeReporter {
+    private static final System.Logger LOG = System.getLogger(VolumeReporter.class.getName());
+
+    /** Among the volumes: the standby copies as {@code NAME/0} and {@code NAME/1}. */
+    public static final String STANDBY = ".storage/standby";
+
+    /** Among the volumes: what is set aside, as {@code DIRECTORY/NAME}. */
+    public static final String ASIDE = ".storage/aside";
+
+    private static final Duration PAUSE = Duration.ofSeconds(3);
+
+    /** A look at this many volumes takes about a hundredth of the pause, which grows with their number. */
+    private static final int VOLUMES_PER_PAUSE = 2000;
+
+    private final Path root;
+    private final VolumeInventory inventory;
+    private final RemovedVolumes removed;
+    private final Predicate<String> used;
+    private final int limit;
+    private final StateLock lock = new StateLock();
+    // Guarded by the lock.
+    private long requested;
+    private long reported;
+
+    /** @param used whether the volume has been used since the daemon started; such names are the last to be cut */
+    VolumeReporter(Path root, VolumeInventory inventory, RemovedVolumes removed, Predicate<String> used, int limit) {
+        this.root = root;
+        this.inventory = inventory;
+        this.removed = removed;
+        this.used = used;
+        this.limit = limit;
+    }
+
+    /** Has the next report made now. */
+    void wake() {
+        lock.update(() -> requested++);
+    }
+
+    /** Waits until managers have been told what the disk has now. */
+    public void flush() throws InterruptedException {
+        wake();
+        long own = lock.read(() -> requested);
+        lock.await(() -> reported >= own);
+    }
+
+    /**
+     * Reports for one session. Never returns normally.
+     *
+     * @param managers takes a report, and says whether it is stored
+     */
+    public void run(Predicate<VolumeReport> managers) throws InterruptedException {
+        var session = new Session(managers);
+        while (true) {
+            long served = lock.read(() -> requested);
+            int volumes = session.report();
+            try (var _ = lock.hold()) {
+                reported = Math.max(reported, served);
+                lock.signalAll();
+                lock.await(() -> requested != served, PAUSE.multipliedBy(1 + volumes / VOLUMES_PER_PAUSE));
+            }
+        }
+    }
+
+    /** What the managers know from one session. One thread. */
+    final class Session {
+        private final Predicate<VolumeReport> managers;
+        private final Map<String, ReportedVolume> sent = new HashMap<>();
+        private Optional<VolumeListStatus> status = Optional.empty();
+
+        Session(Predicate<VolumeReport> managers) {
+            this.managers = managers;
+        }
+
+        /** Sends what has changed, if anything. Returns the number of volumes. */
+        int report() {
+            var report = VolumeReport.newBuilder();
+            Map<String, ReportedVolume> found = Map.of();
+            Map<Path, Tombstone> tombstones = Map.of();
+            try {
+                found = inventory.all();
+                // In this order, a removed volume is reported neither without its tombstone, nor beside it.
+                tombstones = removed.tombstones();
+                for (var tombstone : tombstones.values()) {
+                    found.put(tombstone.getName(), inventory.look(tombstone.getName()));
+                }
+                var sample = addCopies(found);
+                report.addAllDeleted(tombstones.values())
+                        .getStatusBuilder()
+                        .setCut(found.size() > limit)
+                        .setReadOnly(sample.filter(VolumeInventory::isReadOnly).isPresent());
+                report.setWhole(!status.equals(Optional.of(report.getStatus())));
+                addChanges(found, report);
+            } catch (IOException e) {
+                tombstones = Map.of();
+                report.getStatusBuilder().setCut(true).setError(String.valueOf(e.getMessage()));
+            }
+            if (report.getVolumesCount() + report.getDeletedCount() > 0
+                    || !status.equals(Optional.of(report.getStatus()))) {
+                send(report.build(), tombstones.keySet());
+            }
+            found.values().forEach(inventory::remember);
+            return found.size();
+        }
+
+        private void addChanges(Map<String, ReportedVolume> found, VolumeReport.Builder report) {
+            var names = new LinkedHashSet<>(sent.keySet());
+            report.getDeletedList().forEach(tombstone -> names.add(tombstone.getName()));
+            var important = found.values().stream()
+                    .filter(one -> used.test(one.getName())
+                            || one.getVersion().getGeneration() > 0
+                            || one.getStandbyCount() + one.getAsideCount() > 0);
+            Stream.concat(important.map(ReportedVolume::getName), found.keySet().stream())
+                    .distinct()
+                    .limit(limit)
+                    .forEach(names::add);
+            for (var name : names) {
+                var volume = found.getOrDefault(name, absent(name));
+                if (report.getWhole() || !volume.equals(sent.get(name))) {
+                    report.addVolumes(volume);
+                }
+            }
+        }
+
+        private void send(VolumeReport report, Set<Path> tombstones) {
+            status = Optional.empty();
+            if (managers.test(report)) {
+                status = Optional.of(report.getStatus());
+                for (var volume : report.getVolumesList()) {
+                    sent.compute(volume.getName(), (name, _) -> volume.equals(absent(name)) ? null : volume);
+                }
+                tombstones.forEach(removed::drop);
+            }
+        }
+    }
+
+    private static ReportedVolume absent(String name) {
+        return ReportedVolume.newBuilder().setName(name).build();
+    }
+
+    /** Returns the directory of any volume or copy. */
+    private Optional<Path> addCopies(Map<String, ReportedVolume> found) throws IOException {
+        var any = found.values().stream()
+                .filter(ReportedVolume::hasVersion)
+                .findFirst()
+                .map(one -> root.resolve(one.getName()));
+        for (var name : VolumeInventory.directories(root.resolve(STANDBY))) {
+            for (int number = 0; number < 2; number++) {
+                var directory = root.resolve(STANDBY, name, Integer.toString(number));
+                var version = versionOfCopy(directory);
+                if (version.isPresent()) {
+                    found.put(
+                            name,
+                            found.getOrDefault(name, absent(name)).toBuilder()
+                                    .putStandby(number, version.get())
+                                    .build());
+                    any = Optional.of(directory);
+                }
+            }
+        }
+        for (var place : VolumeInventory.directories(root.resolve(ASIDE))) {
+            for (var name : VolumeInventory.directories(root.resolve(ASIDE, place))) {
+                versionOfCopy(root.resolve(ASIDE, place, name))
+                        .ifPresent(version -> found.put(
+                                name,
+                                found.getOrDefault(name, absent(name)).toBuilder()
+                                        .putAside(place, version)
+                                        .build()));
+            }
+        }
+        return any;
+    }
+
+    private static Optional<DataVersion> versionOfCopy(Path directory) {
+        try {
+            return Files.isDirectory(directory.resolve(LocalVolumes.CONTENT))
+                    ? VolumeVersions.read(directory)
+                    : Optional.empty();
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "{0} is no usable copy: {1}", directory, e.getMessage());
+            return Optional.empty();
+        }
+    }
+}

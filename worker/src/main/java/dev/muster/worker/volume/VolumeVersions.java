@@ -1,0 +1,63 @@
+package dev.muster.worker.volume;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.api.DataVersion;
+import dev.muster.host.AtomicFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The id and the generation in the directory of a volume, or of a copy. */
+public final class VolumeVersions {
+    /** Begins the id of a volume that was made without one. */
+    static final String DERIVED = "t-";
+
+    private static final String GENERATION = "generation";
+
+    private VolumeVersions() {}
+
+    /** Empty if the directory has no complete volume. */
+    public static Optional<DataVersion> read(Path directory) throws IOException {
+        var options = VolumeFile.of(directory);
+        return Files.notExists(options)
+                ? Optional.empty()
+                : Optional.of(of(id(Files.readAllBytes(options)), directory));
+    }
+
+    static DataVersion of(String id, Path directory) throws IOException {
+        var file = directory.resolve(GENERATION);
+        try {
+            return DataVersion.newBuilder()
+                    .setId(id)
+                    .setGeneration(
+                            Files.exists(file)
+                                    ? Long.parseLong(Files.readString(file).strip())
+                                    : 0)
+                    .build();
+        } catch (NumberFormatException e) {
+            throw new IOException(file + " is damaged", e);
+        }
+    }
+
+    /** @param options the content of {@code opts.json} */
+    public static String id(byte[] options) throws IOException {
+        return VolumeFile.id(options);
+    }
+
+    /** Whether the volume may have backups that name no id. */
+    public static boolean isDerived(String id) {
+        return id.startsWith(DERIVED);
+    }
+
+    /** Durably. 0 stands for no generation. */
+    public static void store(Path directory, long generation) throws IOException {
+        var file = directory.resolve(GENERATION);
+        if (generation != 0) {
+            AtomicFiles.replace(file, (generation + "\n").getBytes(UTF_8));
+        } else if (Files.exists(file)) {
+            AtomicFiles.delete(file);
+        }
+    }
+}

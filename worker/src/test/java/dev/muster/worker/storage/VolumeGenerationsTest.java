@@ -1,0 +1,149 @@
+package dev.muster.worker.storage;
+
+import static dev.muster.worker.storage.StorageLab.DEADLINE;
+import static dev.muster.worker.storage.StorageLab.shell;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.muster.api.DataVersion;
+import dev.muster.api.InstallWork;
+import dev.muster.api.Mount;
+import dev.muster.api.Reason;
+import dev.muster.api.ReceiveWork;
+import dev.muster.api.RetireWork;
+import dev.muster.api.SendWork;
+import dev.muster.api.StorageWork;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStatus;
+import dev.muster.worker.task.AssignedTask;
+import dev.muster.worker.task.TaskLab;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A home has made a standby copy of generation 10, and has a snapshot of its disk from before. */
+@Tag("kernel")
+class VolumeGenerationsTest {
+    private StorageLab home;
+    private StorageLab standby;
+    private Thread session;
+    private DataVersion old;
+    private DataVersion copied;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws Exception {
+        home = new StorageLab("node1", directory.resolve("home"));
+        standby = new StorageLab("node2", directory.resolve("standby"));
+        session = Thread.ofVirtual().start(new FutureTask<>(() -> {
+            home.tasks.volumes.reporter().run(_ -> true);
+            return null;
+        }));
+        home.volume("db", "echo old >file; cp -a .. ../../../snapshot; echo new >file");
+        old = version(home);
+        assertThat(copy(old, 10)).isEmpty();
+        copied = version(home);
+    }
+
+    @AfterEach
+    void stop() {
+        session.interrupt();
+        standby.close();
+        home.close();
+    }
+
+    private static DataVersion version(StorageLab node) {
+        return node.tasks.volumes.inventory().look("db").getVersion();
+    }
+
+    private static StorageWork.Builder work(DataVersion expected, long generation) {
+        var work = StorageLab.work("db").setOperationId("op" + generation);
+        work.getVolumesBuilder(0).setExpected(expected).setGeneration(generation);
+        return work;
+    }
+
+    private String copy(DataVersion expected, long generation) throws InterruptedException {
+        home.assign(work(expected, generation)
+                .setSend(SendWork.newBuilder().setPeerId(standby.id).setClone(true)));
+        return standby.run(work(expected, generation)
+                .setReceive(ReceiveWork.newBuilder()
+                        .setPeerId(home.id)
+                        .setPeerAddress(home.address())
+                        .setMode(ReceiveWork.Mode.STANDBY)));
+    }
+
+    private void swapDisks() {
+        shell(home.directory, "mv volumes/db other; mv snapshot volumes/db; mv other snapshot");
+    }
+
+    @Test
+    void anOlderDiskIsNotCopiedAndDoesNotCatchUp() throws Exception {
+        swapDisks();
+
+        assertThat(copy(copied, 20)).contains("volume db has outdated data");
+        assertThat(version(home)).isEqualTo(old);
+
+        assertThat(standby.run(
+                        work(copied, 30).setInstall(InstallWork.newBuilder().setStandby(true))))
+                .isEmpty();
+        assertThat(standby.content("db").resolve("file")).hasContent("new");
+        assertThat(version(standby)).isEqualTo(old.toBuilder().setGeneration(30).build());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void managersThatAreAsOldAsTheDiskCannotDestroyTheNewerCopy(boolean deleting) throws Exception {
+        swapDisks();
+
+        assertThat(
+                        deleting
+                                ? standby.run(work(old, 5)
+                                        .setRetire(RetireWork.newBuilder().setStandby(true)))
+                                : copy(old, 20))
+                .isEmpty();
+
+        assertThat(shell(standby.storage.layout().aside(), "cat */db/_data/file"))
+                .isEqualTo("new\n");
+    }
+
+    @Test
+    void anOrderFromBeforeTheDataDoesNotSetItAside() throws Exception {
+        assertThat(home.run(work(old, 5).setRetire(RetireWork.getDefaultInstance())))
+                .isEmpty();
+
+        assertThat(version(home)).isEqualTo(copied);
+    }
+
+    @Test
+    void aTaskWaitsForItsDataAndThenStarts() {
+        swapDisks();
+        var mount =
+                Mount.newBuilder().setType(Mount.Type.VOLUME).setSource("db").setTarget("/data");
+        var plain = TaskLab.task(
+                1, TaskState.TASK_RUNNING, TaskLab.container().addMounts(mount).build());
+        home.controllers.assign(new AssignedTask(
+                plain.task().toBuilder().putExpectedVolumes("db", copied).build(),
+                plain.revision(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                plain.defaultLogDriver()));
+        await().atMost(DEADLINE).until(() -> status().getReason().getCode() == Reason.Code.WRONG_DATA);
+        assertThat(status().getState()).isEqualTo(TaskState.TASK_PREPARING);
+
+        swapDisks();
+
+        await().atMost(DEADLINE).until(() -> status().getState() == TaskState.TASK_RUNNING);
+        assertThat(status().getErr()).isEmpty();
+    }
+
+    private TaskStatus status() {
+        return home.controllers.status(TaskLab.id(1)).orElse(TaskStatus.getDefaultInstance());
+    }
+}
