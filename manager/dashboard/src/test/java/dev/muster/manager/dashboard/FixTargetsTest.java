@@ -47,7 +47,7 @@ import dev.muster.manager.node.usage.ClusterUsage;
 import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.node.usage.UsageView;
-import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
@@ -337,7 +337,9 @@ class FixTargetsTest {
         changeCluster(one -> one.getBackupTargetBuilder().setAddress("/backups"));
         for (var volume : volumes) {
             cluster.put(volume.build());
-            var advice = NewestCopy.of(cluster.state(), volume.build()).advice().orElseThrow();
+            var advice = VolumeAdvice.of(cluster.state(), volume.build())
+                    .orElseThrow()
+                    .line();
             waitsWith(volume.getName(), Explained.of(Code.VOLUME_ELSEWHERE, volume.getName(), advice));
         }
 
