@@ -131,8 +131,7 @@ public final class ClusterState {
 
     /** Ids of the nodes that have content in a volume of the name. */
     public Set<String> nodesWithVolume(String name) {
-        return indexes.volumes()
-                .nodesWithContent(name, indexes.nodes().byVolume().at(name).keySet());
+        return indexes.volumes().nodesWithContent(name, indexes.nodes());
     }
 
     public VolumeIndex volumeIndex() {
@@ -221,9 +220,7 @@ public final class ClusterState {
         return idNamed(Kind.KIND_USER, name).map(id -> users().get(id));
     }
 
-    /**
-     * How stacks were deployed, by stack name. Stacks that were deployed before the cluster recorded this are missing.
-     */
+    /** How stacks were deployed, by name. Those from before the cluster recorded this are missing. */
     public SortedMap<String, Stack> stacks() {
         return table(Kind.KIND_STACK);
     }
@@ -240,7 +237,6 @@ public final class ClusterState {
                 : RegistryNames.ofImage(image).map(name -> logins().get(name));
     }
 
-    /** The records of volumes, by id. */
     public SortedMap<String, Volume> volumes() {
         return table(Kind.KIND_VOLUME);
     }

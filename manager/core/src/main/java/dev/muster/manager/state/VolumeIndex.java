@@ -15,11 +15,14 @@ import org.jspecify.annotations.Nullable;
 /** The indexes of the records of volumes, and of what nodes report of them. Immutable. */
 public final class VolumeIndex {
     static final VolumeIndex EMPTY = new VolumeIndex(
-            new Records(PersistentMap.ofTexts(), Index.ofTexts(), Index.ofTexts()),
+            new Records(PersistentMap.ofTexts(), Index.ofTexts(), Index.ofTexts(), Index.ofTexts()),
             new Reports(Index.ofTexts(), Index.ofTexts(), Index.ofTexts(), Index.ofTexts(), PersistentMap.ofTexts()));
 
     private record Records(
-            PersistentMap<String, Volume> explicit, Index<String, Volume> byHome, Index<String, Volume> byOwner) {}
+            PersistentMap<String, Volume> explicit,
+            Index<String, Volume> byHome,
+            Index<String, Volume> byOwner,
+            Index<String, Volume> byPolicy) {}
 
     /** @param duplicated the keys of {@code byData} that have several nodes */
     private record Reports(
@@ -45,6 +48,11 @@ public final class VolumeIndex {
     /** The records with this home, by id. */
     public SortedMap<String, Volume> homedOn(String nodeId) {
         return records.byHome().at(nodeId);
+    }
+
+    /** The records whose policies come from the service, by id. */
+    public SortedMap<String, Volume> withPolicyOf(String serviceId) {
+        return records.byPolicy().at(serviceId);
     }
 
     public Optional<Volume> owned(String name, String owner) {
@@ -81,7 +89,8 @@ public final class VolumeIndex {
         return reports.duplicated().keySet().stream().flatMap(key -> reports.byData().at(key).values().stream());
     }
 
-    Set<String> nodesWithContent(String name, Set<String> others) {
+    Set<String> nodesWithContent(String name, NodeIndex onlyNames) {
+        var others = onlyNames.byVolume().at(name).keySet();
         var nodes = reports.withContent().at(name).keySet();
         if (nodes.isEmpty() || others.isEmpty()) {
             return nodes.isEmpty() ? others : nodes;
@@ -111,7 +120,12 @@ public final class VolumeIndex {
                                 before == null ? null : before.getHome(),
                                 after == null ? null : after.getHome(),
                                 after),
-                records.byOwner().withAll(id, owners(before), owners(after), after));
+                records.byOwner().withAll(id, owners(before), owners(after), after),
+                records.byPolicy().with(id, policyService(before), policyService(after), after));
+    }
+
+    private static @Nullable String policyService(@Nullable Volume volume) {
+        return volume == null || !volume.hasPolicy() ? null : volume.getPolicy().getServiceId();
     }
 
     private static Set<String> owners(@Nullable Volume volume) {

@@ -74,8 +74,10 @@ public final class HomeVolumes {
 
     /** The name that a mount's source has in a slot. Empty if it also depends on the node or on the task's id. */
     public static Optional<String> name(ServiceRevision revision, String source, long slot) {
-        if (!source.contains("{{")) {
-            return Optional.of(source);
+        // Nearly all names need no more than this, and loops ask for each task.
+        var plain = slot == 0 ? source : source.replace("{{.Task.Slot}}", Long.toUnsignedString(slot));
+        if (!plain.contains("{{")) {
+            return Optional.of(plain);
         }
         try {
             var name = expand(revision, source, slot, "a");

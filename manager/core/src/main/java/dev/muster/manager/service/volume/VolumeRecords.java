@@ -23,6 +23,12 @@ public final class VolumeRecords {
         return name + "@" + nodeId;
     }
 
+    public static boolean anyNamed(ClusterState state, String name) {
+        // 'A' follows '@' directly.
+        return state.volumes().containsKey(name)
+                || !state.volumes().subMap(name + "@", name + "A").isEmpty();
+    }
+
     public static String nameIn(String id) {
         return id.split("@", 2)[0];
     }

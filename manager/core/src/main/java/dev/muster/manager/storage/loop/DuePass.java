@@ -103,8 +103,8 @@ final class DuePass {
     /** The volumes whose time has come, those of one task together, and those that have waited longest first. */
     private Collection<List<Volume>> due(StorageOperation.Type type, Function<Volume, Optional<Instant>> time) {
         return idle(type)
-                .filter(volume -> canCopy(type, volume))
                 .flatMap(volume -> time.apply(volume).filter(this::reached).map(at -> Map.entry(at, volume)).stream())
+                .filter(entry -> canCopy(type, entry.getValue()))
                 .sorted(Map.Entry.comparingByKey())
                 .map(Map.Entry::getValue)
                 .collect(Collectors.groupingBy(

@@ -105,6 +105,10 @@ final class RecordOwners {
         var nodeId = task.getNodeId();
         var owner = SlotVolumes.owner(state, task);
         var earlier = state.volumeIndex().owned(name, owner).map(Volume::getId);
+        if (earlier.equals(Optional.of(name))
+                && here(name, nodeId).filter(VolumeRecords::isSingle).isPresent()) {
+            return;
+        }
         var spec = state.service(task.getServiceId()).orElseThrow().getSpec();
         boolean single = HomeVolumes.exclusive(spec, state.revision(task), task.getSlot())
                 .contains(name);

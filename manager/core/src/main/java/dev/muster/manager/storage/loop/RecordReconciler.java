@@ -51,7 +51,7 @@ final class RecordReconciler implements ControlLoop {
             review(state, (follows ? policies.follow(volume) : volume).toBuilder(), records, now);
         }
         var owners = new RecordOwners(state, now, records);
-        (all ? state.tasks().values() : tasks(state, touched)).forEach(owners::claim);
+        tasks(state, touched, all).forEach(owners::claim);
         // A record that was forgotten, or has lost its policy, may be wanted by any service.
         boolean anyService = all
                 || touched.ids(Kind.KIND_VOLUME).stream()
@@ -77,7 +77,9 @@ final class RecordReconciler implements ControlLoop {
 
     private static Collection<Volume> records(ClusterState state, Touched touched) {
         var records = new TreeMap<String, Volume>();
-        if (touched.touches(Kind.KIND_SERVICE) || touched.touches(Kind.KIND_OPERATION)) {
+        touched.ids(Kind.KIND_SERVICE)
+                .forEach(id -> records.putAll(state.volumeIndex().withPolicyOf(id)));
+        if (touched.touches(Kind.KIND_OPERATION)) {
             records.putAll(state.volumeIndex().explicit());
         }
         touched.ids(Kind.KIND_NODE)
@@ -93,7 +95,7 @@ final class RecordReconciler implements ControlLoop {
         return Stream.concat(touched.ids(Kind.KIND_VOLUME).stream(), touched.ids(Kind.KIND_REPORTED_VOLUME).stream());
     }
 
-    private static Collection<Task> tasks(ClusterState state, Touched touched) {
+    private static Collection<Task> tasks(ClusterState state, Touched touched, boolean all) {
         var nodes = new TreeSet<>(touched.ids(Kind.KIND_NODE));
         ids(touched)
                 .forEach(id -> nodes.addAll(
@@ -101,7 +103,7 @@ final class RecordReconciler implements ControlLoop {
         var tasks = new TreeMap<String, Task>();
         nodes.forEach(id -> tasks.putAll(state.tasksByNode(id)));
         touched.ids(Kind.KIND_TASK).forEach(id -> state.task(id).ifPresent(task -> tasks.put(id, task)));
-        for (var id : touched.ids(Kind.KIND_SERVICE)) {
+        for (var id : all ? state.services().keySet() : touched.ids(Kind.KIND_SERVICE)) {
             if (state.service(id)
                     .filter(service -> HomeVolumes.hasLocal(service.getSpec().getTask()))
                     .isPresent()) {

@@ -8,6 +8,7 @@ import dev.muster.api.KnownTable;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.UpdateTaskStatusRequest;
+import dev.muster.api.VolumeReport;
 import dev.muster.api.table.KnownTables;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
@@ -94,6 +95,11 @@ public final class DispatcherDriver implements AutoCloseable {
 
     public Duration heartbeat(String nodeId, String sessionId) {
         return dispatcher.heartbeat(nodeId, sessionId);
+    }
+
+    /** Blocks. */
+    public void reportVolumes(String nodeId, String sessionId, VolumeReport report) {
+        dispatcher.reportVolumes(nodeId, sessionId, report);
     }
 
     /** Blocks. */

@@ -3,17 +3,22 @@ package dev.muster.manager.simulation.scale;
 import dev.muster.api.Annotations;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.Node;
+import dev.muster.api.ReportedVolume;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.VolumeListStatus;
+import dev.muster.api.VolumeReport;
 import dev.muster.manager.loop.LoopDriver;
 import dev.muster.manager.service.revision.SpecChange;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -21,11 +26,15 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
+import dev.muster.manager.storage.StorageCluster;
+import dev.muster.manager.storage.VolumeReports;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * A cluster at rest: services of 20 tasks, four services per network, every second service published. Only the number
- * of services grows with the cluster, so whatever costs more in a larger one does so because of its size.
+ * A cluster at rest: services of 20 tasks, four services per network, every second service published. Every tenth
+ * has a volume for each slot, and every hundredth a schedule for backups. Only the number of services grows with the cluster,
+ * so whatever costs more in a larger one does so because of its size.
  */
 public final class LargeCluster {
     static final int REPLICAS = 20;
@@ -40,7 +49,10 @@ public final class LargeCluster {
     /** The real loops place the tasks and give them their addresses. */
     public static ClusterState of(int nodes, int tasks) {
         var builder = new ClusterStateBuilder();
-        builder.put(Cluster.newBuilder().setId("cluster").setFeatureLevel(1).build());
+        builder.put(Cluster.newBuilder()
+                .setId("cluster")
+                .setFeatureLevel(FeatureLevel.CURRENT)
+                .build());
         builder.put(ingress());
         for (int i = 0; i < nodes; i++) {
             builder.put(node(i));
@@ -54,12 +66,35 @@ public final class LargeCluster {
         }
         var log = new LocalLog(new ClusterStates(builder.build()));
         run(log);
+        var placed = log.states().current();
+        placed.nodes()
+                .keySet()
+                .forEach(id ->
+                        log.propose(new VolumeReports(placed, id, Simulation.START).changes(volumes(placed, id))));
+        run(log);
         var state = log.states().current();
         int running = state.taskQueries().tasksObserved(TaskState.TASK_RUNNING).size();
         if (running != services * REPLICAS) {
             throw new IllegalStateException(running + " of " + services * REPLICAS + " tasks run");
         }
+        if (state.volumes().size() != services / 10 * REPLICAS) {
+            throw new IllegalStateException(state.volumes().size() + " volumes have records");
+        }
         return state;
+    }
+
+    /** The first report of a session: the volumes of the node's tasks. */
+    static VolumeReport volumes(ClusterState state, String nodeId) {
+        var report = VolumeReport.newBuilder().setWhole(true);
+        for (var task : state.tasksByNode(nodeId).values()) {
+            SlotVolumes.owned(state, task)
+                    .forEach(name -> report.addVolumesBuilder()
+                            .setName(name)
+                            .setContent(ReportedVolume.Content.FILLED)
+                            .getVersionBuilder()
+                            .setId(task.getId()));
+        }
+        return report.build();
     }
 
     /** The name, and the id, of a service: those with an even number are published. */
@@ -92,6 +127,12 @@ public final class LargeCluster {
         if (number < 20) {
             spec.getAnnotationsBuilder().putLabels("com.docker.stack.namespace", "stack0");
         }
+        if (number % 10 == 9) {
+            StorageCluster.mounting(
+                    spec,
+                    name(number) + "-{{.Task.Slot}}",
+                    number % 100 == 9 ? Map.of("muster.backup", "@daily") : Map.of());
+        }
         return number % 2 == 0 ? Specs.published(spec, 80, FIRST_PORT + number / 2) : spec;
     }
 
@@ -108,7 +149,7 @@ public final class LargeCluster {
     }
 
     private static Node node(int number) {
-        var node = Specs.node("n" + number);
+        var node = Specs.node("n" + number).setVolumeList(VolumeListStatus.getDefaultInstance());
         node.getSpecBuilder()
                 .getAnnotationsBuilder()
                 .putLabels("zone", "z" + number % 5)

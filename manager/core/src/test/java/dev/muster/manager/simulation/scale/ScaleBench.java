@@ -67,6 +67,12 @@ final class ScaleBench {
         replicas(term, "published", 0, TIMES_FOR_ALL, "all nodes hear of it");
         add(term, "scale.service", TIMES, i -> changeService(term, i), "a service's change that replaces no task");
         add(term, "scale.network", TIMES, i -> createNetwork(term, i), "a new network");
+        add(
+                term,
+                "scale.volume",
+                TIMES,
+                i -> term.cost(() -> term.createVolume("n" + i % nodes, "new" + i)),
+                "a node reports a new volume");
         stopsTogether(term);
         withTasksThatFitNowhere(term);
     }

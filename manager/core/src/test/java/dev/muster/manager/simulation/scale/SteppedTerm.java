@@ -3,6 +3,7 @@ package dev.muster.manager.simulation.scale;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.KnownTable;
 import dev.muster.api.Node;
+import dev.muster.api.ReportedVolume;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.Task;
@@ -10,6 +11,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.UpdateTaskStatusRequest;
+import dev.muster.api.VolumeReport;
 import dev.muster.manager.loop.LoopDriver;
 import dev.muster.manager.node.dispatcher.DispatcherDriver;
 import dev.muster.manager.simulation.Simulation;
@@ -135,6 +137,17 @@ final class SteppedTerm {
                 .report(List.of(update(task, task.getStatus().getState(), message)));
     }
 
+    /** A user has created a volume on the node. */
+    void createVolume(String nodeId, String name) {
+        var report = VolumeReport.newBuilder();
+        report.addVolumesBuilder()
+                .setName(name)
+                .setContent(ReportedVolume.Content.FILLED)
+                .getVersionBuilder()
+                .setId(name);
+        dispatcher.reportVolumes(nodeId, agents.get(nodeId).session, report.build());
+    }
+
     void propose(ChangeSetBuilder changes) {
         var result = log.propose(changes.build());
         if (!result.accepted()) {
@@ -232,6 +245,7 @@ final class SteppedTerm {
                             .build(),
                     this);
             assignments = dispatcher.openAssignments(nodeId, session, known);
+            dispatcher.reportVolumes(nodeId, session, play(() -> LargeCluster.volumes(state(), nodeId)));
         }
 
         private void report(List<UpdateTaskStatusRequest.Update> updates) {
