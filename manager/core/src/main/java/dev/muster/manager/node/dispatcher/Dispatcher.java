@@ -24,11 +24,9 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
@@ -63,6 +61,7 @@ final class Dispatcher implements AutoCloseable {
     private final RegistrationLimit registrations;
     private final RegistrationLimit descriptions;
     private final LayerSources layers;
+    private final IdleFeeds idleFeeds;
     private final StopOrder stops = new StopOrder();
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -73,14 +72,6 @@ final class Dispatcher implements AutoCloseable {
 
     /** The tables of the latest state that the updates have reached. */
     private NetworkTables tables;
-
-    /** Whether some feeds have not been moved to these tables yet, and when all feeds were last moved. Only the thread of the updates uses these two. */
-    private boolean feedsBehind;
-
-    private long feedsMovedNanos;
-
-    /** The feeds with changes that can wait, those that have waited longest first. Only that thread, too. */
-    private final SequencedSet<AssignmentFeed> unhurried = new LinkedHashSet<>();
 
     /**
      * @param term the Raft term of the leadership
@@ -99,7 +90,7 @@ final class Dispatcher implements AutoCloseable {
         var seen = updates.seen();
         this.tables = new NetworkTables(seen);
         this.nanoTime = nanoTime;
-        this.feedsMovedNanos = nanoTime.getAsLong();
+        this.idleFeeds = new IdleFeeds(nanoTime);
         this.random = random;
         this.leader = leader;
         this.generations = new Generations(seen.epoch(), term);
@@ -124,7 +115,7 @@ final class Dispatcher implements AutoCloseable {
                                 .orElse(MAX_WAIT))
                         .map(update -> deliver(update.listed(), catchUp))
                         .orElse(Duration.ZERO);
-                moveFeedsOn();
+                idleFeeds.moveOn(tables(), this::feeds);
                 releaseStops();
                 var _ = closed.await(pause.toNanos(), TimeUnit.NANOSECONDS);
             }
@@ -136,7 +127,7 @@ final class Dispatcher implements AutoCloseable {
     /** One pass of {@link #runUpdates}, without waiting. */
     void passUpdates() {
         updates.poll().ifPresent(update -> deliver(update.listed(), () -> {}));
-        moveFeedsOn();
+        idleFeeds.moveOn(tables(), this::feeds);
         releaseStops();
     }
 
@@ -343,29 +334,14 @@ final class Dispatcher implements AutoCloseable {
                     catchUp.run();
                 }
             } else if (!changes.unhurried().isEmpty()) {
-                unhurried.add(feed);
+                idleFeeds.addUnhurried(feed);
             }
         }
-        feedsBehind = true;
+        idleFeeds.tablesChanged();
         update.touched().ids(Kind.KIND_NODE).stream()
                 .filter(nodeId -> update.after().node(nodeId).isEmpty())
                 .forEach(this::removed);
         return Pacing.pauseAfter(told, changes.nodes());
-    }
-
-    /** Lets feeds for which nothing differs go on to the newest state, so that none keeps an old one in memory. Once a second. */
-    private void moveFeedsOn() {
-        long now = nanoTime.getAsLong();
-        if ((feedsBehind || !unhurried.isEmpty()) && now - feedsMovedNanos >= MAX_WAIT.toNanos()) {
-            var newest = tables();
-            int count = Pacing.unhurriedPerSecond(newest.state().nodes().size());
-            for (int i = 0; i < count && !unhurried.isEmpty(); i++) {
-                unhurried.removeFirst().hurry();
-            }
-            feeds().forEach(feed -> feed.mark(newest, TableChanges.NONE));
-            feedsBehind = false;
-            feedsMovedNanos = now;
-        }
     }
 
     private synchronized List<AssignmentFeed> feeds() {
