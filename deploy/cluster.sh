@@ -19,6 +19,7 @@
 #   cluster.sh kill I          send SIGKILL to musterd only; containers keep running
 #   cluster.sh poweroff I      power off the whole host: daemon, containerd, shims, containers, link
 #   cluster.sh disk I TYPE [SIZE]   give host I a disk for its volumes: ext4, xfs or btrfs; poweroff loses unsynced writes
+#   cluster.sh clone I J       power off host J, and start it with a copy of the data directory of host I, without its disk
 #   cluster.sh pause I         freeze the whole host, and block its link   (resume I undoes that)
 #   cluster.sh partition I [J...]   cut host I from hosts J (or 'outside'); without J from every other node
 #   cluster.sh mute I [J...]   the same in one direction: nothing from host I reaches hosts J
@@ -239,6 +240,17 @@ kill_daemon() {
     host_kill "node-$1" "$(daemon_pidfile "$1")"
 }
 
+clone() {
+    need_node "${2:-}"
+    if [ "$1" -eq "$2" ] || [ -n "$empty" ]; then die "clone needs two different hosts, and does not go with --empty"; fi
+    power_off "$2"
+    rm -rf "$dir/node-$2"
+    mkdir "$dir/node-$2"
+    # 24: a file has vanished meanwhile.
+    rsync -aHX --no-specials --exclude /log "$dir/node-$1/" "$dir/node-$2" || [ $? -eq 24 ]
+    start "$2"
+}
+
 pause() {
     need_host "node-$1"
     underlay_silent "$1"
@@ -356,7 +368,7 @@ check_dir
 case $command in
 up) up ;;
 down) down ;;
-start | stop | kill | poweroff | disk | pause | resume | partition | mute | deafen | docker)
+start | stop | kill | poweroff | disk | clone | pause | resume | partition | mute | deafen | docker)
     load_cluster
     need_node "${arguments[0]:-}"
     case $command in

@@ -12,6 +12,7 @@ import dev.muster.api.PruneNodeRequest;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.channel.NodeCall;
+import dev.muster.host.BootToken;
 import dev.muster.http.Handler;
 import dev.muster.net.sandbox.SandboxResolver;
 import dev.muster.pki.TlsContexts;
@@ -102,7 +103,9 @@ public final class WorkerNode implements AutoCloseable {
         this.daemon = daemon;
         this.ociRuntime = OciRuntime.of(daemon.config());
         this.client = daemon.connect();
-        this.host = NodeDescriptions.of(config.host());
+        this.host = NodeDescriptions.of(config.host()).toBuilder()
+                .setBoot(BootToken.of(config.runDir()))
+                .build();
         this.images = NodeParts.openImages(config, sources, daemon);
         var parts = NodeParts.open(config, sources, daemon, ociRuntime, images, meters);
         this.services = parts.services();

@@ -41,7 +41,7 @@ public final class CrashingWorkerMain {
         }
         worker.connect(
                 new ManagerLinks(new TlsContexts(identity, InstantSource.system()), loops),
-                new AgentConfig(List.of(manager), ""),
+                new AgentConfig(List.of(manager), "", () -> false),
                 new Silent());
     }
 

@@ -91,7 +91,7 @@ class WorkerNodeRealTest {
     private void connect() {
         worker.connect(
                 new ManagerLinks(cluster.tls("node1", NodeRole.ROLE_WORKER), loops),
-                new AgentConfig(List.of(manager.address()), ""),
+                new AgentConfig(List.of(manager.address()), "", () -> false),
                 new CrashingWorkerMain.Silent());
         await("session", () -> manager.hasAssignments() && manager.hasSubscriptions());
     }

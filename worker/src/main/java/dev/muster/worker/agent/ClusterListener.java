@@ -28,4 +28,9 @@ public interface ClusterListener {
      * agent keeps trying, and calls this after each refusal.
      */
     void refused(String reason);
+
+    /** The refusal of a host that is a clone of the node. Its copies of the tasks end. */
+    default void cloned(String reason) {
+        refused(reason);
+    }
 }

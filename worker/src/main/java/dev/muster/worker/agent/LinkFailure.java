@@ -78,11 +78,16 @@ public final class LinkFailure extends RuntimeException {
         return registering && code == Status.Code.NOT_FOUND;
     }
 
-    /** The managers refuse this node: it was removed, or its certificate is not valid. */
+    /** Another host is this node. */
+    boolean cloned() {
+        return registering && code == Status.Code.ALREADY_EXISTS;
+    }
+
+    /** The managers refuse this node: it was removed, is a clone, or its certificate is not valid. */
     boolean refused() {
         return registering
                 && switch (code) {
-                    case NOT_FOUND, PERMISSION_DENIED, UNAUTHENTICATED -> true;
+                    case NOT_FOUND, ALREADY_EXISTS, PERMISSION_DENIED, UNAUTHENTICATED -> true;
                     default -> false;
                 };
     }

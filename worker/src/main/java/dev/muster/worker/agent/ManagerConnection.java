@@ -68,6 +68,7 @@ final class ManagerConnection {
     private final ManagerChannels channels;
     private final ManagerSearch search;
     private final CountDownLatch never = new CountDownLatch(1);
+    private SessionRequest registration = SessionRequest.getDefaultInstance();
     private String address = "";
     private String lastReason = "";
 
@@ -103,21 +104,25 @@ final class ManagerConnection {
     /** Tries to run one session; returns how long to wait before the next attempt. */
     private Duration attempt() throws InterruptedException {
         try {
-            var request = SessionRequest.newBuilder()
+            registration = SessionRequest.newBuilder()
                     .setDescription(parts.description().get())
                     .setDataPathAddress(config.dataPathAddress())
+                    .setAddressMissing(config.addressMissing().getAsBoolean())
                     .setSessionId(parts.memory().sessionId())
                     .build();
             var link = search.next();
             address = link.address();
-            new AgentSession(link, links, this, parts).run(request, search);
+            new AgentSession(link, links, this, parts).run(registration, search);
             return Duration.ZERO;
         } catch (LinkFailure e) {
             setConnected(false, String.valueOf(e.getMessage()));
             if (e.removed()) {
-                endTasks();
+                endTasks("this node was removed from its cluster");
             }
-            if (e.refused()) {
+            if (e.cloned()) {
+                endTasks("this host is a clone");
+                listener.cloned(String.valueOf(e.getMessage()));
+            } else if (e.refused()) {
                 listener.refused(String.valueOf(e.getMessage()));
             }
             if (e.leader().isEmpty()) {
@@ -160,7 +165,9 @@ final class ManagerConnection {
         int unanswered = 0;
         while (true) {
             try (var link = channels.link(directory.next())) {
-                var request = AnnounceRestartRequest.getDefaultInstance();
+                var request = AnnounceRestartRequest.newBuilder()
+                        .setRegistration(registration)
+                        .build();
                 link.call(ANNOUNCEMENT_CALL_TIMEOUT, manager -> manager.announceRestart(request));
                 return;
             } catch (LinkFailure e) {
@@ -182,8 +189,8 @@ final class ManagerConnection {
         }
     }
 
-    /** Ends this node's tasks. The managers have reassigned them, so they would otherwise run twice. */
-    private void endTasks() {
+    /** Ends this node's tasks. They belong to other hosts, and would otherwise run twice. */
+    private void endTasks(String why) {
         parts.storage().forget();
         parts.node().csi().assign(Map.of());
         var session = parts.memory().session();
@@ -191,7 +198,7 @@ final class ManagerConnection {
             changed(session.toBuilder().clearFloatingAddresses().build());
         }
         parts.memory().forget().ifPresent(nothing -> {
-            LOG.log(Level.WARNING, "this node was removed from its cluster: stopping its tasks");
+            LOG.log(Level.WARNING, "{0}: stopping its tasks", why);
             parts.applier()
                     .offer(new AssignmentApplier.Target(nothing, Generation.getDefaultInstance(), _ -> {}, true));
         });

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which managers the agent talks to and trusts, on real TLS connections. */
 @Tag("kernel")
@@ -214,14 +216,15 @@ class AgentConnectionTest {
         assertThat(node.heard.refusals.getFirst()).contains("node node1 is not part of the cluster");
     }
 
-    @Test
-    void aRemovedNodeEndsItsTasksForGood() throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"NOT_FOUND", "ALREADY_EXISTS"})
+    void aRemovedNodeOrACloneEndsItsTasksForGood(Status.Code code) throws Exception {
         var manager = node.manager();
         node.connect(manager.address());
         awaitSession(manager);
         manager.assign(complete(5, 1, task(web(1)), revision(web(1))).build());
         awaitState(manager, 1, TASK_RUNNING);
-        manager.refusal = Optional.of(Status.NOT_FOUND.withDescription("node node1 was removed from the cluster"));
+        manager.refusal = Optional.of(code.toStatus());
 
         manager.dropSession();
 

@@ -44,7 +44,7 @@ final class LocalStatus {
             }
 
             String address = Memberships.problem(host, current.membership());
-            if (!address.isEmpty()) {
+            if (!address.isEmpty() && !current.isClone()) {
                 answer.addWarnings(address);
             }
             answer.setNodeId(current.identity().nodeId())

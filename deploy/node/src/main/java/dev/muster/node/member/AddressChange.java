@@ -30,6 +30,7 @@ public record AddressChange(Host host, ClusterPart part) {
     /** Returns when the node is ready at the new address, and otherwise throws {@link ControlFailure}. */
     public SetAddressResponse run(SetAddressRequest request) {
         Member member = part.requireMember();
+        member.requireOriginal();
         boolean manager = part.isManager();
         HostAddresses addresses = Memberships.addresses(host);
         Membership before = member.membership();

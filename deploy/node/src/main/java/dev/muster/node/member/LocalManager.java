@@ -45,6 +45,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     private final IdentityDirectory identities;
     private final Membership membership;
     private final ManagerConfig config;
+    private final CloneCheck clone;
     private volatile @Nullable ManagerNode node;
     private volatile @Nullable StateSaver saver;
     private volatile @Nullable ManagerSuperseded superseded;
@@ -61,6 +62,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
         this.identities = identities;
         this.membership = membership;
         this.config = config(host, membership);
+        this.clone = CloneCheck.of(host, membership, tls);
         host.worker()
                 .transfers()
                 .configure(new TransferServer.Settings(
@@ -120,6 +122,10 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
 
     Optional<ManagerNode> node() {
         return Optional.ofNullable(node);
+    }
+
+    CloneCheck cloneCheck() {
+        return clone;
     }
 
     Optional<StateSaver> saver() {
@@ -216,6 +222,10 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
      * because the node still has the role.
      */
     void resumeOrRetry(ManagerKeys keys, Duration timeout) {
+        held = keys;
+        if (!clone.managerObstacle().isEmpty()) {
+            return;
+        }
         try {
             resume(keys, timeout);
         } catch (ManagerFailure e) {
@@ -236,6 +246,10 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
         ManagerSuperseded gone = superseded;
         if (gone != null) {
             throw gone;
+        }
+        String obstacle = clone.managerObstacle();
+        if (!obstacle.isEmpty()) {
+            throw new IllegalStateException("this node cannot be a manager: " + obstacle);
         }
         if (hasState()) {
             resume(opened(), LOG_READ_TIMEOUT);
@@ -355,8 +369,8 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
         Thread.ofPlatform().name("halt").start(() -> Runtime.getRuntime().halt(3));
     }
 
-    /** Closes on a new thread, because the caller is a thread of the manager that is being closed. */
-    private void closeInBackground(String name) {
+    /** Closes on a new thread, because the caller may be a thread of the manager that is being closed. */
+    void closeInBackground(String name) {
         Thread.ofPlatform().name(name).start(this::close);
     }
 

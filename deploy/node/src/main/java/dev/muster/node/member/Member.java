@@ -7,13 +7,16 @@ import dev.muster.api.Peer;
 import dev.muster.manager.ManagerKeys;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.consensus.membership.ManagerProbe;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.node.backup.StateSaver;
 import dev.muster.node.host.Host;
 import dev.muster.pki.CertificateRenewer;
 import dev.muster.pki.Enrollment;
+import dev.muster.pki.EnrollmentFailure;
 import dev.muster.pki.NodeIdentity;
 import dev.muster.pki.TlsContexts;
 import dev.muster.pki.TrustRoots;
+import dev.muster.rpc.RpcCode;
 import dev.muster.worker.agent.AgentConfig;
 import dev.muster.worker.agent.ClusterListener;
 import dev.muster.worker.agent.ManagerLinks;
@@ -35,6 +38,7 @@ public final class Member implements AutoCloseable {
     private final Host host;
     private final TlsContexts tls;
     private final LocalManager manager;
+    private final CloneCheck clone;
     private final ManagerContacts contacts;
     private final CertificateRenewer renewer;
     private final RoleSwitcher role;
@@ -52,6 +56,7 @@ public final class Member implements AutoCloseable {
         this.host = host;
         this.tls = tls;
         this.manager = manager;
+        this.clone = manager.cloneCheck();
         ManagerContacts contacts =
                 new ManagerContacts(host, tls.identity().nodeId(), membership, manager, files.memberships());
         this.contacts = contacts;
@@ -59,7 +64,7 @@ public final class Member implements AutoCloseable {
         this.renewer = new CertificateRenewer(
                 tls,
                 files.identities(),
-                current -> enrollment.renew(current, contacts.ownLast(), RENEWAL),
+                current -> renew(enrollment, current),
                 host.sources().clock(),
                 host.sources().random().split());
         this.role = new RoleSwitcher(
@@ -80,8 +85,28 @@ public final class Member implements AutoCloseable {
         host.worker()
                 .connect(
                         new ManagerLinks(tls, host.loops()),
-                        new AgentConfig(contacts.ownFirst(), membership().dataPathAddress()),
+                        new AgentConfig(contacts.ownFirst(), membership().dataPathAddress(), clone::addressMissing),
                         new Listener());
+    }
+
+    /** A renewal can change the node's role. */
+    private NodeIdentity renew(Enrollment enrollment, TlsContexts current) {
+        if (isClone()) {
+            throw new EnrollmentFailure(EnrollmentFailure.Reason.REFUSED, clone.finding());
+        }
+        return enrollment.renew(current, contacts.ownLast(), RENEWAL);
+    }
+
+    public boolean isClone() {
+        return !clone.finding().isEmpty();
+    }
+
+    /** @throws ControlFailure if this host is a clone */
+    void requireOriginal() {
+        String finding = identity().role() == NodeRole.ROLE_MANAGER ? clone.search() : clone.finding();
+        if (!finding.isEmpty()) {
+            throw new ControlFailure(RpcCode.FAILED_PRECONDITION, finding);
+        }
     }
 
     private void renewed(NodeIdentity renewed) {
@@ -145,6 +170,9 @@ public final class Member implements AutoCloseable {
 
     /** Gives up the manager role gracefully, if possible: see {@link SelfDemotion}. Refuses to lose a shared image. */
     void resign() {
+        if (!clone.search().isEmpty()) {
+            return;
+        }
         manager()
                 .ifPresent(manager ->
                         manager.control().images().checkLeave(identity().nodeId()));
@@ -196,6 +224,7 @@ public final class Member implements AutoCloseable {
         public void connectionChanged(boolean connected, String detail) {
             if (connected) {
                 refusal = "";
+                clone.accepted();
                 session.countDown();
             }
         }
@@ -206,6 +235,15 @@ public final class Member implements AutoCloseable {
                 LOG.log(System.Logger.Level.WARNING, "the managers reject this node: {0}", reason);
             }
             refusal = reason;
+        }
+
+        @Override
+        public void cloned(String reason) {
+            clone.refused(reason);
+            refused(reason);
+            if (manager.running()) {
+                manager.closeInBackground("manager-cloned");
+            }
         }
     }
 

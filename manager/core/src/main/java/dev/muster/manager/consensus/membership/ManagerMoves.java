@@ -6,6 +6,7 @@ import dev.muster.api.Node;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.write.Writer;
 import io.grpc.Status;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,6 +27,13 @@ public record ManagerMoves(String nodeId, Writer writer, ManagerProbe probe, Con
     void accept(String callerId, MoveManagerRequest request) {
         if (callerId.equals(nodeId) || !request.getRaftMemberId().startsWith(callerId + ".")) {
             throw refused("a manager can only announce its own addresses, and only to other managers");
+        }
+        var clones = writer.current().node(callerId).map(Node::getClonesList).orElse(List.of());
+        // A clone may have its original's address, which the original can go on announcing.
+        if (clones.stream()
+                .anyMatch(clone ->
+                        clone.getAddressMissing() && request.getAddress().startsWith(clone.getAddress() + ":"))) {
+            throw refused(request.getAddress() + " is a clone of node " + callerId);
         }
         probe.problem(callerId, request.getAddress())
                 .or(() -> probe.problem(callerId, request.getRaftAddress()))

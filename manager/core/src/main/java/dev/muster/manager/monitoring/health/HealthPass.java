@@ -61,6 +61,7 @@ final class HealthPass {
     Health.Findings run() {
         var nodes = changed(Kind.KIND_NODE);
         nodes.forEach(id -> put(Topic.NODE, id, state.node(id).flatMap(node -> NodeHealth.of(state, node, now))));
+        nodes.forEach(id -> put(Topic.CLONE, id, state.node(id).flatMap(node -> NodeHealth.cloned(state, node))));
         var erring = usage.traffic().entrySet().stream()
                 .filter(traffic -> RouteStatuses.mostlyFails(traffic.getValue()))
                 .map(Map.Entry::getKey)

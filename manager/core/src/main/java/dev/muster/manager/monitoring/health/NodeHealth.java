@@ -6,6 +6,7 @@ import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.LowDisk;
 import dev.muster.api.Node;
+import dev.muster.api.NodeHost;
 import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeState;
 import dev.muster.api.Reachability;
@@ -91,6 +92,23 @@ public final class NodeHealth {
                 status.hasAwaitedUntil() ? "Its daemon was stopped." : "It has lost the connection to its manager.";
             default -> "The leader has not heard from it yet. With a new leader, this can take ten seconds.";
         };
+    }
+
+    static Optional<HealthProblem> cloned(ClusterState state, Node node) {
+        if (node.getClonesCount() == 0) {
+            return Optional.empty();
+        }
+        var name = NodeName.of(state, node.getId());
+        var others = Words.few(node.getClonesList().stream()
+                .map(NodeHost::getAddress)
+                .distinct()
+                .toList());
+        return Optional.of(Problems.of(
+                        Topic.CLONE, node.getId(), Mark.WARN, node.getMeta().getUpdatedAt(), name, "has a clone")
+                .setWhy("The node is at " + node.getStatus().getAddress()
+                        + ". The managers refuse another host with its identity, at " + others + ".")
+                .setFix("Switch the clone off, or run this on it and join it as a new node: muster swarm leave --force")
+                .build());
     }
 
     static HealthProblem disk(ClusterState state, String nodeId, LowDisk disk) {

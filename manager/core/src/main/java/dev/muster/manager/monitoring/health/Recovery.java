@@ -26,6 +26,7 @@ public final class Recovery {
         var target = state.cluster().orElse(Cluster.getDefaultInstance()).getBackupTarget();
         return switch (topic) {
             case NODE -> state.node(id).map(_ -> "is ready again").or(() -> REMOVED);
+            case CLONE -> state.node(id).map(_ -> "no longer has a clone").or(() -> REMOVED);
             case DISK ->
                 state.node(id).isEmpty()
                         ? REMOVED

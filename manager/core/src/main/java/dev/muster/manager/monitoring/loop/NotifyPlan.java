@@ -109,7 +109,7 @@ final class NotifyPlan {
 
     private static String subject(HealthProblem problem) {
         return switch (problem.getTopic()) {
-                    case NODE, DISK -> "Node ";
+                    case NODE, DISK, CLONE -> "Node ";
                     case SERVICE, UPDATE -> "Service ";
 
                     case ROUTE -> "Route ";
@@ -139,7 +139,8 @@ final class NotifyPlan {
 
     private static String message(HealthProblem problem) {
         return subject(problem) + " " + problem.getText() + ". "
-                + problem.getWhy().lines().findFirst().orElse("");
+                + problem.getWhy().lines().findFirst().orElse("")
+                + (problem.getTopic() == Topic.CLONE ? " " + problem.getFix() : "");
     }
 
     private void resolve(Health health, Notifications.Builder queue) {

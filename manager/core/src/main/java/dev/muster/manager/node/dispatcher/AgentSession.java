@@ -1,5 +1,6 @@
 package dev.muster.manager.node.dispatcher;
 
+import dev.muster.api.NodeHost;
 import dev.muster.api.SessionMessage;
 import dev.muster.manager.state.ClusterState;
 import io.grpc.StatusRuntimeException;
@@ -15,14 +16,19 @@ import org.jspecify.annotations.Nullable;
 final class AgentSession {
     private final String id;
     private final String nodeId;
+    private final NodeHost host;
     private final LatestOnlyStream<SessionMessage> messageStream;
+    private volatile long heardNanos;
     private volatile @Nullable SessionMessage lastSent;
     private @Nullable AssignmentFeed feed;
     private @Nullable StatusRuntimeException end;
 
-    AgentSession(String id, String nodeId, LatestOnlyStream<SessionMessage> messageStream) {
+    AgentSession(
+            String id, String nodeId, NodeHost host, long nowNanos, LatestOnlyStream<SessionMessage> messageStream) {
         this.id = id;
         this.nodeId = nodeId;
+        this.host = host;
+        this.heardNanos = nowNanos;
         this.messageStream = messageStream;
     }
 
@@ -32,6 +38,23 @@ final class AgentSession {
 
     String nodeId() {
         return nodeId;
+    }
+
+    NodeHost host() {
+        return host;
+    }
+
+    /** The time of the registration, or of the last heartbeat. */
+    long heardNanos() {
+        return heardNanos;
+    }
+
+    void heard(long nowNanos) {
+        heardNanos = nowNanos;
+    }
+
+    boolean isOpen() {
+        return messageStream.isOpen();
     }
 
     /**

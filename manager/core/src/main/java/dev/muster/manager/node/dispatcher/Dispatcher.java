@@ -2,6 +2,7 @@ package dev.muster.manager.node.dispatcher;
 
 import static java.lang.System.Logger.Level.INFO;
 
+import dev.muster.api.AnnounceRestartRequest;
 import dev.muster.api.AttachContainersResponse;
 import dev.muster.api.ContainerAttachment;
 import dev.muster.api.CsiReport;
@@ -58,6 +59,7 @@ final class Dispatcher implements AutoCloseable {
     private final NodeReports nodeReports;
     private final TaskReports taskReports;
     private final NodePresence presence;
+    private final NodeHosts hosts;
     private final RegistrationLimit registrations;
     private final RegistrationLimit descriptions;
     private final LayerSources layers;
@@ -97,6 +99,7 @@ final class Dispatcher implements AutoCloseable {
         this.nodeReports = new NodeReports(states, proposer, clock);
         this.taskReports = new TaskReports(states, proposer, clock);
         this.presence = new NodePresence(seen, nodeReports, nanoTime);
+        this.hosts = new NodeHosts(states, sessions, presence, nodeReports, nanoTime);
         this.layers = new LayerSources(states::current, nanoTime);
         this.registrations = new RegistrationLimit(nanoTime);
         this.descriptions = new RegistrationLimit(nanoTime);
@@ -152,6 +155,7 @@ final class Dispatcher implements AutoCloseable {
 
     /** One pass over the nodes, without waiting for any. */
     void passHeartbeats() {
+        hosts.pass();
         presence.pass(nodeId -> endSession(nodeId, DispatcherStatus.over("no heartbeat in time: register again")));
     }
 
@@ -163,11 +167,12 @@ final class Dispatcher implements AutoCloseable {
      */
     AgentSession register(
             String nodeId, String address, SessionRequest request, LatestOnlyStream<SessionMessage> messageStream) {
-        requireNode(nodeId);
+        NodeClaims.requireSizeLimit(nodeId, request.getDescription());
+        // Before the limit, which a clone must not use up.
+        var host = hosts.admit(requireNode(nodeId), address, request);
         if (!registrations.admit(nodeId)) {
             throw DispatcherStatus.tooOften(nodeId, "registers");
         }
-        NodeClaims.requireSizeLimit(nodeId, request.getDescription());
         var dataPathAddress =
                 NodeClaims.dataPathAddress(states.current(), nodeId, request.getDataPathAddress(), address);
         // Before the node is stored as ready, so that a write in progress cannot mark it as down afterwards.
@@ -176,7 +181,7 @@ final class Dispatcher implements AutoCloseable {
         require(nodeReports
                 .ready(nodeId, request.getDescription(), dataPathAddress)
                 .orElseThrow(() -> DispatcherStatus.unknownNode(nodeId)));
-        var session = new AgentSession(newSessionId(), nodeId, messageStream);
+        var session = new AgentSession(newSessionId(), nodeId, host, nanoTime.getAsLong(), messageStream);
         synchronized (this) {
             if (isClosed()) {
                 throw DispatcherStatus.notLeader(leader.get());
@@ -210,6 +215,7 @@ final class Dispatcher implements AutoCloseable {
     Duration heartbeat(String nodeId, String sessionId) {
         var session = session(nodeId, sessionId);
         var state = states.current();
+        session.heard(nanoTime.getAsLong());
         presence.lives(session.nodeId(), NodePresence.Sign.HEARTBEAT, state);
         synchronized (random) {
             double factor = 1 + JITTER * (2 * random.nextDouble() - 1);
@@ -282,7 +288,8 @@ final class Dispatcher implements AutoCloseable {
         return layers;
     }
 
-    void announceRestart(String nodeId) {
+    void announceRestart(String nodeId, String address, AnnounceRestartRequest request) {
+        hosts.admit(requireNode(nodeId), address, request);
         require(nodeReports.restarts(nodeId).orElseThrow(() -> DispatcherStatus.unknownNode(nodeId)));
     }
 

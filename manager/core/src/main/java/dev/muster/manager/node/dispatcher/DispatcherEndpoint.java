@@ -178,7 +178,7 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
     @Override
     public void announceRestart(AnnounceRestartRequest request, StreamObserver<AnnounceRestartResponse> observer) {
         answer("AnnounceRestart", observer, (dispatcher, nodeId) -> {
-            dispatcher.announceRestart(nodeId);
+            dispatcher.announceRestart(nodeId, Caller.current().address(), request);
             return AnnounceRestartResponse.getDefaultInstance();
         });
     }

@@ -1,5 +1,6 @@
 package dev.muster.manager.node.dispatcher;
 
+import dev.muster.api.Node;
 import dev.muster.host.DurationText;
 import dev.muster.manager.state.ProposalResult;
 import io.grpc.Metadata;
@@ -35,6 +36,24 @@ final class DispatcherStatus {
     static StatusRuntimeException unknownNode(String nodeId) {
         return Status.NOT_FOUND
                 .withDescription("node " + nodeId + " was removed from the cluster: leave, and join again")
+                .asRuntimeException();
+    }
+
+    /** FAILED_PRECONDITION, after which agents of all versions try again within a second. */
+    static StatusRuntimeException otherHost(Node node) {
+        return Status.FAILED_PRECONDITION
+                .withDescription("node " + node.getId() + " may still run at "
+                        + node.getStatus().getAddress() + ": waiting for that session to end")
+                .asRuntimeException();
+    }
+
+    /** ALREADY_EXISTS: the host is a clone, and must stop acting as the node. */
+    static StatusRuntimeException cloned(Node node, String address) {
+        return Status.ALREADY_EXISTS
+                .withDescription("this host (" + address + ") is a clone of node " + node.getId() + " at "
+                        + node.getStatus().getAddress()
+                        + ". To make it a new node, run 'muster swarm leave --force' here, and join again."
+                        + " That does not affect the original")
                 .asRuntimeException();
     }
 

@@ -36,6 +36,10 @@ final class LatestOnlyStream<T> {
         flush();
     }
 
+    synchronized boolean isOpen() {
+        return !ended;
+    }
+
     synchronized void end(StatusRuntimeException status) {
         if (!ended) {
             ended = true;

@@ -20,6 +20,9 @@ final class NodeClaims {
 
     private static final int MAX_KEYS = 2;
 
+    /** The state also keeps the boots of clones. */
+    private static final int MAX_BOOT_LENGTH = 64;
+
     /** The default hostname: the beginning of the container's id. */
     private static final Pattern SHORT_ID = Pattern.compile("[0-9a-f]{12}");
 
@@ -29,6 +32,9 @@ final class NodeClaims {
 
     /** Refuses a description that is larger than any honest one: every manager keeps it in memory. */
     static void requireSizeLimit(String nodeId, NodeDescription reported) {
+        if (reported.getBoot().length() > MAX_BOOT_LENGTH) {
+            throw DispatcherStatus.invalid("the boot token of node " + nodeId + " is too long");
+        }
         if (reported.getSerializedSize() > DESCRIPTION_LIMIT_BYTES) {
             throw DispatcherStatus.invalid("node " + nodeId + " sent a description of " + reported.getSerializedSize()
                     + " bytes: at most " + DESCRIPTION_LIMIT_BYTES + " are allowed");

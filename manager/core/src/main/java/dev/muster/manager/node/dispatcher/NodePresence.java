@@ -114,6 +114,10 @@ final class NodePresence {
         });
     }
 
+    boolean isAlive(String nodeId) {
+        return heartbeats.alive(nodeId);
+    }
+
     private void await(String nodeId) {
         returning.put(nodeId, EnumSet.allOf(Sign.class));
     }

@@ -9,6 +9,7 @@ import dev.muster.api.CsiReport;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
+import dev.muster.api.NodeHost;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeStatus;
 import dev.muster.api.StorageReport;
@@ -192,6 +193,15 @@ final class NodeReports {
                 return result;
             }
         }
+    }
+
+    /** Stores the node's clones. False if that has to be repeated. */
+    boolean cloned(String nodeId, List<NodeHost> clones) {
+        var result = write(
+                nodeId,
+                false,
+                node -> node.toBuilder().clearClones().addAllClones(clones).build());
+        return result.isEmpty() || result.get().accepted();
     }
 
     /** Whether the node's daemon has said that it stops, and has not registered since. */

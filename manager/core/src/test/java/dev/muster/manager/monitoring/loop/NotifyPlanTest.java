@@ -8,6 +8,7 @@ import dev.muster.api.FollowFailure;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.ManagerStatus;
+import dev.muster.api.NodeHost;
 import dev.muster.api.NodeState;
 import dev.muster.api.Notifications;
 import dev.muster.api.ProxyStatus;
@@ -176,6 +177,17 @@ class NotifyPlanTest {
         expect("Service web has failed. Run 1 timed out");
         cluster.remove("web");
         expect("Resolved: Service web was removed");
+    }
+
+    @Test
+    void reportsACloneWithTheWayOut() {
+        cluster.node("node2", node -> node.addClones(NodeHost.newBuilder().setAddress("192.0.2.99")));
+        assertThat(messages())
+                .singleElement()
+                .asString()
+                .contains("Node node2 has a clone", "192.0.2.99", "swarm leave");
+        cluster.node("node2", node -> node.clearClones());
+        expect("Resolved: Node node2 no longer has a clone");
     }
 
     @Test

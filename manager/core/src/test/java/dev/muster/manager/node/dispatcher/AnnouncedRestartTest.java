@@ -2,6 +2,7 @@ package dev.muster.manager.node.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.AnnounceRestartRequest;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeStatus;
 import dev.muster.api.TaskState;
@@ -19,7 +20,7 @@ class AnnouncedRestartTest {
     @BeforeEach
     void stopTheDaemon() {
         fixture.agent("node1").stream.onCancel.run();
-        leader.announceRestart("node1");
+        leader.announceRestart("node1", "192.168.0.1", AnnounceRestartRequest.getDefaultInstance());
     }
 
     private NodeStatus after(long seconds) {
@@ -34,11 +35,11 @@ class AnnouncedRestartTest {
     void theNodeIsDisconnectedAtOnceAndDownWhenTheTimeIsOver() {
         assertThat(after(0).getState()).isEqualTo(NodeState.NODE_DISCONNECTED);
         assertThat(after(GRACE_SECONDS - 1).getMessage()).isEqualTo(NodeReports.RESTART_MESSAGE);
-        leader.announceRestart("node1");
+        leader.announceRestart("node1", "192.168.0.1", AnnounceRestartRequest.getDefaultInstance());
         assertThat(after(1).getState()).isEqualTo(NodeState.NODE_DOWN);
         assertThat(after(0).getMessage()).isEqualTo(NodePresence.NOT_BACK_MESSAGE);
 
-        leader.announceRestart("node1");
+        leader.announceRestart("node1", "192.168.0.1", AnnounceRestartRequest.getDefaultInstance());
         assertThat(after(0).getState()).isEqualTo(NodeState.NODE_DOWN);
     }
 

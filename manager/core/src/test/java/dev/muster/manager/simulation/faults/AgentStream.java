@@ -59,16 +59,15 @@ final class AgentStream {
     }
 
     void register(SessionRequest request) {
+        register("192.0.2." + nodeId.substring(nodeId.length() - 1), request);
+    }
+
+    void register(String from, SessionRequest request) {
         link.toServer(() -> manager.host()
                 .fork(
                         "Session",
-                        () -> guarded(() -> manager.term()
-                                .dispatcher()
-                                .register(
-                                        nodeId,
-                                        "192.0.2." + nodeId.substring(nodeId.length() - 1),
-                                        request,
-                                        new ToAgent()))));
+                        () -> guarded(
+                                () -> manager.term().dispatcher().register(nodeId, from, request, new ToAgent()))));
     }
 
     /** The session's stream as the manager sees it. */

@@ -1,6 +1,7 @@
 package dev.muster.manager.simulation.faults;
 
 import dev.muster.api.LogEntry;
+import dev.muster.api.SessionRequest;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.LeaderJob;
 import dev.muster.manager.monitoring.loop.Notifier;
@@ -14,6 +15,11 @@ import java.util.List;
 interface Plant {
     /** No bug. */
     Plant NONE = new Plant() {};
+
+    /** What the dispatcher learns of a clone's registration. */
+    default SessionRequest ofClone(SessionRequest request) {
+        return request;
+    }
 
     default List<ControlLoop> loops(List<ControlLoop> loops) {
         return loops;

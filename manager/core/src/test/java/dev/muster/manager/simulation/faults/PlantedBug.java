@@ -6,6 +6,7 @@ import dev.muster.api.LogEntry;
 import dev.muster.api.Node;
 import dev.muster.api.Resources;
 import dev.muster.api.Service;
+import dev.muster.api.SessionRequest;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -30,6 +31,14 @@ import java.util.stream.Stream;
 
 /** Bugs that are planted on purpose. For each rule there is at least one bug that breaks it sooner or later. */
 enum PlantedBug implements Plant {
+    /** A clone seems to have its node's address, and so passes for a host that has rebooted. */
+    CLONE_AS_REBOOT(Rule.CLONES) {
+        @Override
+        public SessionRequest ofClone(SessionRequest request) {
+            return request.toBuilder().clearAddressMissing().build();
+        }
+    },
+
     /** An order that has met a problem is not resumed. */
     NO_SECOND_ATTEMPT(Rule.CERTIFICATES) {
         @Override

@@ -20,6 +20,8 @@ class PlantedBugsTest {
 
     /** Tried first, which only saves time: a change to the loops may make another seed show the bug. */
     private static final Map<PlantedBug, Integer> LIKELY_SEEDS = Map.of(
+            PlantedBug.CLONE_AS_REBOOT,
+            World.WITH_CLONES,
             PlantedBug.NO_WAIT,
             2,
             PlantedBug.STALE_READS,

@@ -32,6 +32,8 @@ enum Rule {
     PLATFORMS("no task is assigned to a node that cannot run it"),
     /** Within a leadership, and from one to the next, workers are told in order. */
     GENERATIONS("generations of assignments grow"),
+    /** Also at a change of leader, and while the node's agent restarts. */
+    CLONES("a clone takes over no node that is not down"),
     /** Within a term, a job never runs twice at once for a key. */
     ONE_RUN("a key of a job has one run at a time"),
     /** After the faults, the route has a certificate. */

@@ -44,6 +44,7 @@ final class SimulatedWorker {
     private final Network network;
     private final Map<String, SimulatedManager> managers;
     private final Containers containers;
+    private int boots;
 
     // The journal
     private Map<AssignmentKey, Assignment> assigned = new TreeMap<>(DispatcherDriver.KEYS);
@@ -99,6 +100,7 @@ final class SimulatedWorker {
     void powerOff() {
         kill();
         containers.endAllOn(host.name());
+        boots++;
     }
 
     /** The agent begins anew, with its journal. */
@@ -125,8 +127,9 @@ final class SimulatedWorker {
         var manager = managers.get(name);
         var next = new Session(manager);
         session = next;
-        next.stream.register(
-                SessionRequest.newBuilder().setDescription(description).build());
+        next.stream.register(SessionRequest.newBuilder()
+                .setDescription(description.toBuilder().setBoot("boot" + boots))
+                .build());
         next.endUnless(REGISTRATION_TIMEOUT, () -> !next.id.isEmpty());
     }
 

@@ -48,6 +48,9 @@ final class World {
     /** The leader's jobs run with one in this many seeds, because they make a run about 50% slower. */
     static final int WITH_JOBS = 6;
 
+    /** The workers are cloned with one in this many seeds. */
+    static final int WITH_CLONES = 5;
+
     private static final int WORKERS = 5;
     private static final Set<String> ON_ARM = Set.of("worker2", "worker4");
 
@@ -62,6 +65,7 @@ final class World {
     private final Map<String, SimulatedManager> managers = new TreeMap<>();
     private final List<SimulatedWorker> workers = new ArrayList<>();
     private final List<Operator> operators = new ArrayList<>();
+    private final List<SimulatedClone> clones = new ArrayList<>();
     private final Mishaps mishaps;
     private final Ledger ledger = new Ledger();
     private final Optional<OutsideServers> servers;
@@ -91,6 +95,11 @@ final class World {
         var nodes = workers.stream().map(SimulatedWorker::nodeId).toList();
         addOperator("anna", List.of("svc-a", "svc-b"), nodes);
         addOperator("bert", List.of("svc-c", "svc-d"), List.of());
+        if (seed % WITH_CLONES == 0) {
+            nodes.forEach(
+                    id -> clones.add(new SimulatedClone(host("clone of " + id), description(id), network, all, plant)));
+            clones.forEach(history::observe);
+        }
     }
 
     private void addManagers(int count) {
@@ -155,11 +164,13 @@ final class World {
         try {
             setUp();
             mishaps.begin();
+            clones.forEach(clone -> clone.startWithin(MIN_TROUBLE, events));
             servers.ifPresent(outside -> outside.beginFaults(events));
             operators.forEach(Operator::begin);
             runFor(Duration.ofNanos(random.nextLong(MIN_TROUBLE.toNanos(), MAX_TROUBLE.toNanos())));
             operators.forEach(Operator::end);
             mishaps.heal();
+            clones.forEach(SimulatedClone::powerOff);
             converge();
             history.replay();
         } finally {
@@ -256,6 +267,7 @@ final class World {
     private Optional<Violation> missing(Convergence convergence) {
         // The jobs first: it costs little to look at them, and their changes need time to settle too.
         return jobRules.flatMap(rules -> rules.missing(history.current()))
+                .or(() -> SimulatedClone.stillListed(history.current()))
                 .or(() -> convergence.missing().map(text -> new Violation(Rule.CONVERGENCE, text)));
     }
 

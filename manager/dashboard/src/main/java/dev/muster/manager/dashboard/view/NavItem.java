@@ -44,7 +44,7 @@ public enum NavItem {
     static NavItem of(HealthProblem problem) {
 
         return switch (problem.getTopic()) {
-            case NODE, DISK, NETWORK -> NODES;
+            case NODE, DISK, CLONE, NETWORK -> NODES;
             case SERVICE, UPDATE -> SERVICES;
             case ROUTE, ADDRESS -> ROUTES;
             case DEPLOY, STACK -> STACKS;

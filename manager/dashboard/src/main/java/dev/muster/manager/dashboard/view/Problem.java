@@ -103,14 +103,14 @@ public record Problem(
                                 .isPresent()
                         ? problem.getFix()
                         : NodeHealth.CHECK_HOST;
-            case SAVED_STATE, SHARED_IMAGE, ADDRESS, NETWORK, MIGRATION -> problem.getFix();
+            case SAVED_STATE, SHARED_IMAGE, ADDRESS, CLONE, NETWORK, MIGRATION -> problem.getFix();
             default -> "";
         };
     }
 
     static String link(HealthProblem problem) {
         return switch (problem.getTopic()) {
-            case NODE, DISK -> "/nodes/" + problem.getId();
+            case NODE, DISK, CLONE -> "/nodes/" + problem.getId();
             case SERVICE, UPDATE -> "/services/" + problem.getName();
             case ADDRESS -> "/routes#addresses";
             case NETWORK -> "/nodes";

@@ -140,14 +140,17 @@ public record NodeView(
                 .toList();
         Actions actions = actions(state, node);
         return new NodeView(
-                summary(model, node, tasks.size()).with(model.problems(node.getId(), Topic.DISK)),
+                summary(model, node, tasks.size()).with(model.problems(node.getId(), Topic.DISK, Topic.CLONE)),
                 Nodes.name(node),
                 Nodes.reference(state, node),
                 node.getId(),
                 actions,
                 Drain.of(state, node),
                 model.problems(problem -> node.getId()
-                        .equals(problem.getTopic() == Topic.DISK ? problem.getId() : problem.getLostNode())),
+                        .equals(
+                                problem.getTopic() == Topic.DISK || problem.getTopic() == Topic.CLONE
+                                        ? problem.getId()
+                                        : problem.getLostNode())),
                 tasks.stream().limit(MAX_TASKS).toList(),
                 Math.max(0, tasks.size() - MAX_TASKS),
                 resources(model, node),
