@@ -130,7 +130,15 @@ final class NotifyPlan {
                         .add(problem);
             }
         }
-        opened.values().forEach(all -> add(queue, all, NotifyPlan::message, HealthProblem::getName));
+        opened.forEach((topic, all) -> {
+            if (topic == Topic.VOLUME && all.size() <= MAX_APART) {
+                // These wait for a decision, and the obvious one may lose data.
+                all.forEach(one -> NotificationQueue.add(
+                        queue, message(one), one.getFix().lines().toList()));
+            } else {
+                add(queue, all, NotifyPlan::message, HealthProblem::getName);
+            }
+        });
         if (queue.getOpenCount() == MAX_OPEN && before < MAX_OPEN) {
             NotificationQueue.add(
                     queue, MAX_OPEN + " problems are open. Further ones are reported when some have ended.");

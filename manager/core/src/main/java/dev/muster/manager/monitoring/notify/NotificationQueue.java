@@ -2,6 +2,8 @@ package dev.muster.manager.monitoring.notify;
 
 import dev.muster.api.Notifications;
 import dev.muster.api.ShownText;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** The replicated queue of messages. Each method changes only its argument. */
 public final class NotificationQueue {
@@ -12,10 +14,19 @@ public final class NotificationQueue {
 
     /** A full queue drops its oldest message. Only the first line is taken: others may be a program's output. */
     public static void add(Notifications.Builder queue, String text) {
+        add(queue, text, List.of());
+    }
+
+    /** @param ways the lines that follow the text */
+    public static void add(Notifications.Builder queue, String text, List<String> ways) {
+        queue.addQueue(line(text) + ways.stream().map(way -> "\n- " + line(way)).collect(Collectors.joining()));
+        dropBefore(queue, end(queue) - MAX_MESSAGES);
+    }
+
+    private static String line(String text) {
         var line = ShownText.line(text.lines().findFirst().orElse("")).strip();
         boolean fits = line.codePointCount(0, line.length()) <= MAX_LENGTH;
-        queue.addQueue(fits ? line : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH)) + "…");
-        dropBefore(queue, end(queue) - MAX_MESSAGES);
+        return fits ? line : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH)) + "…";
     }
 
     /** Records that all messages before this number have been dealt with. */

@@ -8,6 +8,7 @@ import dev.muster.api.FollowFailure;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.ManagerStatus;
+import dev.muster.api.Mount;
 import dev.muster.api.NodeHost;
 import dev.muster.api.NodeState;
 import dev.muster.api.Notifications;
@@ -24,6 +25,7 @@ import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
+import dev.muster.api.VolumeListStatus;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
@@ -351,5 +353,28 @@ class NotifyPlanTest {
         cluster.removeNode("node1");
         assertThat(messages()).first().isEqualTo("Resolved: Node node1 was removed");
         assertThat(queue.getOpenMap()).containsKey("NODE/node2");
+    }
+
+    @Test
+    void listsTheWaysOutForAVolumeThatIsMissing() {
+        cluster.node("node1", node -> node.setVolumeList(VolumeListStatus.getDefaultInstance()));
+        var volume = Volume.newBuilder().setId("db").setName("db").setHome("node1");
+        volume.getVersionBuilder().setId("a");
+        volume.addOwners("db.");
+        var spec = Specs.replicated("db", 0);
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setType(Mount.Type.VOLUME)
+                .setSource("db")
+                .setTarget("/db");
+        cluster.create(spec);
+        cluster.put(volume.build());
+        assertThat(messages())
+                .singleElement()
+                .asString()
+                .startsWith("Volume db is missing on node1.")
+                .contains("\n- Mount the disk")
+                .endsWith("muster volume forget db");
     }
 }
