@@ -285,13 +285,15 @@ class SwarmAndNodeTest {
     @Test
     void nodeRemoveNamesTheVolumesThatStayBehind() {
         var node = GetNodeResponse.newBuilder();
-        node.getNodeBuilder().getDescriptionBuilder().addVolumes("promoted").addVolumes("shop_db");
+        node.getNodeBuilder().getDescriptionBuilder().addVolumes("shop_db");
         var storage = ListStorageResponse.newBuilder();
-        storage.addVolumesBuilder().setId("promoted").setHome("b");
         daemon.on(ControlCalls.getNode(), node.build())
                 .on(StorageCalls.listStorage(), storage.build())
                 .on(ControlCalls.removeNode(), RemoveNodeResponse.getDefaultInstance());
         assertThat(daemon.run("node rm a").err()).contains("a has data in the volumes shop_db. ", "with empty volumes");
+        storage.getLeavingBuilder().addRemoval("db starts empty");
+        daemon.on(StorageCalls.listStorage(), storage.build());
+        assertThat(daemon.run("node rm a").err()).contains("db starts empty").hasLineCount(1);
     }
 
     @Test

@@ -2,6 +2,12 @@ package dev.muster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.ControlCalls;
+import dev.muster.api.GetNodeResponse;
+import dev.muster.api.ListStorageResponse;
+import dev.muster.api.StorageCalls;
+import dev.muster.api.StorageResponse;
+import dev.muster.api.UpdateNodeResponse;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -68,5 +74,38 @@ class VolumeCommandsTest {
                 .contains("services that are stopped", "muster node prune")
                 .endsWith("[y/N] Deleted Volumes:\nv\n\nTotal reclaimed space: 1.23MB\n");
         assertThat(daemon.requests().getFirst().path()).endsWith("?filters=%7B%22all%22%3A%7B%22true%22%3Atrue%7D%7D");
+    }
+
+    @Test
+    void aDrainWarnsOfVolumesThatTheDescriptionOfTheNodeLacks() {
+        var storage = ListStorageResponse.newBuilder();
+        storage.getLeavingBuilder().addDrain("replicas start empty");
+        daemon.on(ControlCalls.getNode(), GetNodeResponse.getDefaultInstance())
+                .on(ControlCalls.updateNode(), UpdateNodeResponse.getDefaultInstance())
+                .on(StorageCalls.listStorage(), storage.build())
+                .on(
+                        StorageCalls.moveNodeVolumes(),
+                        StorageResponse.newBuilder().addRefusals("no room").build());
+        assertThat(daemon.run("node update --availability drain a").err())
+                .contains("replicas start empty", "waiting for their volumes on a");
+    }
+
+    @Test
+    void statusPrintsTheWaysOutBelowTheTable() {
+        var advice = "volume db cannot be read on a (x; y); repair it; use the copy: muster volume promote db"
+                + "; or give up: muster volume forget db";
+        var storage = ListStorageResponse.newBuilder().putHostnames("n", "a").putAdvice("db", advice);
+        storage.addVolumesBuilder().setId("db").setName("db").setHome("n");
+        daemon.on(StorageCalls.listStorage(), storage.build());
+        assertThat(daemon.run("volume status")).isEqualTo(new Run(0, """
+            VOLUME    NODE      LAST BACKUP   STANDBY COPY   PROBLEM
+            db        a                                      cannot be read on a (x; y)
+
+            volume db cannot be read on a (x; y)
+              repair it
+              use the copy: muster volume promote db
+              or give up:   muster volume forget db
+            """, ""));
+        assertThat(daemon.run("volume status --format {{.Problem}}").out()).isEqualTo(advice + "\n");
     }
 }

@@ -1,16 +1,17 @@
 package dev.muster.cli.node;
 
+import dev.muster.api.LeavingWarnings;
+import dev.muster.api.ListStorageRequest;
 import dev.muster.api.MoveNodeVolumesRequest;
 import dev.muster.api.Node;
 import dev.muster.api.ShownText;
 import dev.muster.api.StorageCalls;
-import dev.muster.api.Volume;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.progress.StorageProgress;
 import dev.muster.cli.transport.DaemonFailure;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The volumes of a node that is drained or removed. */
 final class DrainedVolumes {
@@ -32,9 +33,6 @@ final class DrainedVolumes {
 
     /** Says that tasks will wait for their data. */
     static void warn(Invocation invocation, Node node, String name) {
-        if (node.getDescription().getVolumesCount() == 0) {
-            return;
-        }
         try {
             var left = invocation.call(
                     StorageCalls.moveNodeVolumes(),
@@ -49,39 +47,45 @@ final class DrainedVolumes {
             }
         } catch (DaemonFailure _) {
             // A manager of an earlier version does not know the call.
-            invocation.warn("The volumes on " + name + " stay there, and tasks that use them may wait.");
+            if (node.getDescription().getVolumesCount() > 0) {
+                invocation.warn("The volumes on " + name + " stay there, and tasks that use them may wait.");
+            }
         }
     }
 
+    /** To be asked before the drain, which sends these tasks elsewhere. */
+    static List<String> startingEmpty(Invocation invocation, String name) {
+        return warnings(invocation, name)
+                .orElse(LeavingWarnings.getDefaultInstance())
+                .getDrainList();
+    }
+
     static void warnOfRemoval(Invocation invocation, String name) {
+        var warnings = warnings(invocation, name);
+        if (warnings.isPresent()) {
+            warnings.get().getRemovalList().forEach(text -> invocation.warn(ShownText.line(text)));
+            return;
+        }
         try {
-            var node = NodeNames.get(invocation, name);
-            var volumes = new ArrayList<>(node.getDescription().getVolumesList());
-            if (!volumes.isEmpty()) {
-                volumes.removeAll(atHomeElsewhere(invocation, node));
-            }
+            var volumes = NodeNames.get(invocation, name).getDescription().getVolumesList();
             if (!volumes.isEmpty()) {
                 invocation.warn(ShownText.line(name + " has data in the volumes " + String.join(", ", volumes)
-                        + ". Without that node, their tasks wait if `muster volume status`"
-                        + " lists the volumes. Other tasks start on a node that has volumes"
-                        + " with the same names, or with empty volumes"));
+                        + ". Tasks that still use it will wait, or start with empty volumes"));
             }
         } catch (DaemonFailure _) {
             // The removal fails in the same way, and says so.
         }
     }
 
-    /** The volumes that were promoted or restored on another node. */
-    private static List<String> atHomeElsewhere(Invocation invocation, Node node) {
+    /** Empty if the manager is of an earlier version, or knows no such node. */
+    private static Optional<LeavingWarnings> warnings(Invocation invocation, String name) {
         try {
-            return StorageProgress.list(invocation).getVolumesList().stream()
-                    .filter(volume ->
-                            !volume.getHome().isEmpty() && !volume.getHome().equals(node.getId()))
-                    .map(Volume::getId)
-                    .toList();
+            var request = ListStorageRequest.newBuilder()
+                    .setLeavingNode(NodeNames.get(invocation, name).getId());
+            var storage = invocation.call(StorageCalls.listStorage(), request.build());
+            return storage.hasLeaving() ? Optional.of(storage.getLeaving()) : Optional.empty();
         } catch (DaemonFailure _) {
-            // A manager of an earlier version has no records.
-            return List.of();
+            return Optional.empty();
         }
     }
 }

@@ -13,6 +13,7 @@ import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeSpec;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.ServiceRevision;
+import dev.muster.api.ShownText;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.api.container.DeviceUse;
 import dev.muster.api.label.LabelPlace;
@@ -261,6 +262,7 @@ public final class NodeCommands {
                     invocation,
                     changed(invocation, NodeNames.get(invocation, name)).getId());
         }
+        List<String> startingEmpty = drains ? DrainedVolumes.startingEmpty(invocation, name) : List.of();
         var node = ReadModifyWrite.make(() -> invocation.call(
                         ControlCalls.updateNode(), changed(invocation, NodeNames.get(invocation, name))))
                 .getNode();
@@ -270,6 +272,7 @@ public final class NodeCommands {
                         "node " + name, Pairs.map(invocation.list("label-add")).keySet())
                 .forEach(invocation::warn);
         if (drains) {
+            startingEmpty.forEach(text -> invocation.warn(ShownText.line(text)));
             DrainedVolumes.warn(invocation, node, name);
         }
     }

@@ -15,6 +15,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
+import dev.muster.cli.output.AdviceLines;
 import dev.muster.cli.route.AddressCommands;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.host.DurationText;
@@ -107,7 +108,8 @@ public final class StatusCommand {
             lines.add(problem.getSeverity() + "  " + title(problem)
                     + (problem.hasSince() ? " (for " + LetterCase.lower(DurationText.rough(age)) + ")" : ""));
             problem.getWhy().lines().forEach(line -> lines.add("         " + line));
-            problem.getFix().lines().forEach(line -> lines.add("         " + line));
+            lines.addAll(
+                    AdviceLines.aligned("         ", problem.getFix().lines().toList()));
         }
         if (health.getMoreProblems() > 0) {
             lines.add("and " + health.getMoreProblems() + " more problems");

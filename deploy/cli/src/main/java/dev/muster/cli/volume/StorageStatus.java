@@ -7,6 +7,7 @@ import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.output.AdviceLines;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 
 /** {@code muster volume status}: the records of volumes, and the operations that are under way. */
 final class StorageStatus {
@@ -30,7 +32,17 @@ final class StorageStatus {
     static void print(Invocation invocation) {
         var storage = StorageProgress.list(invocation);
         var now = invocation.now();
-        VOLUMES.print(invocation, storage.getVolumesList(), volume -> row(storage, volume, now));
+        boolean plain = invocation.text("format").isEmpty();
+        VOLUMES.print(invocation, storage.getVolumesList(), volume -> row(storage, volume, now, plain));
+        if (!plain) {
+            return;
+        }
+        for (var advice : new TreeMap<>(storage.getAdviceMap()).values()) {
+            var clauses = clauses(ShownText.line(advice));
+            invocation.print("");
+            invocation.print(clauses.getFirst());
+            AdviceLines.aligned("  ", clauses.subList(1, clauses.size())).forEach(invocation::print);
+        }
         var operations = storage.getOperationsList().stream()
                 .filter(one -> !StorageOperations.ended(one)
                         || Timestamps.instant(one.getStepAt()).plus(RECENT).isAfter(now))
@@ -44,13 +56,19 @@ final class StorageStatus {
                         "Status",
                         ShownText.line(StorageOperations.status(one))))
                 .toList();
-        if (invocation.text("format").isEmpty() && !operations.isEmpty()) {
+        if (!operations.isEmpty()) {
             invocation.print("");
             OPERATIONS.print(invocation.console(), "", operations);
         }
     }
 
-    private static Row row(ListStorageResponse storage, Volume volume, Instant now) {
+    /** The cause, and then each way out. An error in parentheses stays whole. */
+    private static List<String> clauses(String advice) {
+        return List.of(advice.split("; (?![^(]*\\))", -1));
+    }
+
+    /** @param brief whether the ways out are printed below the table */
+    private static Row row(ListStorageResponse storage, Volume volume, Instant now, boolean brief) {
         return Row.of(
                 "Name",
                 volume.getId(),
@@ -65,7 +83,7 @@ final class StorageStatus {
                         ? copy(storage, volume.getStandby(), now)
                         : volume.hasOldCopy() ? copy(storage, volume.getOldCopy(), now) + " (old copy)" : "",
                 "Problem",
-                ShownText.line(String.join("; ", problems(storage, volume))));
+                ShownText.line(String.join("; ", problems(storage, volume, brief))));
     }
 
     private static String copy(ListStorageResponse storage, StandbyCopy copy, Instant now) {
@@ -78,10 +96,11 @@ final class StorageStatus {
                 : lastName + " (removed)";
     }
 
-    private static List<String> problems(ListStorageResponse storage, Volume volume) {
+    private static List<String> problems(ListStorageResponse storage, Volume volume, boolean brief) {
         var problems = new ArrayList<String>();
         if (storage.containsAdvice(volume.getId())) {
-            problems.add(storage.getAdviceOrThrow(volume.getId()));
+            var advice = storage.getAdviceOrThrow(volume.getId());
+            problems.add(brief ? clauses(advice).getFirst().replace("volume " + volume.getName() + " ", "") : advice);
         }
         if (volume.hasBackupDueAt() && !storage.hasTarget()) {
             problems.add("no backup target");

@@ -24,6 +24,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.BackupStatus;
 import dev.muster.manager.storage.CopyGap;
+import dev.muster.manager.storage.LeavingNode;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.storage.VolumePolicies;
@@ -52,6 +53,11 @@ public final class VolumeOperations {
 
     public ListStorageResponse list(ListStorageRequest request) {
         var state = transactions.read();
+        if (!request.getLeavingNode().isEmpty()) {
+            return ListStorageResponse.newBuilder()
+                    .setLeaving(LeavingNode.warnings(state, Lookup.node(state, request.getLeavingNode())))
+                    .build();
+        }
         var uses = VolumeGroup.uses(state);
         var volumes = state.volumes().values().stream()
                 .filter(volume -> !volume.getImplicit()
