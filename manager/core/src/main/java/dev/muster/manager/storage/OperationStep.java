@@ -199,8 +199,12 @@ public final class OperationStep {
         if (!StorageOperations.switches(operation) || NodeEligibility.unreachable(state.node(operation.getFrom()))) {
             return Optional.empty();
         }
+        // Without its data a step cannot start, so each would wait for the other.
+        boolean stuck = state.volumeIndex().homedOn(operation.getFrom()).values().stream()
+                .anyMatch(volume -> VolumeState.of(state, volume).isUnusable());
         return VolumeRecords.users(state, StorageOperations.names(operation), operation.getFrom()).stream()
                 .filter(Hooks::isPreStart)
+                .filter(task -> !stuck || TaskStates.reached(task, TaskState.TASK_STARTING))
                 .findFirst()
                 .map(task -> "pre_start step of " + task.getServiceName());
     }

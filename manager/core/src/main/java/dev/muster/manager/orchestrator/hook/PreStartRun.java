@@ -102,8 +102,7 @@ final class PreStartRun {
         boolean started = TaskStates.reached(task, TaskState.TASK_STARTING);
         if (!started && !isCurrent(task)) {
             changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE));
-        } else if (!TaskStates.holds(task) && (service.hasStopped() || task.getRevision() != service.getRevision())) {
-            // No node knows it, so a task with the current constraints and credentials can take its place.
+        } else if (!started && isReplaceable(task)) {
             changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE));
             write(status.toBuilder().clearTaskId());
         } else if (isLost(task)) {
@@ -115,6 +114,12 @@ final class PreStartRun {
         } else {
             limit(task, started);
         }
+    }
+
+    /** Its volume is getting other data; or no node knows it, so a task with the current constraints and credentials can take its place. */
+    private boolean isReplaceable(Task task) {
+        return task.getReplaceRequested()
+                || (!TaskStates.holds(task) && (service.hasStopped() || task.getRevision() != service.getRevision()));
     }
 
     /** Finding a node and pulling the image have a limit of their own, so that a short timeout means the command. */
