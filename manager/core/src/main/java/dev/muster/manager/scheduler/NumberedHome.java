@@ -1,6 +1,7 @@
 package dev.muster.manager.scheduler;
 
 import dev.muster.api.Availability;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.Reason;
 import dev.muster.api.Task;
@@ -86,6 +87,16 @@ record NumberedHome(ClusterState state, Task task, List<String> volumes, List<Vo
                                 .isPresent());
     }
 
+    /** Whether the node has said all that it has. It may have joined with the disk of another slot. */
+    private boolean isListed(Node node) {
+        var list = node.getVolumeList();
+        return node.hasVolumeList()
+                ? !list.getCut() && !list.getOutdated()
+                : records.isEmpty()
+                        || Math.min(state.featureLevel(), node.getDescription().getFeatureLevel())
+                                < FeatureLevel.V0_3_0;
+    }
+
     /** A replica that runs on a node may not have written its data yet. */
     NodeFilter awayFromOthers() {
         var name = volumes.getFirst();
@@ -95,7 +106,9 @@ record NumberedHome(ClusterState state, Task task, List<String> volumes, List<Vo
         return new NodeFilter(
                 Reason.Code.VOLUME_ELSEWHERE,
                 (candidate, _) -> candidate.node().getId().equals(nodeId)
-                        || (!hasData(candidate.node().getId()) && candidate.activeOf(task.getServiceId()) == 0),
+                        || (!hasData(candidate.node().getId())
+                                && isListed(candidate.node())
+                                && candidate.activeOf(task.getServiceId()) == 0),
                 false,
                 "other data in volume " + name + " on 1 node",
                 "other data in volume " + name + " on %d nodes",

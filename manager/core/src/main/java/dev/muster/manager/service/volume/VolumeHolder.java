@@ -28,7 +28,9 @@ public record VolumeHolder(Task task, String volume) {
                 .flatMap(other -> written(state.revision(other), other.getSlot()).stream()
                         .filter(volume -> wanted.contains(volume)
                                 && isLeaving(state, other, volume)
-                                && (isOnlyWriter(state, other, volume) || isOnlyWriter(state, starting, volume)))
+                                && (isOnlyWriter(state, other, volume)
+                                        || isOnlyWriter(state, starting, volume)
+                                        || isSameOwner(state, other, starting, volume)))
                         .map(volume -> new VolumeHolder(other, volume)))
                 .findFirst();
     }
@@ -68,6 +70,12 @@ public record VolumeHolder(Task task, String volume) {
                                         .orElseThrow(),
                                 task.getSlot())
                         .contains(volume);
+    }
+
+    /** A numbered replica returns to its data, where its last task may still be stopping. */
+    private static boolean isSameOwner(ClusterState state, Task one, Task other, String volume) {
+        return SlotVolumes.owned(state, other).contains(volume)
+                && SlotVolumes.owner(state, one).equals(SlotVolumes.owner(state, other));
     }
 
     private static boolean isOnlyWriter(ClusterState state, Task task, String volume) {
