@@ -67,6 +67,10 @@ record RecordedHome(ClusterState state, List<Volume> records) {
     }
 
     private Optional<Explained> held(Volume volume) {
+        var interrupted = VolumeAdvice.interrupted(state, volume);
+        if (interrupted.isPresent()) {
+            return interrupted.map(VolumeAdvice::reason);
+        }
         return Optional.ofNullable(state.operations().get(volume.getHeldBy()))
                 .map(operation -> Explained.of(
                         Code.VOLUME_HELD,
@@ -89,6 +93,7 @@ record RecordedHome(ClusterState state, List<Volume> records) {
                         "volume " + other.getName() + " is on " + other.getHomeName() + ", but volume "
                                 + records.getFirst().getName() + " is on "
                                 + records.getFirst().getHomeName() + ": muster volume move " + other.getName() + " "
-                                + records.getFirst().getHomeName()));
+                                + VolumeAdvice.reference(
+                                        state, records.getFirst().getHome())));
     }
 }

@@ -17,6 +17,7 @@ import dev.muster.manager.service.fit.NodeFilter;
 import dev.muster.manager.service.fit.TaskGroup;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.state.ClusterState;
@@ -88,9 +89,31 @@ final class VolumeHomes {
         return nodes.isEmpty() ? numbered.flatMap(NumberedHome::node).stream().toList() : nodes;
     }
 
-    /** For a task without {@link #nodes}: keeps it away from the data of other slots. */
+    /** For a task without {@link #nodes}: keeps it away from the data of other slots, from what is left of deleted data, and from read-only disks. */
     Optional<NodeFilter> restriction() {
-        return numbered.map(NumberedHome::awayFromOthers);
+        if (numbered.isPresent() || exclusive.isEmpty()) {
+            return numbered.map(NumberedHome::awayFromOthers);
+        }
+        if (exclusive.stream()
+                        .flatMap(name -> state.nodesWithVolume(name).stream())
+                        .noneMatch(this::hasLeftOver)
+                && state.nodes().values().stream()
+                        .noneMatch(node -> node.getVolumeList().getReadOnly())) {
+            return Optional.empty();
+        }
+        var text = "a read-only disk, or outdated data in volume " + exclusive.getFirst() + ",";
+        return Optional.of(new NodeFilter(
+                Code.VOLUME_ELSEWHERE,
+                (candidate, _) -> !hasLeftOver(candidate.node().getId())
+                        && !candidate.node().getVolumeList().getReadOnly(),
+                false,
+                text + " on 1 node",
+                text + " on %d nodes",
+                (_, _) -> "repair the disk, or remove or adopt the volume there"));
+    }
+
+    private boolean hasLeftOver(String nodeId) {
+        return exclusive.stream().anyMatch(name -> CopyList.isLeftOver(state, name, nodeId));
     }
 
     /** Without a record, the tasks and the reported names choose the first home. */
@@ -113,6 +136,7 @@ final class VolumeHomes {
         }
         var counts = new HashMap<String, Integer>();
         volumes.forEach(volume -> state.nodesWithVolume(volume).forEach(id -> counts.merge(id, 1, Integer::sum)));
+        counts.keySet().removeIf(this::hasLeftOver);
         int maximum = counts.values().stream().mapToInt(count -> count).max().orElse(0);
         return counts.entrySet().stream()
                 .filter(entry -> entry.getValue() == maximum)

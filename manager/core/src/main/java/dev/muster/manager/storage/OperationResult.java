@@ -50,10 +50,14 @@ record OperationResult(
         switch (operation.getType()) {
             case MOVE, RESTORE, PROMOTE -> {
                 records(Volume.Builder::clearHeldBy);
-                if (operation.getStep() != Step.WAITING && !OperationStep.irreversible(operation)) {
+                // Before that step, only managers with a later state can have had it installed.
+                if (operation.getStep() == Step.SWITCHING && !OperationStep.irreversible(operation)) {
+                    var aside = operation.getType() == StorageOperation.Type.RESTORE
+                            ? CopyList.unusedDirectory(changes.at(), random)
+                            : "";
                     retire(
                             operation.getVolumesList().stream()
-                                    .map(one -> one.toBuilder().clearAside().build())
+                                    .map(one -> one.toBuilder().setAside(aside).build())
                                     .toList(),
                             operation.getTo(),
                             RetireWork.newBuilder().setInstalledBy(operation.getId()));
@@ -72,7 +76,7 @@ record OperationResult(
         }
     }
 
-    /** Deletes what a first copy has brought to its node. */
+    /** Deletes what a first copy has brought to its node. A complete one is set aside, as the home may be lost. */
     void abandonStandby() {
         var first = operation.getVolumesList().stream()
                 .filter(one -> !state.volumes()
@@ -80,6 +84,7 @@ record OperationResult(
                         .getStandby()
                         .getNodeId()
                         .equals(operation.getTo()))
+                .map(one -> one.toBuilder().clearGeneration().build())
                 .toList();
         if (!first.isEmpty() && operation.getStep() != Step.WAITING) {
             retire(first, operation.getTo(), RetireWork.newBuilder().setStandby(true));
@@ -88,9 +93,7 @@ record OperationResult(
 
     private void switched() {
         var to = operation.getTo();
-        boolean older = operation.getType() == StorageOperation.Type.RESTORE
-                || operation.getVolumesList().stream()
-                        .anyMatch(one -> !one.getAside().isEmpty());
+
         // What a move leaves behind is the newest copy, until the next one is made.
         var left = Optional.of(StandbyCopy.newBuilder()
                         .setNodeId(operation.getFrom())
@@ -99,6 +102,10 @@ record OperationResult(
                 .filter(_ -> operation.getType() == StorageOperation.Type.MOVE)
                 .flatMap(copy -> CopyList.setAside(state, copy, changes.at(), random));
         records(volume -> {
+            boolean older = operation.getType() == StorageOperation.Type.RESTORE
+                    || (operation.getType() == StorageOperation.Type.PROMOTE
+                            && !(order(volume).getAside().isEmpty()
+                                    && volume.getStandby().getNodeId().equals(to)));
             install(volume, left);
             // The next standby copy would overwrite what was written after the backup or the old copy.
             if (older

@@ -54,8 +54,13 @@ public record VolumeReports(ClusterState state, String nodeId, Instant now) {
     public List<ChangeSet> changes(VolumeReport report) {
         var known = state.volumeIndex().reportedBy(nodeId);
         var found = new TreeMap<String, ReportedVolume>();
-        if (report.getWhole() && !report.getStatus().getCut()) {
-            known.keySet().forEach(name -> found.put(name, ReportedVolume.getDefaultInstance()));
+        if (report.getWhole() && report.getStatus().getError().isEmpty()) {
+            // A list that is cut begins with what has been copied.
+            known.values().stream()
+                    .filter(one -> !report.getStatus().getCut()
+                            || one.getVersion().getGeneration() > 0
+                            || one.getStandbyCount() + one.getAsideCount() > 0)
+                    .forEach(one -> found.put(one.getName(), ReportedVolume.getDefaultInstance()));
         }
         var tombstones = report.getDeletedList().stream()
                 .collect(Collectors.groupingBy(
@@ -111,23 +116,34 @@ public record VolumeReports(ClusterState state, String nodeId, Instant now) {
         return !changes.isEmpty();
     }
 
-    /** After a restore of the managers, the disks know of copies and moves that the record lacks. */
+    /** The home never goes back behind what it has reported. After a restore of the managers, the disks also know of copies and moves that the record lacks. */
     private void learn(ReportedVolume found, ChangeSetBuilder changes) {
         var volume = state.volumes().get(found.getName());
-        if (volume == null || volume.getHome().equals(nodeId) || VolumeRecords.hasOwn(state, found.getName(), nodeId)) {
+        if (volume == null || VolumeRecords.hasOwn(state, found.getName(), nodeId)) {
             return;
         }
         var next = volume.toBuilder();
-        if (DataGenerations.isFromLaterState(volume, found.getVersion())) {
+        if (volume.getHome().equals(nodeId)
+                && !volume.hasVersion()
+                && volume.getHeldBy().isEmpty()
+                && found.hasVersion()) {
+            // Also during its first copy, which may take hours.
+            DataGenerations.issue(state, next.setVersion(found.getVersion()), now);
+        } else if (volume.getHome().equals(nodeId) || DataGenerations.isFromLaterState(volume, found.getVersion())) {
             DataGenerations.confirm(next, found.getVersion());
         }
         CopyList.newestStandby(found, volume.getVersion().getId())
                 .filter(copy -> DataGenerations.isFromLaterState(volume, copy.getVersion())
                         && copy.getVersion().getGeneration()
                                 > volume.getStandby().getVersion().getGeneration())
-                .ifPresent(copy -> DataGenerations.confirm(next.setStandby(copy), copy.getVersion()));
+                .ifPresent(copy -> DataGenerations.confirm(next.setStandby(copy).clearImplicit(), copy.getVersion()));
+        for (var copy : CopyList.unrecorded(volume, found)) {
+            if (DataGenerations.isFromLaterState(volume, copy.getVersion())) {
+                DataGenerations.confirm(next.clearImplicit(), copy.getVersion());
+            }
+        }
         if (!next.build().equals(volume)) {
-            changes.update(next.clearImplicit().build());
+            changes.update(next.build());
         }
     }
 

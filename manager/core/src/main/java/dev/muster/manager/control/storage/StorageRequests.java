@@ -12,6 +12,7 @@ import dev.muster.api.Volume;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.CopyGap;
@@ -59,6 +60,11 @@ record StorageRequests(NewOperations begun) {
         }
         var volumes = group.names().stream()
                 .flatMap(name -> begun.finder.on(name, volume.getHome()).stream())
+                // What the node has of a volume with another home is outdated.
+                .filter(one -> one.hasMeta()
+                        || VolumeRecords.isSingle(one)
+                        || one.getName().equals(volume.getName())
+                        || group.uses().stream().noneMatch(use -> use.single().contains(one.getName())))
                 .toList();
         volumes.forEach(one -> NewOperations.requireSingle(one, group));
         volumes.forEach(this::requireHome);

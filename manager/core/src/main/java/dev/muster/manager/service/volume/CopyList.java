@@ -1,6 +1,7 @@
 package dev.muster.manager.service.volume;
 
 import dev.muster.api.DataCheck;
+import dev.muster.api.DataVersion;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ids;
 import dev.muster.api.ReportedVolume;
@@ -9,15 +10,18 @@ import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.VolumeBackup;
 import dev.muster.api.VolumeOrBuilder;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -29,6 +33,8 @@ public final class CopyList {
     /** Far more deletions than a person makes in a day. */
     private static final int MAX_OLD = 100;
 
+    private static final String UNUSED = "-unused";
+
     private CopyList() {}
 
     /** Those in the record whose nodes are not removed. */
@@ -38,14 +44,51 @@ public final class CopyList {
                 .toList();
     }
 
-    /** Those that their nodes still have, as far as is known. */
+    /** Those that their nodes still have, as far as is known. If the home fails, also those that only nodes know of. */
     public static List<StandbyCopy> existing(ClusterState state, Volume volume) {
-        return recorded(state, volume).stream()
-                .flatMap(copy -> existing(state, volume.getName(), copy).stream())
-                .toList();
+        var copies = new ArrayList<StandbyCopy>();
+        recorded(state, volume)
+                .forEach(copy -> existing(state, volume.getName(), copy).ifPresent(copies::add));
+        if (VolumeRecords.isSingle(volume) && VolumeState.of(state, volume).isUnusable()) {
+            for (var found : state.volumeIndex().reportedAs(volume.getName()).values()) {
+                if (state.node(found.getNodeId()).isPresent()) {
+                    copies.addAll(unrecorded(volume, found));
+                }
+            }
+        }
+        return copies;
     }
 
-    /** The copy itself, or an earlier standby copy if its node has come back with an older disk. */
+    /** The copies on a node that the record lacks: their operation has failed, their host is a new node now, or the managers were restored. */
+    public static List<StandbyCopy> unrecorded(Volume volume, ReportedVolume found) {
+        var copies = new ArrayList<StandbyCopy>();
+        if (!found.getNodeId().equals(volume.getStandby().getNodeId())) {
+            newestStandby(found, volume.getVersion().getId()).ifPresent(copies::add);
+        }
+        new TreeMap<>(found.getAsideMap()).forEach((directory, version) -> {
+            if (version.getGeneration() > 0
+                    && version.getId().equals(volume.getVersion().getId())
+                    && !directory.endsWith(UNUSED)
+                    && old(volume).stream().noneMatch(old -> old.getAside().equals(directory))) {
+                copies.add(reported(found, version).setAside(directory).build());
+            }
+        });
+        return copies;
+    }
+
+    /** The directory for what a failed restore has installed. That has old data under a new generation. */
+    public static String unusedDirectory(Instant now, RandomGenerator random) {
+        return now.getEpochSecond() + "-" + Ids.create(random) + UNUSED;
+    }
+
+    private static StandbyCopy.Builder reported(ReportedVolume found, DataVersion version) {
+        return StandbyCopy.newBuilder()
+                .setNodeId(found.getNodeId())
+                .setVersion(version)
+                .setAt(Timestamps.of(DataGenerations.time(version.getGeneration())));
+    }
+
+    /** The copy itself, or the standby copy that its node has instead: an earlier one on an older disk, or one whose end was not recorded. */
     public static Optional<StandbyCopy> existing(ClusterState state, String name, StandbyCopy copy) {
         var nodeId = copy.getNodeId();
         if (!LegacyVolumes.reportsVersions(state, nodeId)) {
@@ -57,12 +100,14 @@ public final class CopyList {
             return there ? Optional.of(copy) : Optional.empty();
         }
         var found = reported.getStandbyMap().get(copy.getDirectory());
-        return found != null && DataCheck.of(copy.getVersion(), found) == DataCheck.OK
-                ? Optional.of(copy)
-                : newestStandby(reported, copy.getVersion().getId())
-                        .map(earlier -> earlier.toBuilder()
-                                .setReplaced(copy.getReplaced())
-                                .build());
+        var newest = newestStandby(reported, copy.getVersion().getId());
+        if (found != null
+                && DataCheck.of(copy.getVersion(), found) == DataCheck.OK
+                && newest.stream().allMatch(one -> one.getVersion().equals(copy.getVersion()))) {
+            return Optional.of(copy);
+        }
+        return newest.map(
+                other -> other.toBuilder().setReplaced(copy.getReplaced()).build());
     }
 
     /** The newest standby copy of this data that a node has reported. */
@@ -71,12 +116,8 @@ public final class CopyList {
                 .filter(entry -> entry.getValue().getId().equals(dataId)
                         && entry.getValue().getGeneration() > 0)
                 .max(Comparator.comparingLong(entry -> entry.getValue().getGeneration()))
-                .map(entry -> StandbyCopy.newBuilder()
-                        .setNodeId(reported.getNodeId())
+                .map(entry -> reported(reported, entry.getValue())
                         .setDirectory(entry.getKey())
-                        .setVersion(entry.getValue())
-                        .setAt(Timestamps.of(
-                                DataGenerations.time(entry.getValue().getGeneration())))
                         .build());
     }
 
@@ -108,8 +149,33 @@ public final class CopyList {
                 .findFirst();
     }
 
+    /** The node with another volume of that name, which was copied after the state from which the managers were restored. */
+    static Optional<String> madeAnew(ClusterState state, Volume volume) {
+        return state.volumeIndex().reportedAs(volume.getName()).values().stream()
+                .filter(found -> DataCheck.of(volume.getVersion(), found) == DataCheck.OTHER
+                        && found.getVersion().getGeneration() > volume.getIssued())
+                .filter(found -> state.node(found.getNodeId()).isPresent()
+                        && !VolumeRecords.hasOwn(state, volume.getName(), found.getNodeId()))
+                .max(Comparator.comparingLong(found -> found.getVersion().getGeneration()))
+                .map(ReportedVolume::getNodeId);
+    }
+
+    /** Whether the node's volume is an outdated copy of data that a user has deleted: on a former home, or on a clone. */
+    public static boolean isLeftOver(ClusterState state, String name, String nodeId) {
+        var volume = state.volumes().get(name);
+        var id = state.volumeIndex().reported(name, nodeId).getVersion().getId();
+        return volume != null
+                && !id.isEmpty()
+                && !VolumeRecords.hasHome(volume)
+                && !VolumeRecords.hasOwn(state, name, nodeId)
+                && Stream.concat(
+                                recorded(state, volume).stream().map(StandbyCopy::getVersion),
+                                volume.getBackupsList().stream().map(VolumeBackup::getVersion))
+                        .anyMatch(copy -> copy.getId().equals(id));
+    }
+
     /** Whether an operation is installing the volume on the node, or setting it aside. */
-    private static boolean arrivesOrLeaves(ClusterState state, String name, String nodeId) {
+    static boolean arrivesOrLeaves(ClusterState state, String name, String nodeId) {
         return state.operations().values().stream()
                 .anyMatch(one -> one.getTo().equals(nodeId)
                         && (one.getType() == StorageOperation.Type.RETIRE

@@ -4,15 +4,19 @@ import com.google.protobuf.Timestamp;
 import dev.muster.api.Cluster;
 import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
+import dev.muster.api.ReportedVolume;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Compares the copies of a volume. Every command and every piece of advice that chooses one asks here. Pure.
@@ -23,7 +27,7 @@ import java.util.function.Predicate;
 public record NewestCopy(
         ClusterState state, Volume volume, Optional<StandbyCopy> standby, Optional<VolumeBackup> backup) {
     private static final Comparator<StandbyCopy> BY_AGE =
-            (one, other) -> compare(one.getVersion(), one.getAt(), other.getVersion(), other.getAt());
+            (one, other) -> compare(rank(one), one.getAt(), rank(other), other.getAt());
 
     /** Among the copies of the present data, or of any if the volume is deleted. */
     public static NewestCopy of(ClusterState state, Volume volume) {
@@ -52,6 +56,14 @@ public record NewestCopy(
                                 compare(one.getVersion(), one.getAt(), other.getVersion(), other.getAt())));
     }
 
+    /** A volume that was set aside also has what was written after the copy of its generation. */
+    private static DataVersion rank(StandbyCopy copy) {
+        var version = copy.getVersion();
+        return copy.getAside().isEmpty() || version.getGeneration() == 0
+                ? version
+                : version.toBuilder().setGeneration(version.getGeneration() + 1).build();
+    }
+
     /** The times decide only between copies without different generations. */
     private static int compare(DataVersion one, Timestamp oneAt, DataVersion other, Timestamp otherAt) {
         int order = Long.compare(one.getGeneration(), other.getGeneration());
@@ -61,8 +73,7 @@ public record NewestCopy(
     }
 
     private boolean isAsNewAsBackup(StandbyCopy copy) {
-        return backup.stream()
-                .allMatch(one -> compare(copy.getVersion(), copy.getAt(), one.getVersion(), one.getAt()) >= 0);
+        return backup.stream().allMatch(one -> compare(rank(copy), copy.getAt(), one.getVersion(), one.getAt()) >= 0);
     }
 
     /** Whether there is a standby copy, and no newer backup. */
@@ -85,6 +96,35 @@ public record NewestCopy(
                 && DataCheck.of(version, found) == DataCheck.OLDER;
     }
 
+    /** The clones and former homes whose volume is outdated, but no older than the usable copies and newer than the home's. Newest first. */
+    List<String> withEarlierState() {
+        var name = volume.getName();
+        var id = volume.getVersion().getId();
+        var home = state.volumeIndex().reported(name, volume.getHome()).getVersion();
+        long copied = (isUsableStandby()
+                        ? rank(standby.orElseThrow())
+                        : backup.orElse(VolumeBackup.getDefaultInstance()).getVersion())
+                .getGeneration();
+        long least = DataCheck.of(volume.getVersion(), home) == DataCheck.OLDER
+                ? Math.max(copied, home.getGeneration() + 1)
+                : copied;
+        if (id.isEmpty()
+                || !VolumeRecords.isSingle(volume)
+                || (copied == 0 && (standby.isPresent() || backup.isPresent()))) {
+            return List.of();
+        }
+        return state.volumeIndex().reportedAs(name).values().stream()
+                .filter(found -> !found.getNodeId().equals(volume.getHome())
+                        && DataCheck.of(volume.getVersion(), found) == DataCheck.OLDER
+                        && found.getVersion().getGeneration() >= least)
+                .sorted(Comparator.comparingLong(found -> -found.getVersion().getGeneration()))
+                .map(ReportedVolume::getNodeId)
+                .filter(node -> state.node(node).isPresent() && !VolumeRecords.hasOwn(state, name, node))
+                .filter(node ->
+                        NodeEligibility.unreachable(state.node(node)) || !CopyList.arrivesOrLeaves(state, name, node))
+                .toList();
+    }
+
     /** The id of the node that has {@link #standby}; empty if there is none. */
     public String standbyNode() {
         return standby.map(StandbyCopy::getNodeId).orElse("");
@@ -100,10 +140,16 @@ public record NewestCopy(
 
     /** A copy that is newer than all usable ones, but whose node or disk is away. */
     public Optional<StandbyCopy> away() {
+        return allAway().stream().findFirst();
+    }
+
+    /** Newest first. */
+    List<StandbyCopy> allAway() {
         var usable = standby.filter(copy -> CopyList.isReachable(state, copy));
-        return CopyList.recorded(state, volume).stream()
+        return Stream.concat(CopyList.recorded(state, volume).stream(), CopyList.existing(state, volume).stream())
                 .filter(copy -> !copy.getReplaced() && isAsNewAsBackup(copy))
                 .filter(copy -> usable.isEmpty() || BY_AGE.compare(copy, usable.get()) > 0)
-                .max(BY_AGE);
+                .sorted(BY_AGE.reversed())
+                .toList();
     }
 }

@@ -16,6 +16,7 @@ import dev.muster.manager.state.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -55,8 +56,34 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
         }
     }
 
-    /** Empty unless the volume {@link VolumeState#isUnusable}. */
+    /** For a volume that is held for a node that is down. Only that node knows how far it got, so no other command is accepted. */
+    public static Optional<VolumeAdvice> interrupted(ClusterState state, Volume volume) {
+        var operation = state.operations().get(volume.getHeldBy());
+        if (operation == null
+                || state.node(operation.getTo()).isEmpty()
+                || !NodeEligibility.unreachable(state.node(operation.getTo()))) {
+            return Optional.empty();
+        }
+        var id = operation.getTo();
+        var host = NodeName.of(state, id);
+        return Optional.of(new VolumeAdvice(
+                volume,
+                "was being put in place on " + host + ", which is down",
+                List.of(
+                        new Way(Action.REPAIR, id, "start " + host + " to go on", ""),
+                        new Way(
+                                Action.REMOVE_NODE,
+                                id,
+                                "if that host is lost, remove it, and then choose another copy",
+                                "muster node rm " + reference(state, id)))));
+    }
+
+    /** Empty unless the volume {@link VolumeState#isUnusable}, or is {@link #interrupted}. */
     public static Optional<VolumeAdvice> of(ClusterState state, Volume volume) {
+        var interrupted = interrupted(state, volume);
+        if (interrupted.isPresent()) {
+            return interrupted;
+        }
         return switch (VolumeState.of(state, volume)) {
             case VolumeState.Lost(var removed) -> Optional.of(new Ways(state, volume).lost(removed));
             case VolumeState.Wrong(var check, var found) -> Optional.of(new Ways(state, volume).wrong(check, found));
@@ -95,6 +122,12 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
                 .filter(id -> VolumeRecords.hasHome(volume) && !NodeEligibility.unreachable(state.node(id)));
     }
 
+    /** A command needs the id of a node whose host name is not unique. */
+    public static String reference(ClusterState state, String nodeId) {
+        var host = NodeName.of(state, nodeId);
+        return state.nodesCalled(host).size() == 1 ? host : nodeId;
+    }
+
     /** Collects the ways for one volume. */
     private static final class Ways {
         private final ClusterState state;
@@ -120,15 +153,27 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
             }
             var condition = removed ? "" : "if the host is lost, ";
             copyAway();
+            earlierState(condition);
             if (!copy(condition, false)) {
                 if (removed) {
                     state.nodesWithVolume(volume.getName()).stream()
                             .filter(id -> VolumeRecords.isSingle(volume)
                                     && !NodeEligibility.unreachable(state.node(id))
                                     && !VolumeRecords.hasOwn(state, volume.getName(), id))
+                            .filter(id -> !newest.withEarlierState().contains(id))
                             .limit(2)
                             .forEach(id -> adopt(id, "use the other data on " + host(id)));
-                    forget(condition);
+                    var standby = volume.getStandby();
+                    if (CopyList.existing(state, volume.getName(), standby).isPresent()
+                            && NodeEligibility.unreachable(state.node(standby.getNodeId()))) {
+                        ways.add(new Way(
+                                Action.REMOVE_NODE,
+                                standby.getNodeId(),
+                                "if that host is lost, give up its copy",
+                                "muster node rm " + reference(standby.getNodeId())));
+                    } else {
+                        forget(condition);
+                    }
                 } else {
                     ways.add(new Way(
                             Action.REMOVE_NODE,
@@ -149,7 +194,11 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
                 cause += " (last copied at " + StorageOperations.time(Timestamps.of(DataGenerations.time(generation)))
                         + ")";
             }
-            if (!elsewhere()) {
+            if (elsewhere()) {
+                if (ways.getLast().nodeId().equals(volume.getHome())) {
+                    return advice(cause);
+                }
+            } else {
                 boolean newer = newest.isNewerThanHome();
                 if (!newer) {
                     repair(
@@ -159,6 +208,7 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
                                     + ", and its tasks start by themselves");
                 }
                 copyAway();
+                earlierState(newer ? "" : "if the disk is lost, ");
                 if (newer || check != DataCheck.OLDER) {
                     copy(newer ? "" : "if the disk is lost, ", !newer);
                 }
@@ -186,28 +236,47 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
 
         /** Whether another node that is up has the home's data. */
         private boolean elsewhere() {
-            var other = CopyList.elsewhere(state, volume).filter(_ -> VolumeRecords.isSingle(volume));
-            if (other.isEmpty()) {
+            var other = CopyList.elsewhere(state, volume);
+            var later = CopyList.madeAnew(state, volume);
+            if (!VolumeRecords.isSingle(volume) || (other.isEmpty() && later.isEmpty())) {
                 return false;
             }
-            var id = other.get();
+            var id = later.orElseGet(other::orElseThrow);
             if (NodeEligibility.unreachable(state.node(id))) {
                 repair(id, "start " + host(id) + ", which has its newest data");
                 return false;
             }
-            adopt(id, "use the same data on " + (host(id).equals(home) ? "the new node " : "") + host(id));
+            adopt(
+                    id,
+                    (later.isPresent() ? "use the newer volume of that name on " : "use the same data on ")
+                            + (host(id).equals(home) && !id.equals(volume.getHome()) ? "the new node " : "")
+                            + host(id));
             return true;
         }
 
+        /** Any of these nodes may be lost too, so all are named. */
         private void copyAway() {
-            newest.away()
-                    .ifPresent(copy -> repair(
-                            copy.getNodeId(),
-                            (NodeEligibility.unreachable(state.node(copy.getNodeId()))
-                                            ? "start "
-                                            : "mount or repair the disk of ")
-                                    + host(copy.getNodeId()) + ", which has its newest copy, of "
-                                    + StorageOperations.time(copy.getAt())));
+            var named = new HashSet<String>();
+            for (var copy : newest.allAway()) {
+                var id = copy.getNodeId();
+                if (named.add(id)) {
+                    repair(
+                            id,
+                            (NodeEligibility.unreachable(state.node(id)) ? "start " : "mount or repair the disk of ")
+                                    + host(id) + ", which has " + (named.size() == 1 ? "its newest" : "another")
+                                    + " copy, of " + StorageOperations.time(copy.getAt()));
+                }
+            }
+        }
+
+        private void earlierState(String condition) {
+            for (var id : newest.withEarlierState()) {
+                if (!NodeEligibility.unreachable(state.node(id))) {
+                    adopt(id, condition + "use its earlier state on " + host(id));
+                    return;
+                }
+                repair(id, "start " + host(id) + ", which has an earlier state of it");
+            }
         }
 
         /** Whether there is a usable copy. */
@@ -266,9 +335,8 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
             return NodeName.of(state, nodeId);
         }
 
-        /** A command needs the id of a node whose host name is not unique. */
         private String reference(String nodeId) {
-            return state.nodesCalled(host(nodeId)).size() == 1 ? host(nodeId) : nodeId;
+            return VolumeAdvice.reference(state, nodeId);
         }
 
         private VolumeAdvice advice(String cause) {

@@ -42,6 +42,10 @@ import java.util.stream.Stream;
 final class DuePass {
     private static final Duration BACKUP_RETRY = Duration.ofMinutes(5);
     private static final Duration ADOPTION_RETRY = Duration.ofSeconds(10);
+
+    /** A first copy waits this long for the id of its volume, without which it gets no generation. */
+    private static final Duration ID_AWAITED = Duration.ofMinutes(2);
+
     private static final Duration PRUNE_RETRY = Duration.ofHours(1);
     private static final Duration PRUNE_PAUSE = Duration.ofDays(1);
     private static final Duration CHECK_PAUSE = Duration.ofDays(7);
@@ -119,6 +123,11 @@ final class DuePass {
 
     /** A standby copy needs a clone on the home's disk, which a backup may do without. */
     private boolean canCopy(StorageOperation.Type type, Volume volume) {
+        if (!volume.hasVersion()
+                && LegacyVolumes.reportsVersions(state, volume.getHome())
+                && !reached(Timestamps.instant(volume.getHomedAt()).plus(ID_AWAITED))) {
+            return false;
+        }
         var found = VolumeState.of(state, volume);
         return found instanceof VolumeState.Available
                 || (found instanceof VolumeState.ReadOnly && type == StorageOperation.Type.BACKUP);
