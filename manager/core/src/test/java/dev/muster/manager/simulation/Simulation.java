@@ -146,6 +146,12 @@ public final class Simulation {
                 .toList();
     }
 
+    /** The managers continue from an earlier state. */
+    public void restore(ClusterState saved) {
+        log.states().publish(saved, Touched.EVERYTHING);
+        changeLeader();
+    }
+
     /** One of each loop. */
     public static List<ControlLoop> loops() {
         return loops(_ -> CanaryCounts.getDefaultInstance());
@@ -369,7 +375,11 @@ public final class Simulation {
     }
 
     private void commit(ChangeSetBuilder changes) {
-        var result = log.propose(changes.build());
+        commit(changes.build());
+    }
+
+    public void commit(ChangeSet changes) {
+        var result = log.propose(changes);
         if (!result.accepted()) {
             throw new AssertionError(result.message());
         }

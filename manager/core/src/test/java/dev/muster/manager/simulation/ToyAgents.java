@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * The agents of all nodes that are up. A task is prepared immediately, runs after its start time, and stops after its
@@ -43,6 +44,7 @@ public final class ToyAgents {
     private final TreeMap<String, Behaviour> behaviours = new TreeMap<>();
     private final TreeMap<String, Instant> since = new TreeMap<>();
     private BiPredicate<String, String> lacking = (_, _) -> false;
+    private Predicate<Task> starting = _ -> true;
     private Duration startTime = Duration.ofSeconds(1);
     private Duration stopTime = Duration.ofSeconds(1);
 
@@ -54,6 +56,12 @@ public final class ToyAgents {
     /** Decides whether a node, by id, cannot get an image. */
     public ToyAgents lacking(BiPredicate<String, String> lacking) {
         this.lacking = lacking;
+        return this;
+    }
+
+    /** Decides whether a task that is prepared may start now. */
+    public ToyAgents starting(Predicate<Task> starting) {
+        this.starting = starting;
         return this;
     }
 
@@ -112,7 +120,7 @@ public final class ToyAgents {
         return switch (observed) {
             case TASK_ASSIGNED -> behaviour instanceof Behaviour.Hangs ? Optional.empty() : Optional.of(reached);
             case TASK_READY ->
-                TaskStates.before(task.getDesiredState(), TaskState.TASK_RUNNING)
+                TaskStates.before(task.getDesiredState(), TaskState.TASK_RUNNING) || !starting.test(task)
                         ? Optional.empty()
                         : Optional.of(reached(task, reached));
             case TASK_STARTING -> Optional.of(reached.plus(startTime));

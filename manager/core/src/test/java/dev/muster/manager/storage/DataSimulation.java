@@ -4,50 +4,43 @@ import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.api.ApplyStackRequest;
-import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.Blob;
-import dev.muster.api.NodeState;
 import dev.muster.api.PromoteServiceRequest;
 import dev.muster.api.PromoteVolumeRequest;
-import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.SharedImage;
-import dev.muster.api.StandbyCopy;
+import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import dev.muster.api.Volume;
-import dev.muster.api.VolumeBackup;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.loop.ControlLoop;
-import dev.muster.manager.service.placement.NodeEligibility;
-import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.simulation.Simulation;
-import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.Counts;
+import dev.muster.manager.storage.HostFaults.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * One seeded life of a stack with a database and an application, through the real control API and loops. Users rename,
  * release, move, restore and promote without waiting for each other, while nodes, the registry and the target come and go.
+ * Hosts suffer {@link HostFaults}, and an {@link AdvisedOperator} brings the database back.
  */
 final class DataSimulation {
     private static final int EVENTS = 120;
+    private static final int SHOWN_EVENTS = Integer.getInteger("muster.journal", 40);
+    private static final int MAX_ADVICE = 6;
     private static final String DIGEST = "sha256:" + "a".repeat(64);
     private static final List<String> IMAGES = List.of("postgres:1", "postgres:2", "postgres@" + DIGEST);
 
@@ -56,19 +49,32 @@ final class DataSimulation {
     private final Simulation simulation;
     private final SimulatedDisks disks;
     private final Control control;
+    private final HostFaults hosts;
+    private final List<Fault> faults;
     private final List<String> journal = new ArrayList<>();
-    private int name;
-    private int release;
-    private String image = IMAGES.getFirst();
-    private Map<String, String> policy =
-            Map.of(VolumeLabels.BACKUP.key(), "* * * * *", VolumeLabels.STANDBY.key(), "10s");
+    private final SimulatedShop shop;
 
-    DataSimulation(long seed, UnaryOperator<ControlLoop> plant) {
+    /** With a few kinds of faults, so that each kind happens often and meets the others. */
+    DataSimulation(long seed) {
+        this(
+                seed,
+                UnaryOperator.identity(),
+                new SplittableRandom(-seed)
+                        .ints(Math.floorMod(seed, 4) * 2L, 0, Fault.values().length)
+                        .mapToObj(index -> Fault.values()[index])
+                        .toList());
+    }
+
+    DataSimulation(long seed, UnaryOperator<ControlLoop> plant, List<Fault> faults) {
+        this.faults = faults;
         this.random = new SplittableRandom(seed);
         this.simulation = new Simulation(seed, plant);
         this.cluster = new StorageCluster(simulation, seed);
         this.disks = new SimulatedDisks(cluster);
+        this.hosts = new HostFaults(cluster, disks, random);
+
         this.control = simulation.control();
+        this.shop = new SimulatedShop(simulation, control, disks, IMAGES.getFirst(), random.nextInt(3) == 0);
         simulation
                 .agents()
                 .times(Duration.ofSeconds(1), Duration.ofSeconds(8))
@@ -82,11 +88,20 @@ final class DataSimulation {
     /** Throws at the first broken rule, with the events so far. */
     void run() {
         try {
-            deploy(true);
+            disks.hosts.forEach(SimulatedHost::connect);
+            if (!faults.isEmpty() && random.nextBoolean()) {
+                shop.deployMembers();
+            }
+            shop.deploy(true);
             pass(20);
+            hosts.snapshot();
             for (int event = 0; event < EVENTS; event++) {
                 try {
-                    act();
+                    if (!faults.isEmpty() && random.nextInt(7) == 0) {
+                        suffer(pick(faults));
+                    } else {
+                        act();
+                    }
                 } catch (ControlFailure refusal) {
                     journal.add("    refused: " + refusal.text());
                 }
@@ -94,9 +109,12 @@ final class DataSimulation {
             }
             converge();
         } catch (AssertionError broken) {
+            journal.add(simulation.now() + " the disks:");
+            disks.hosts.forEach(host -> journal.add("    " + host));
             throw new AssertionError(
                     broken.getMessage() + "\n"
-                            + String.join("\n", journal.subList(Math.max(0, journal.size() - 25), journal.size())),
+                            + String.join(
+                                    "\n", journal.subList(Math.max(0, journal.size() - SHOWN_EVENTS), journal.size())),
                     broken);
         }
     }
@@ -112,22 +130,20 @@ final class DataSimulation {
     }
 
     private void act() {
-        var node = "node" + random.nextInt(1, 4);
+        var host = pick(disks.hosts);
+        var node = host.node;
         var kind = pick(List.of(Event.values()));
         journal.add(simulation.now() + " " + kind + " " + node);
         switch (kind) {
             case RENAME -> rename();
             case DEPLOY_ANEW -> {
-                control.stacks()
-                        .remove(RemoveStackRequest.newBuilder()
-                                .setNamespace("shop")
-                                .build());
-                deploy(true);
+                shop.removeStack();
+                shop.deploy(true);
             }
             case RELEASE -> {
-                release++;
-                image = random.nextInt(3) == 0 ? pick(IMAGES) : image;
-                deploy(true);
+                shop.release++;
+                shop.image = random.nextInt(3) == 0 ? pick(IMAGES) : shop.image;
+                shop.deploy(true);
             }
             case PROMOTE_CANARY ->
                 control.services()
@@ -141,7 +157,7 @@ final class DataSimulation {
             case PROMOTE ->
                 requireNewest(cluster.calls.promote(
                         PromoteVolumeRequest.newBuilder().setName(VOLUME).build()));
-            case NODE_DOWN -> simulation.nodeState(node, NodeState.NODE_DOWN);
+            case NODE_DOWN -> host.disconnect();
             case NODES_UP -> nodesUp();
             case DAEMON_AWAY -> awaitDaemon();
             case REGISTRY -> {
@@ -152,7 +168,8 @@ final class DataSimulation {
             }
             case TARGET -> disks.targetAway = random.nextInt(3) == 0;
             case NEW_LEADER -> simulation.changeLeader();
-            case CRASH -> database().filter(TaskStates::runs).ifPresent(simulation::crash);
+            case CRASH -> shop.database().ifPresent(simulation::crash);
+            case SNAPSHOT -> hosts.snapshot();
         }
     }
 
@@ -172,88 +189,121 @@ final class DataSimulation {
         REGISTRY,
         TARGET,
         NEW_LEADER,
-        CRASH
+        CRASH,
+        SNAPSHOT
+    }
+
+    private void suffer(Fault fault) {
+        var host = hosts.victim(fault, pick(disks.hosts));
+        journal.add(simulation.now() + " " + fault + " " + host.node);
+        switch (fault) {
+            case OLD_HOME_DISK, OLD_STANDBY_DISK -> hosts.oldDisk(host);
+            case MISSING_DISK -> hosts.toggleMount(host);
+            case READ_ONLY_DISK -> hosts.readOnly(host);
+            case CLONE, EQUAL_NAME -> hosts.copy(host, fault == Fault.EQUAL_NAME);
+            case REJOIN -> hosts.rejoin(host);
+            case LOST_HOST -> hosts.lose(host);
+            case LATE_REPORTS -> host.silentUntil = simulation.now().plusSeconds(random.nextInt(90));
+            case CUT_REPORTS -> host.cut = !host.cut;
+            case DELETION -> {
+                for (int left = random.nextInt(1, 3); left > 0; left--) {
+                    delete();
+                }
+            }
+            case OLD_MANAGERS, OLD_MANAGERS_AND_DISK -> {
+                if (fault == Fault.OLD_MANAGERS_AND_DISK) {
+                    hosts.oldDisk(host);
+                }
+                hosts.restoreManagers(() -> pass(random.nextInt(5)));
+                shop.deploy(true);
+            }
+        }
+        if (random.nextBoolean()) {
+            repair();
+        }
+    }
+
+    private void delete() {
+        var home = shop.database().filter(_ -> shop.isQuiet()).flatMap(task -> disks.host(task.getNodeId()));
+        if (home.isEmpty()) {
+            return;
+        }
+        shop.removeStack();
+        pass(12);
+        for (var volume : List.of(VOLUME, SimulatedDisks.LOGS)) {
+            home.get().disk.remove(volume);
+            disks.promised(volume).clear();
+        }
+        home.get().report();
+        journal.add(simulation.now() + " deleted on " + home.get().node);
+        pass(random.nextInt(3) * 5);
+        disks.registryAway = false;
+        shop.deploy(true);
+        assertThat(awaitDatabase())
+                .as("a volume that was removed starts empty, without a question")
+                .isTrue();
+        pass(random.nextInt(30));
+    }
+
+    /** Follows the advice until the database runs. */
+    private void repair() {
+        disks.registryAway = false;
+        disks.targetAway = false;
+        var operator = new AdvisedOperator(cluster, disks, journal);
+        for (int step = 0; !awaitDatabase(); step++) {
+            assertThat(step).as(AdvisedOperator.WAY_OUT).isLessThan(MAX_ADVICE);
+            if (simulation
+                    .service(shop.databaseName())
+                    .getPreStart()
+                    .getErr()
+                    .matches(".*(task ended as|node was lost).*")) {
+                // A pre_start step that lost its image or its node is only repeated by a deploy.
+                shop.deploy(true);
+                if (awaitDatabase()) {
+                    return;
+                }
+            }
+            operator.follow(shop.databaseName());
+        }
+    }
+
+    private boolean awaitDatabase() {
+        for (int second = 0; second < 100; second += 2) {
+            pass(2);
+            if (shop.database().isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    /** Lets seconds pass, in which nodes that are up finish some of their work. */
     private void pass(int seconds) {
-        for (int second = 0; second < seconds; second++) {
-            cluster.run(Duration.ofSeconds(1));
-            for (var node : cluster.state().nodes().values()) {
-                Works.of(cluster.state(), node.getId()).stream()
-                        .filter(work -> !work.hasSend() && NodeEligibility.takesTasks(node) && random.nextBoolean())
-                        .filter(work -> !cluster.state()
-                                .operations()
-                                .get(work.getOperationId())
-                                .hasReport())
-                        .forEach(work -> disks.finish(node.getId(), work));
-            }
-        }
-        simulation.settle();
-    }
-
-    private void deploy(boolean prune) {
-        var database =
-                StorageCluster.mounting(Specs.image(Specs.replicated("shop_db" + name, 1), image), VOLUME, policy);
-        database.getTaskBuilder()
-                .getContainerBuilder()
-                .getHooksBuilder()
-                .addPreStartBuilder()
-                .setImage("migrate")
-                .addCommand("check");
-        var app = Specs.labelled(
-                Specs.image(Specs.replicated("shop_app", 2), "app:" + release), "muster.canary", "tasks=1");
-        app.getTaskBuilder()
-                .getContainerBuilder()
-                .getHooksBuilder()
-                .addPreStartBuilder()
-                .setImage("migrate")
-                .addCommand("migrate");
-        var request = ApplyStackRequest.newBuilder().setPrune(prune).setResolveImage(ResolveImage.NEVER);
-        request.getStackBuilder().setNamespace("shop").addServices(database).addServices(app);
-        control.stacks().apply(request.build());
+        disks.pass(seconds, random);
     }
 
     private void rename() {
-        name++;
-        assertThatThrownBy(() -> deploy(false)).as(SimulatedDisks.ONE_WRITER).hasMessageContaining("--prune");
-        deploy(true);
-    }
-
-    private Optional<Task> database() {
-        return simulation.tasks("shop_db" + name).stream()
-                .filter(task -> TaskStates.runs(task) && !TaskStates.extra(task))
-                .findFirst();
-    }
-
-    /** Whether nothing is under way that would end the database's task. */
-    private boolean isQuiet() {
-        var service = simulation.service("shop_db" + name);
-        return Operations.active(cluster.state()).stream().noneMatch(StorageOperations::switches)
-                && database()
-                        .filter(task -> !Dirtiness.dirty(cluster.state(), service, task)
-                                && task.getSuccessor().isEmpty())
-                        .isPresent();
+        shop.name++;
+        assertThatThrownBy(() -> shop.deploy(false))
+                .as(SimulatedDisks.ONE_WRITER)
+                .hasMessageContaining("--prune");
+        shop.deploy(true);
     }
 
     private void changePolicy() {
-        var task = database().filter(_ -> isQuiet()).map(Task::getId);
-        boolean owed = cluster.state()
-                .volumes()
-                .getOrDefault(VOLUME, Volume.getDefaultInstance())
-                .hasBackupFailure();
-        policy = pick(List.of(
+        var task = shop.database().filter(_ -> shop.isQuiet()).map(Task::getId);
+        boolean owed = disks.record().hasBackupFailure();
+        shop.policy = pick(List.of(
                 Map.of(VolumeLabels.BACKUP.key(), "@yearly", VolumeLabels.STANDBY.key(), "10s"),
                 Map.of(VolumeLabels.BACKUP.key(), "* * * * *", VolumeLabels.STANDBY.key(), "5m"),
                 Map.of(VolumeLabels.BACKUP.key(), "* * * * *", VolumeLabels.STANDBY.key(), "10s"),
                 Map.of(VolumeLabels.BACKUP.key(), "* * * * *")));
-        deploy(true);
-        cluster.run(Duration.ofSeconds(10));
-        task.ifPresent(id -> assertThat(database().map(Task::getId))
+        shop.deploy(true);
+        simulation.run(Duration.ofSeconds(10));
+        task.ifPresent(id -> assertThat(shop.database().map(Task::getId))
                 .as("rule 6: a policy restarts no task")
                 .contains(id));
         if (owed) {
@@ -265,48 +315,39 @@ final class DataSimulation {
 
     private void restore(RestoreVolumeRequest.Builder request) {
         if (random.nextInt(3) == 0) {
-            disks.announce(cluster.calls.restore(
-                    request.setAt(Timestamps.of(simulation.now().minusSeconds(random.nextInt(200))))
-                            .build()));
+            disks.announce(
+                    cluster.calls.restore(
+                            request.setAt(Timestamps.of(simulation.now().minusSeconds(random.nextInt(200))))
+                                    .build()),
+                    new BitSet());
         } else {
             requireNewest(cluster.calls.restore(request.build()));
         }
     }
 
     private void requireNewest(StorageResponse response) {
-        var volume = cluster.volume(VOLUME);
-        disks.announce(response)
-                .filter(_ -> response.getOperations(0).getHomeLost())
-                .ifPresent(time -> {
-                    var copies = Stream.concat(
-                            volume.getBackupsList().stream().map(VolumeBackup::getAt),
-                            Stream.of(volume.getStandby())
-                                    .filter(copy -> !NodeEligibility.unreachable(
-                                            cluster.state().node(copy.getNodeId())))
-                                    .map(StandbyCopy::getAt));
-                    assertThat(copies)
-                            .as(SimulatedDisks.NEWEST_COPY)
-                            .allMatch(at -> at.getSeconds() <= time.getEpochSecond());
-                });
+        boolean lost = response.getOperationsList().stream().anyMatch(StorageOperation::getHomeLost);
+        disks.announce(response, lost ? disks.atHand() : new BitSet());
     }
 
     private void awaitDaemon() {
-        database().filter(_ -> isQuiet()).ifPresent(task -> {
-            simulation.nodeState(task.getNodeId(), NodeState.NODE_DOWN);
+        shop.database().filter(_ -> shop.isQuiet()).ifPresent(task -> {
+            var host = disks.host(task.getNodeId()).orElseThrow();
+            host.disconnect();
             pass(30);
-            assertThat(Counts.of(cluster.state(), simulation.service("shop_db" + name))
+            assertThat(Counts.of(cluster.state(), simulation.service(shop.databaseName()))
                             .getRunning())
                     .isZero();
-            simulation.nodeState(task.getNodeId(), NodeState.NODE_READY);
+            host.connect();
             pass(1);
-            assertThat(database().map(Task::getId))
+            assertThat(shop.database().map(Task::getId))
                     .as("rule 5: a task that can run nowhere else is adopted")
                     .contains(task.getId());
         });
     }
 
     private void nodesUp() {
-        cluster.state().nodes().keySet().forEach(id -> simulation.nodeState(id, NodeState.NODE_READY));
+        disks.hosts.stream().filter(host -> !host.isUp()).forEach(SimulatedHost::connect);
     }
 
     private void converge() {
@@ -314,12 +355,13 @@ final class DataSimulation {
         disks.registryAway = false;
         disks.targetAway = false;
         pass(30);
-        deploy(true);
+        shop.deploy(true);
+        repair();
         pass(330);
-        assertThat(database())
+        assertThat(shop.database())
                 .as(
                         "the database in the end: %s",
-                        simulation.tasks("shop_db" + name).stream()
+                        simulation.tasks(shop.databaseName()).stream()
                                 .map(Task::getStatus)
                                 .toList())
                 .isPresent();

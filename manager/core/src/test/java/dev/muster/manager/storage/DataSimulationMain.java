@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.muster.manager.simulation.Exploration;
 import dev.muster.manager.simulation.faults.Quiet;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * Runs seeds for {@code deploy/sim.sh --data}, with the arguments of {@link Exploration#run}. Exits with 1 if one
@@ -18,7 +17,7 @@ public final class DataSimulationMain {
         boolean passed;
         try (var _ = Quiet.begin()) {
             passed = Exploration.run("deploy/sim.sh --data", arguments, seed -> {
-                var simulation = new DataSimulation(seed, UnaryOperator.identity());
+                var simulation = new DataSimulation(seed);
                 var failure = Optional.ofNullable(catchThrowable(simulation::run));
                 return new Exploration.Outcome(seed, simulation.digest(), failure);
             });

@@ -8,13 +8,16 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.WorkVolume;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.simulation.Seeds;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.Touched;
+import dev.muster.manager.storage.HostFaults.Fault;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -25,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The rules for data hold in seeded lives, and a bug in each of three rules is found. {@code -Dmuster.seeds=N} runs more. */
+/** The rules for data hold in seeded lives, and a bug in each of five rules is found. {@code -Dmuster.seeds=N} runs more. */
 @Tag("slow")
 class DataSimulationTest {
     private static final int MAX_SEEDS_FOR_BUG = 40;
@@ -37,7 +40,7 @@ class DataSimulationTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void theRulesHold(long seed) {
-        new DataSimulation(seed, UnaryOperator.identity()).run();
+        new DataSimulation(seed).run();
     }
 
     /** A loop that sees another state, or whose decisions are altered. */
@@ -62,11 +65,15 @@ class DataSimulationTest {
     }
 
     private static void assertFound(
-            String rule, String loopName, UnaryOperator<ClusterState> seen, Consumer<Change.Builder> altered) {
+            String rule,
+            String loopName,
+            UnaryOperator<ClusterState> seen,
+            Consumer<Change.Builder> altered,
+            Fault... faults) {
         UnaryOperator<ControlLoop> plant =
                 loop -> loop.name().equals(loopName) ? new Planted(loop, seen, altered) : loop;
         assertThat(LongStream.rangeClosed(1, MAX_SEEDS_FOR_BUG)
-                        .mapToObj(seed -> catchThrowable(() -> new DataSimulation(seed, plant).run()))
+                        .mapToObj(seed -> catchThrowable(() -> new DataSimulation(seed, plant, List.of(faults)).run()))
                         .filter(Objects::nonNull)
                         .findFirst())
                 .hasValueSatisfying(broken -> assertThat(broken).hasMessageContaining(rule));
@@ -99,6 +106,40 @@ class DataSimulationTest {
                         .clearSetAside();
             }
         });
+    }
+
+    @Test
+    void copiesWithoutANewGenerationAreFound() {
+        assertFound(
+                SimulatedDisks.NEWEST_COPY,
+                "storage-operations",
+                UnaryOperator.identity(),
+                change -> {
+                    if (change.getObject().hasOperation()) {
+                        change.getObjectBuilder()
+                                .getOperationBuilder()
+                                .getVolumesBuilderList()
+                                .forEach(WorkVolume.Builder::clearGeneration);
+                    }
+                },
+                Fault.OLD_HOME_DISK);
+    }
+
+    @Test
+    void aSchedulerThatMixesUpTheHomesOfSlotsIsFound() {
+        assertFound(
+                SimulatedDisks.OWN_SLOT,
+                "scheduler",
+                state -> {
+                    var seen = new ClusterStateBuilder(state);
+                    state.volumes().values().stream()
+                            .filter(volume -> volume.getName().equals(SimulatedDisks.MEMBERS))
+                            .forEach(volume ->
+                                    seen.put(volume.toBuilder().setHome("node1").build()));
+                    return seen.build();
+                },
+                _ -> {},
+                Fault.LATE_REPORTS);
     }
 
     @Test

@@ -2,72 +2,134 @@ package dev.muster.manager.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.DataCheck;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Hooks;
-import dev.muster.api.ReceiveWork;
-import dev.muster.api.RetireWork;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageResponse;
-import dev.muster.api.StorageWork;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import dev.muster.api.WorkVolume;
+import dev.muster.api.Volume;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.SimulatedDisk.Copy;
+import dev.muster.manager.storage.SimulatedDisk.Place;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/**
- * What the nodes of a simulation have of one volume, and the rules that must hold for it. Data is the set of the numbered
- * writes that it has. A node that is down keeps its containers, as if only its daemon were away.
- */
+/** All the data of a simulation, and the rules that must hold for it. Data is the set of the numbered writes that it has. */
 final class SimulatedDisks {
     static final String VOLUME = "shop_data";
+
+    /** The database's second volume, which has no copies. */
+    static final String LOGS = "shop_logs";
+
+    /** The plain volume of the numbered replicas. */
+    static final String MEMBERS = "members";
+
+    static final String OWN_SLOT = "no slot runs on the data of another";
     static final String ONE_WRITER = "rule 1: a task holds its volume until it has ended";
     static final String NEWEST_COPY = "rule 2: the newest copy is never destroyed or passed over in silence";
     static final String REPLACEMENT =
             "rule 4: nothing stops before its replacement can start, and done means that it runs";
 
     /** Without a time if the record lists no backup yet. */
-    private static final Pattern LOSS = Pattern.compile("gets (?:a backup,|.*?(\\S+Z)).*loses what was written after");
+    private static final Pattern LOSS = Pattern.compile(
+            "^volume (\\S+) (?:gets (?:a backup,|.*?(\\S+Z)).*loses what was written after|.*it starts empty)");
+
+    private record Write(long slot, Instant at) {}
+
+    /** A command has said that the writes since a time are lost. That does not excuse the loss of those to keep. */
+    private record Loss(String volume, Instant since, BitSet keep) {}
 
     private final StorageCluster cluster;
-    private final List<Instant> writes = new ArrayList<>();
+    private final List<Write> writes = new ArrayList<>();
 
-    /** The writes that were acknowledged, and whose loss no command has announced. */
-    private final BitSet promised = new BitSet();
+    /** By volume: the writes that were acknowledged, and whose loss no command has announced. */
+    private final Map<String, BitSet> promised = new HashMap<>();
 
-    /** By the id of a restore or a promotion: the time after which it has said that writes are lost. */
-    private final Map<String, Instant> announced = new HashMap<>();
+    /** By the id of a restore or a promotion. */
+    private final Map<String, List<Loss>> announced = new HashMap<>();
 
-    /** By the node's id for the volume itself, with a suffix for a standby or an incoming copy. */
-    private final Map<String, BitSet> directories = new HashMap<>();
-
-    private final NavigableMap<Instant, BitSet> backups = new TreeMap<>();
     private final Set<String> pulled = new HashSet<>();
     private final Set<String> judged = new HashSet<>();
+
+    /** Without those that are lost. */
+    final List<SimulatedHost> hosts = new ArrayList<>();
+
+    final NavigableMap<Instant, Copy> backups = new TreeMap<>();
+
+    /** The backups that the present managers have never had in the record. */
+    final Set<Instant> unlisted = new HashSet<>();
+
+    /** Writes that were given up, and that an old disk has brought back. */
+    private final BitSet revived = new BitSet();
+
+    /** Copies whose generations do not show that they are newer: a clone's, and those of a node that restored managers have overtaken. */
+    final Set<Copy> unordered = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private ClusterState restored = ClusterState.EMPTY;
+    private BitSet advised = new BitSet();
     boolean registryAway;
     boolean targetAway;
 
     SimulatedDisks(StorageCluster cluster) {
         this.cluster = cluster;
-        cluster.simulation.agents().lacking((node, image) -> !pull(node, image));
+        for (var id : cluster.state().nodes().keySet()) {
+            cluster.simulation.node(
+                    id,
+                    node -> node.setDescription(
+                            node.getDescription().toBuilder().setFeatureLevel(FeatureLevel.CURRENT)));
+            hosts.add(new SimulatedHost(cluster, id, new SimulatedDisk()));
+        }
+        cluster.simulation
+                .agents()
+                .lacking((node, image) -> !pull(node, image))
+                .starting(task -> host(task.getNodeId()).orElseThrow().mayStart(task));
         cluster.simulation.always(this::check);
     }
 
+    Optional<SimulatedHost> host(String node) {
+        return hosts.stream().filter(host -> host.node.equals(node)).findFirst();
+    }
+
+    /** Lets seconds pass, in which nodes that are up finish some of their work. */
+    void pass(int seconds, RandomGenerator random) {
+        for (int second = 0; second < seconds; second++) {
+            cluster.simulation.run(Duration.ofSeconds(1));
+            hosts.stream().filter(SimulatedHost::isUp).forEach(host -> host.work(this, random));
+        }
+        cluster.simulation.settle();
+    }
+
+    Volume record() {
+        return cluster.state().volumes().getOrDefault(VOLUME, Volume.getDefaultInstance());
+    }
+
     /** The managers serve a shared image. */
-    private boolean pull(String node, String image) {
+    boolean pull(String node, String image) {
         if (!registryAway || image.contains("@")) {
             pulled.add(node + image);
         }
@@ -78,59 +140,204 @@ final class SimulatedDisks {
         pulled.removeIf(entry -> entry.startsWith(node));
     }
 
-    /** Takes note of what a command has said. Returns the time of the data that it brings back. */
-    Optional<Instant> announce(StorageResponse response) {
-        var since = response.getWarningsList().stream()
+    /** Takes note of the losses that a command has announced. */
+    void announce(StorageResponse response, BitSet keep) {
+        var losses = response.getWarningsList().stream()
                 .flatMap(warning -> LOSS.matcher(warning).results())
-                .map(found -> found.group(1) == null ? Instant.EPOCH : Instant.parse(found.group(1)))
-                .findFirst();
-        since.ifPresent(time -> response.getOperationsList().forEach(one -> announced.put(one.getId(), time)));
-        return since;
+                .map(found -> new Loss(
+                        found.group(1), found.group(2) == null ? Instant.EPOCH : Instant.parse(found.group(2)), keep))
+                .toList();
+        response.getOperationsList().forEach(one -> announced.put(one.getId(), losses));
+    }
+
+    /** The first advice may lose nothing of which there is a copy, whatever it announces. */
+    void advised(StorageResponse response) {
+        advised = known(true, (place, copy) -> place.equals(Place.of(VOLUME)) || isRecorded(place, copy));
+        announce(response, advised);
+    }
+
+    /** What the listed backups and a usable standby copy have. */
+    BitSet atHand() {
+        var standby = record().getStandby();
+        return existing(
+                at -> !unlisted.contains(at),
+                host -> host.node.equals(standby.getNodeId()) && !host.needsRepair() && !host.isLate(),
+                (place, _) -> place.equals(Place.standby(VOLUME, standby.getDirectory())));
+    }
+
+    void installed(String operation) {
+        for (var loss : announced.getOrDefault(operation, List.of())) {
+            for (int number = writes.size() - 1;
+                    number >= 0 && !writes.get(number).at().isBefore(loss.since());
+                    number--) {
+                if (!loss.keep().get(number)) {
+                    promised(loss.volume()).clear(number);
+                }
+            }
+        }
+    }
+
+    void managersRestored() {
+        restored = cluster.state();
+        advised = new BitSet();
+        unlisted.addAll(backups.keySet());
+        hosts.forEach(host -> host.heard = false);
+    }
+
+    /** Restored managers cannot know that a volume was deleted and made anew since.  */
+    private boolean isRecorded(Place place, Copy copy) {
+        var volume = cluster.state().volumes().getOrDefault(place.volume(), Volume.getDefaultInstance());
+        return !unordered.contains(copy)
+                && (restored.nodes().isEmpty() || volume.getVersion().getId().equals(copy.id()));
+    }
+
+    BitSet promised(String volume) {
+        return promised.computeIfAbsent(volume, _ -> new BitSet());
+    }
+
+    /** The writes of which there is a copy that the managers could know of. They never list the target, and of the nodes that have yet to report they wait only for the home and the standby node. */
+    private BitSet known(boolean awaitsStandby, BiPredicate<Place, Copy> ofCopy) {
+        return existing(at -> !unlisted.contains(at), host -> isKnown(host, awaitsStandby), ofCopy);
+    }
+
+    private boolean isKnown(SimulatedHost host, boolean awaitsStandby) {
+        return host.heard
+                || host.node.equals(record().getHome())
+                || (awaitsStandby
+                        && host.node.equals(record().getStandby().getNodeId())
+                        && !NodeEligibility.unreachable(cluster.state().node(host.node)));
+    }
+
+    private BitSet existing(
+            Predicate<Instant> ofBackup, Predicate<SimulatedHost> ofHost, BiPredicate<Place, Copy> ofCopy) {
+        var all = new BitSet();
+        backups.forEach((at, copy) -> {
+            if (ofBackup.test(at)) {
+                all.or(copy.writes());
+            }
+        });
+        for (var host : hosts.stream().filter(ofHost).toList()) {
+            for (var disk : List.of(host.disk, Objects.requireNonNullElse(host.unmounted, host.disk))) {
+                disk.copies.forEach((place, copy) -> {
+                    if (!place.directory().equals(Place.INCOMING) && ofCopy.test(place, copy)) {
+                        all.or(copy.writes());
+                    }
+                });
+            }
+        }
+        return all;
+    }
+
+    void revived(Copy copy) {
+        revived.or(without(copy.writes(), promised(VOLUME)));
+    }
+
+    /** Judges a copy that a node has just overwritten or deleted. */
+    void destroyed(@Nullable Copy copy) {
+        if (copy != null) {
+            requireNone(
+                    without(without(copy.writes(), revived), existing(_ -> true, _ -> true, (_, _) -> true)),
+                    "only a destroyed standby copy had");
+        }
     }
 
     private void check() {
+        record().getBackupsList().forEach(backup -> unlisted.remove(Timestamps.instant(backup.getAt())));
         var state = cluster.state();
         for (var operation : state.operations().values()) {
             if (judged.add(operation.getId() + operation.getStep())) {
                 judge(operation);
             }
         }
-        for (var node : state.nodes().keySet()) {
-            var writers = VolumeRecords.users(state, List.of(VOLUME), node).stream()
-                    .filter(task -> !Hooks.isPreStart(task)
-                            && !TaskStates.before(task.getStatus().getState(), TaskState.TASK_STARTING))
+        for (var host : hosts) {
+            if (!isKnown(host, true)
+                    && record().getIssued()
+                            > restored.volumes().getOrDefault(VOLUME, record()).getIssued()) {
+                unordered.addAll(Objects.requireNonNullElse(host.unmounted, host.disk)
+                        .copies
+                        .values());
+            }
+            var tasks = state.tasksByNode(host.node).values().stream()
+                    .filter(task -> TaskStates.reached(task, TaskState.TASK_STARTING) && !TaskStates.ended(task))
                     .toList();
-            assertThat(writers).map(Task::getServiceName).as(ONE_WRITER).hasSizeLessThan(2);
-            writers.stream().filter(TaskStates::active).forEach(_ -> write(node));
+            if (host.isUp()) {
+                host.containers.clear();
+                tasks.forEach(task -> host.containers.add(task.getId()));
+            }
+            var used = new HashSet<String>();
+            for (var task : tasks) {
+                if (Hooks.isPreStart(task) || !host.containers.contains(task.getId())) {
+                    continue;
+                }
+                for (var volume : VolumeRecords.names(state.revision(task), task.getSlot())
+                        .toList()) {
+                    if (TaskStates.active(task) && !host.disk.readOnly) {
+                        write(host, volume, task);
+                    }
+                    assertThat(used.add(volume))
+                            .as("%s: %s on %s", ONE_WRITER, volume, host.node)
+                            .isTrue();
+                }
+            }
         }
     }
 
-    private void write(String node) {
-        var data = directories.computeIfAbsent(node, _ -> new BitSet());
-        assertThat(missing(promised, data))
-                .as(NEWEST_COPY + ": writes that " + node + " lacks")
-                .isZero();
-        data.set(writes.size());
-        promised.set(writes.size());
-        writes.add(cluster.simulation.now());
+    private void write(SimulatedHost host, String volume, Task task) {
+        long slot = task.getSlot();
+        var copy = host.disk.copies.computeIfAbsent(
+                Place.of(volume), _ -> new Copy("id" + writes.size(), 0, new BitSet(), ""));
+        var lacking = without(promised(volume), copy.writes());
+        host.used.add(volume);
+        if (volume.equals(MEMBERS)) {
+            // Such a slot may start empty on another node.
+            assertThat(
+                            copy.writes().isEmpty()
+                                    ? slot
+                                    : writes.get(copy.writes().nextSetBit(0)).slot())
+                    .as("%s: %s", OWN_SLOT, host.node)
+                    .isEqualTo(slot);
+        } else if (!lacking.isEmpty()) {
+            promised(volume).andNot(lacking);
+            // A task that has its node in the restored state does not pass the scheduler again.
+            var known =
+                    known(restored.task(task.getId()).filter(TaskStates::holds).isEmpty(), this::isRecorded);
+            var kept = existing(_ -> true, _ -> true, (_, _) -> true);
+            kept.and(advised);
+            known.or(kept);
+            lacking.and(known);
+            requireNone(lacking, volume + " on " + host.node + " lacks");
+        }
+        host.disk.copies.put(Place.of(volume), copy.with(writes.size()));
+        promised(volume).set(writes.size());
+        writes.add(new Write(slot, cluster.simulation.now()));
     }
 
-    private static int missing(BitSet wanted, BitSet data) {
-        var missing = (BitSet) wanted.clone();
-        missing.andNot(data);
-        return missing.cardinality();
+    static void requireNone(BitSet lost, String which) {
+        assertThat(lost.cardinality())
+                .as("%s: %s the writes %d to %d", NEWEST_COPY, which, lost.nextSetBit(0), lost.length() - 1)
+                .isZero();
+    }
+
+    static BitSet without(BitSet all, BitSet some) {
+        var rest = (BitSet) all.clone();
+        rest.andNot(some);
+        return rest;
+    }
+
+    private Optional<Copy> copy(String node, Place place) {
+        return host(node).map(host -> host.disk.copies.get(place));
     }
 
     private void judge(StorageOperation operation) {
         var state = cluster.state();
         if (operation.getRetire().getStandby() && !operation.getRetire().getSetAside()) {
-            var home = read(cluster.volume(VOLUME).getHome());
-            assertThat(missing(
-                            read(standby(
-                                    operation.getTo(), operation.getVolumes(0).getDirectory())),
-                            home))
-                    .as(NEWEST_COPY + ": writes that only a deleted standby copy has")
-                    .isZero();
+            var order = operation.getVolumes(0);
+            var home = copy(record().getHome(), Place.of(VOLUME))
+                    .filter(copy -> DataCheck.of(record().getVersion(), copy.version()) == DataCheck.OK);
+            copy(operation.getTo(), Place.standby(VOLUME, order.getDirectory()))
+                    .filter(copy -> copy.generation() == order.getGeneration())
+                    .ifPresent(copy -> requireNone(
+                            without(copy.writes(), home.orElse(copy).writes()), "only a deleted standby copy has"));
         }
         if (operation.getStep() == StorageOperation.Step.STOPPING) {
             VolumeRecords.users(state, List.of(VOLUME), operation.getFrom()).stream()
@@ -147,82 +354,5 @@ final class SimulatedDisks {
                     .allMatch(use -> use.tasks().stream().noneMatch(TaskStates::active)
                             || use.tasks().stream().anyMatch(TaskStates::up));
         }
-    }
-
-    /** Does a node's work, and reports it. */
-    void finish(String node, StorageWork work) {
-        var operation = cluster.state().operations().get(work.getOperationId());
-        var incoming = node + "/" + operation.getId();
-        var now = cluster.simulation.now();
-        var error = targetAway && (work.hasBackup() || work.hasFetch()) ? "the target is away" : "";
-        switch (error.isEmpty() ? work.getKindCase() : StorageWork.KindCase.KIND_NOT_SET) {
-            case PREPARE ->
-                error = work.getPrepare().getContainersMap().values().stream()
-                                .allMatch(spec -> pull(node, spec.getImage()))
-                        ? ""
-                        : "the registry is away";
-            case BACKUP -> backups.put(now, read(node));
-            case FETCH -> {
-                var newest = backups.floorEntry(
-                        work.getFetch().hasNotAfter()
-                                ? Timestamps.instant(work.getFetch().getNotAfter())
-                                : now);
-                error = newest == null ? "there is no backup" : "";
-                directories.put(incoming, newest == null ? new BitSet() : newest.getValue());
-            }
-            case RECEIVE -> receive(node, work);
-            case INSTALL ->
-                install(node, work, work.getInstall().getStandby() ? promoted(node, work.getVolumes(0)) : incoming);
-            case RETIRE -> retire(node, work.getRetire(), work.getVolumes(0));
-            case SEND, PRUNE, KIND_NOT_SET -> {}
-        }
-        cluster.report(node, VOLUME, directories.containsKey(node));
-        cluster.finish(node, work, error);
-    }
-
-    private void receive(String node, StorageWork work) {
-        var data = read(work.getReceive().getPeerId());
-        if (work.getReceive().getMode() == ReceiveWork.Mode.LAST) {
-            directories.put(node, data);
-        } else if (work.getReceive().getMode() == ReceiveWork.Mode.STANDBY) {
-            var directory = standby(node, work.getVolumes(0).getDirectory());
-            assertThat(missing(read(directory), data))
-                    .as(NEWEST_COPY + ": writes that only an overwritten standby copy has")
-                    .isZero();
-            directories.put(directory, data);
-        }
-    }
-
-    private void install(String node, StorageWork work, String copy) {
-        var since = announced.getOrDefault(work.getOperationId(), Instant.MAX);
-        for (int number = writes.size() - 1; number >= 0 && !writes.get(number).isBefore(since); number--) {
-            promised.clear(number);
-        }
-        directories.put(node, read(copy));
-        directories.remove(copy);
-    }
-
-    private void retire(String node, RetireWork work, WorkVolume volume) {
-        if (!volume.getAside().isEmpty()) {
-            directories.put(
-                    promoted(node, volume), read(work.getStandby() ? standby(node, volume.getDirectory()) : node));
-        }
-        if (work.getStandby()) {
-            directories.keySet().removeAll(List.of(standby(node, 0), standby(node, 1)));
-        } else if (work.getInstalledBy().isEmpty()) {
-            directories.remove(node);
-        }
-    }
-
-    private BitSet read(String directory) {
-        return (BitSet) directories.getOrDefault(directory, new BitSet()).clone();
-    }
-
-    private static String promoted(String node, WorkVolume volume) {
-        return volume.getAside().isEmpty() ? standby(node, volume.getDirectory()) : node + "/" + volume.getAside();
-    }
-
-    private static String standby(String node, int directory) {
-        return node + "/standby" + directory;
     }
 }

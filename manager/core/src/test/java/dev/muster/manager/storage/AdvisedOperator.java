@@ -1,0 +1,115 @@
+package dev.muster.manager.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.AdoptVolumeRequest;
+import dev.muster.api.ForgetVolumeRequest;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.api.Volume;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.monitoring.health.Health;
+import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.state.NodeName;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the text of {@code muster status}, and takes the first way that is open to him. He knows which hosts and disks are lost. */
+record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String> journal) {
+    static final String TOLD = "status is never clean while the database waits";
+    static final String WAY_OUT = "the advice leads to a running database";
+
+    private static final Pattern WAY = Pattern.compile(
+            "(?i)\\b(?<repair>start|mount|repair) (?:[a-z ]*disk[a-z ]* )?(?<host>(?:node|host)\\d+)"
+                    + "|(?<condition>if the (?:host|disk) is lost.*?)?muster (?<command>volume (?!status|cancel)\\w+|node rm)"
+                    + "(?<force> --force)?(?: --at (?<at>\\S+))? (?<name>[\\w@]+)(?:(?:['`]? on)? (?<node>(?:node|host)\\d+))?");
+
+    void follow(String service) {
+        var problems =
+                Health.NONE.next(cluster.state(), UsageView.NOTHING, cluster.simulation.now()).problems().stream()
+                        .filter(one -> one.getName().equals(service)
+                                || (one.getTopic() == Topic.VOLUME
+                                        && one.getName().startsWith("shop_")))
+                        .toList();
+        assertThat(problems).as(TOLD).isNotEmpty();
+        for (var problem : problems) {
+            var text = problem.getWhy() + " " + problem.getFix();
+            journal.add(cluster.simulation.now() + " status: " + problem.getName() + " " + problem.getText() + ". "
+                    + text.replace('\n', ' '));
+            try {
+                if (takeFirst(text, true)) {
+                    return;
+                }
+            } catch (ControlFailure refusal) {
+                journal.add("    refused: " + refusal.text());
+                takeFirst(text, false);
+                return;
+            }
+        }
+    }
+
+    private boolean takeFirst(String text, boolean commands) {
+        for (var way = WAY.matcher(text); way.find(); ) {
+            if (way.group("repair") != null ? repair(way.group("host")) : commands && command(way)) {
+                journal.add("    followed: " + way.group());
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a host of that name could be started, or its disk mounted or repaired. */
+    private boolean repair(String hostname) {
+        boolean done = false;
+        for (var host : disks.hosts) {
+            done |= NodeName.of(cluster.state(), host.node).equals(hostname) && host.repair();
+        }
+        return done;
+    }
+
+    private boolean command(Matcher way) {
+        var name = way.group("name");
+        var home = cluster.state()
+                .volumes()
+                .getOrDefault(name, Volume.getDefaultInstance())
+                .getHome();
+        if (way.group("condition") != null
+                && disks.host(home).filter(SimulatedHost::needsRepair).isPresent()) {
+            return false;
+        }
+        if (way.group("command").equals("node rm")) {
+            cluster.simulation.removeNode(Lookup.node(cluster.state(), name).getId());
+            return true;
+        }
+        boolean force = way.group("force") != null;
+        var node = Objects.requireNonNullElse(way.group("node"), "");
+        var calls = cluster.calls;
+        disks.advised(
+                switch (way.group("command")) {
+                    case "volume promote" ->
+                        calls.promote(PromoteVolumeRequest.newBuilder()
+                                .setName(name)
+                                .setForce(force)
+                                .build());
+                    case "volume restore" ->
+                        calls.restore(
+                                RestoreVolumeRequest.newBuilder().setName(name).build());
+                    case "volume adopt" ->
+                        calls.adopt(AdoptVolumeRequest.newBuilder()
+                                .setName(name)
+                                .setNode(node)
+                                .setForce(force)
+                                .build());
+                    case "volume forget" ->
+                        calls.forget(
+                                ForgetVolumeRequest.newBuilder().setName(name).build());
+                    case "volume move" -> cluster.move(name, node);
+                    default -> throw new AssertionError("unknown advice: " + way.group());
+                });
+        return true;
+    }
+}

@@ -1,0 +1,212 @@
+package dev.muster.manager.storage;
+
+import dev.muster.api.DataCheck;
+import dev.muster.api.NodeState;
+import dev.muster.api.ReportedVolume;
+import dev.muster.api.StorageReport;
+import dev.muster.api.StorageWork;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.VolumeListStatus;
+import dev.muster.api.VolumeReport;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.SlotVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.simulation.Simulation;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** A machine with a disk for its volumes, and what its node tells the managers about that disk. */
+final class SimulatedHost {
+
+    private final Simulation simulation;
+
+    /** The ids of the tasks whose containers run. They continue while only the daemon is away. */
+    final Set<String> containers = new HashSet<>();
+
+    /** The volumes that tasks have used since the boot. */
+    final Set<String> used = new HashSet<>();
+
+    /** By the id of the work. */
+    private final Map<String, StorageReport> results = new HashMap<>();
+
+    private final Map<String, ReportedVolume> sent = new TreeMap<>();
+    private @Nullable VolumeListStatus sentStatus;
+
+    String node;
+    SimulatedDisk disk;
+    SimulatedDisk snapshot;
+
+    /** The real disk, while {@link #disk} is only the directory on which it should be mounted. */
+    @Nullable
+    SimulatedDisk unmounted;
+
+    /** Whether the present managers have had a report of its disk, from this node. */
+    boolean heard;
+
+    Instant silentUntil = Instant.MIN;
+
+    /** Whether it has more volumes than a report takes. */
+    boolean cut;
+
+    SimulatedHost(StorageCluster cluster, String node, SimulatedDisk disk) {
+
+        this.simulation = cluster.simulation;
+        this.node = node;
+        this.disk = disk;
+        this.snapshot = disk.snapshot();
+    }
+
+    boolean isUp() {
+        return simulation
+                .state()
+                .node(node)
+                .filter(one -> one.getStatus().getState() == NodeState.NODE_READY)
+                .isPresent();
+    }
+
+    void disconnect() {
+        if (!NodeEligibility.unreachable(simulation.state().node(node))) {
+            simulation.nodeState(node, NodeState.NODE_DOWN);
+        }
+    }
+
+    /** Begins a session. */
+    void connect() {
+        simulation.node(node, one -> VolumeReports.registered(one.build()));
+        simulation.nodeState(node, NodeState.NODE_READY);
+        sent.clear();
+        sentStatus = null;
+        for (var task : simulation.state().tasksByNode(node).values()) {
+            if (TaskStates.reached(task, TaskState.TASK_STARTING)
+                    && !TaskStates.ended(task)
+                    && !containers.contains(task.getId())) {
+                simulation.crash(task);
+            }
+        }
+        report();
+    }
+
+    void boot(SimulatedDisk with) {
+        containers.clear();
+        used.clear();
+        results.clear();
+        disk = with;
+        disk.readOnly = false;
+        connect();
+    }
+
+    boolean needsRepair() {
+        return !isUp() || unmounted != null || disk.readOnly;
+    }
+
+    /** Returns whether there was anything to do. */
+    boolean repair() {
+        boolean needed = needsRepair();
+        if (unmounted != null || disk.readOnly) {
+            boot(Objects.requireNonNullElse(unmounted, disk));
+            unmounted = null;
+        } else if (needed) {
+            connect();
+        }
+        return needed;
+    }
+
+    boolean isLate() {
+        return simulation.now().isBefore(silentUntil);
+    }
+
+    /** One second of the node. Any fault can come between the end of a work and its report. */
+    void work(SimulatedDisks disks, RandomGenerator random) {
+        report();
+        var works = Works.of(simulation.state(), node);
+        results.keySet().retainAll(works.stream().map(StorageWork::getId).toList());
+        for (var work : works) {
+            if (!work.hasSend() && !results.containsKey(work.getId()) && random.nextBoolean()) {
+                new SimulatedWork(disks, this, work, simulation.now())
+                        .run()
+                        .ifPresent(result -> results.put(work.getId(), result));
+            }
+            var result = results.get(work.getId());
+            if (result != null && !isLate() && random.nextInt(4) > 0) {
+                report();
+                Works.reported(simulation.state(), node, result).ifPresent(simulation::replace);
+            }
+        }
+    }
+
+    /** As the worker's {@code VolumeReporter} does. */
+    void report() {
+        if (isLate()) {
+            return;
+        }
+        var status = VolumeListStatus.newBuilder()
+                .setCut(cut)
+                .setReadOnly(disk.readOnly && !disk.copies.isEmpty())
+                .build();
+        var report = VolumeReport.newBuilder()
+                .setStatus(status)
+                .setWhole(!status.equals(sentStatus))
+                .addAllDeleted(disk.tombstones);
+        var names = new TreeSet<>(sent.keySet());
+        disk.tombstones.forEach(tombstone -> names.add(tombstone.getName()));
+        disk.copies.forEach((place, copy) -> {
+            if (!cut
+                    || used.contains(place.volume())
+                    || copy.generation() > 0
+                    || !place.directory().isEmpty()) {
+                names.add(place.volume());
+            }
+        });
+        for (var name : names) {
+            var found = disk.look(name);
+            if (!found.equals(sent.put(name, found)) || report.getWhole()) {
+                report.addVolumes(found);
+            }
+        }
+        new VolumeReports(simulation.state(), node, simulation.now())
+                .changes(report.build())
+                .forEach(simulation::commit);
+        if (report.getWhole()) {
+            simulation.node(node, one -> one.setVolumeList(VolumeReports.status(report.build(), false)));
+        }
+        sentStatus = status;
+        heard |= unmounted == null;
+        disk.tombstones.clear();
+    }
+
+    boolean uses(String volume) {
+        return VolumeRecords.users(simulation.state(), List.of(volume), node).stream()
+                .anyMatch(task -> containers.contains(task.getId()));
+    }
+
+    /** The node's check before a start. A database that cannot write does not come up either. */
+    boolean mayStart(Task task) {
+        var state = simulation.state();
+        return (!disk.readOnly
+                        || TaskStates.extra(task)
+                        || SlotVolumes.owned(state, task).isEmpty())
+                && SlotVolumes.expected(state, task).entrySet().stream()
+                        .allMatch(one -> DataCheck.of(one.getValue(), disk.look(one.getKey())) == DataCheck.OK);
+    }
+
+    @Override
+    public String toString() {
+        return node
+                + (isUp() ? "" : " down")
+                + (cut ? " cut" : "")
+                + (disk.readOnly ? " read-only " : " ")
+                + disk.copies
+                + (unmounted == null ? "" : ", not mounted: " + unmounted.copies);
+    }
+}

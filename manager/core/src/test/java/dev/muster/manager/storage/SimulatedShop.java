@@ -1,0 +1,96 @@
+package dev.muster.manager.storage;
+
+import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
+
+import dev.muster.api.ApplyStackRequest;
+import dev.muster.api.ApplyStackRequest.ResolveImage;
+import dev.muster.api.RemoveStackRequest;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.api.label.VolumeLabels;
+import dev.muster.manager.control.Control;
+import dev.muster.manager.service.revision.Dirtiness;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
+import java.util.Map;
+import java.util.Optional;
+
+/** The services of a {@link DataSimulation}, and what their next deploy asks for. */
+final class SimulatedShop {
+    private final Simulation simulation;
+    private final Control control;
+    private final SimulatedDisks disks;
+    private final boolean withLogs;
+    int name;
+    int release;
+    String image;
+    Map<String, String> policy = Map.of(VolumeLabels.BACKUP.key(), "* * * * *", VolumeLabels.STANDBY.key(), "10s");
+
+    SimulatedShop(Simulation simulation, Control control, SimulatedDisks disks, String image, boolean withLogs) {
+        this.simulation = simulation;
+        this.control = control;
+        this.disks = disks;
+        this.image = image;
+        this.withLogs = withLogs;
+    }
+
+    String databaseName() {
+        return "shop_db" + name;
+    }
+
+    void deploy(boolean prune) {
+        var database = StorageCluster.mounting(Specs.image(Specs.replicated(databaseName(), 1), image), VOLUME, policy);
+        if (withLogs) {
+            StorageCluster.mounting(database, SimulatedDisks.LOGS, Map.of());
+        }
+        database.getTaskBuilder()
+                .getContainerBuilder()
+                .getHooksBuilder()
+                .addPreStartBuilder()
+                .setImage("migrate")
+                .addCommand("check");
+        var app = Specs.labelled(
+                Specs.image(Specs.replicated("shop_app", 2), "app:" + release), "muster.canary", "tasks=1");
+        app.getTaskBuilder()
+                .getContainerBuilder()
+                .getHooksBuilder()
+                .addPreStartBuilder()
+                .setImage("migrate")
+                .addCommand("migrate");
+        var request = ApplyStackRequest.newBuilder().setPrune(prune).setResolveImage(ResolveImage.NEVER);
+        request.getStackBuilder().setNamespace("shop").addServices(database).addServices(app);
+        control.stacks().apply(request.build());
+    }
+
+    void deployMembers() {
+        var members =
+                StorageCluster.mounting(Specs.replicated(SimulatedDisks.MEMBERS, 3), SimulatedDisks.MEMBERS, Map.of());
+        members.getTaskBuilder().getContainerBuilder().setHostname("member-{{.Task.Slot}}");
+        simulation.create(members);
+    }
+
+    void removeStack() {
+        control.stacks()
+                .remove(RemoveStackRequest.newBuilder().setNamespace("shop").build());
+    }
+
+    Optional<Task> database() {
+        return simulation.tasks(databaseName()).stream()
+                .filter(task -> TaskStates.runs(task) && !TaskStates.extra(task))
+                .filter(task -> disks.host(task.getNodeId())
+                        .filter(host -> host.isUp() && !host.disk.readOnly)
+                        .isPresent())
+                .findFirst();
+    }
+
+    /** Whether nothing is under way that would end the database's task. */
+    boolean isQuiet() {
+        var service = simulation.service(databaseName());
+        return Operations.active(simulation.state()).stream().noneMatch(StorageOperations::switches)
+                && database()
+                        .filter(task -> !Dirtiness.dirty(simulation.state(), service, task)
+                                && task.getSuccessor().isEmpty())
+                        .isPresent();
+    }
+}
