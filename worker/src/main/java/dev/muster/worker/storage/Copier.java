@@ -102,6 +102,7 @@ record Copier(Disk disk, LongSupplier nanoClock, boolean lenient) {
         var volume = pass.getVolumesOrThrow(request.getVolume());
         var at = Timestamps.instant(pass.getAt());
         var origin = volume.getOrigin() + " " + Disk.bootId();
+        var sameDisk = disk.watch(directory);
         var since = since(directory, origin).filter(time -> !time.isAfter(at));
         if (since.isPresent()) {
             var list = directory.resolve(CHANGES);
@@ -128,6 +129,7 @@ record Copier(Disk disk, LongSupplier nanoClock, boolean lenient) {
             Files.deleteIfExists(directory.resolve(SINCE));
             rsync(source, request, directory, "--delete", "--ignore-times");
         }
+        sameDisk.run();
         Files.write(
                 directory.resolve(StorageLayout.OPTIONS), volume.getOptions().toByteArray());
         if (!request.getLast()) {

@@ -42,6 +42,16 @@ public record Disk(Path directory, String hostname) {
         }
     }
 
+    /** Returns a check that the path still leads to the same directory. A disk that is mounted late may have an older copy there. */
+    Freezer.Step watch(Path path) throws IOException {
+        var key = Files.getAttribute(path, "fileKey");
+        return () -> {
+            if (Files.notExists(path) || !key.equals(Files.getAttribute(path, "fileKey"))) {
+                throw new WorkFailure("the disk of " + directory + " was mounted or unmounted during the copy");
+            }
+        };
+    }
+
     /** The space that a tree takes; 0 if it is missing. Files may vanish meanwhile, so errors are ignored. */
     public static long bytes(Path tree) throws InterruptedException {
         var total = new AtomicLong();

@@ -55,7 +55,9 @@ record Receiver(
             }
             case STANDBY -> {
                 var pass = TransferPass.newBuilder();
+                var sameDisk = disk.watch(layout.volumes());
                 disk.syncAlong(() -> pass.mergeFrom(pass(work, directories, false)));
+                sameDisk.run();
                 // Last, so that a copy with a generation is complete and on the disk.
                 for (var copy : directories.entrySet()) {
                     VolumeVersions.store(

@@ -130,6 +130,20 @@ class RsyncRelayTest {
         }
     }
 
+    @Test
+    void anOlderCopyOnADiskThatIsMountedMeanwhileDoesNotCountAsTheNewOne() {
+        CopySource source = request -> {
+            StorageLab.shell(from.directory, "mv ../copy ../hidden; mkdir -p ../copy/_data");
+            return call(request);
+        };
+        var copier = new Copier(new Disk(from.directory, "node2"), () -> 0);
+
+        assertThatThrownBy(() -> copier.pass(source, pass, Map.of("db", copy), false))
+                .hasMessageContaining("was mounted or unmounted");
+
+        assertThat(copy.resolve(Copier.SINCE)).doesNotExist();
+    }
+
     private static SslContext tls(String nodeId) {
         return CLUSTER.tls(nodeId, NodeRole.ROLE_WORKER).peer("node1");
     }
