@@ -22,11 +22,9 @@ public final class LegacyVolumes {
         return state.node(nodeId).filter(Node::hasVolumeList).isPresent();
     }
 
-    /** Whether the home must have the volume. Without an id, only a copy shows that it has ever had one. */
+    /** Whether the home must have the volume. Without an id, an earlier list shows that it has had one. */
     static boolean isChecked(ClusterState state, Volume volume) {
-        return reportsVersions(state, volume.getHome())
-                && (volume.hasVersion()
-                        || (hasBeenListed(volume) && (volume.hasStandby() || volume.getBackupsCount() > 0)));
+        return reportsVersions(state, volume.getHome()) && (volume.hasVersion() || hasBeenListed(volume));
     }
 
     private static boolean hasBeenListed(Volume volume) {

@@ -114,6 +114,10 @@ final class RecordReconciler implements ControlLoop {
     }
 
     private static void review(ClusterState state, Volume.Builder volume, RecordChanges records, Instant now) {
+        // Also during a copy, because the next one may follow without a pause.
+        if (!volume.hasVersion() && volume.getHeldBy().isEmpty() && !VolumeState.isUnheard(state, volume.getHome())) {
+            VolumeRecords.identified(state, volume, now);
+        }
         if (records.isBusy(volume.getId())) {
             records.put(volume.build());
             return;
@@ -123,8 +127,6 @@ final class RecordReconciler implements ControlLoop {
             reviewImplicit(state, volume, found, now);
         } else if (!LegacyVolumes.reportsVersions(state, volume.getHome())) {
             LegacyVolumes.follow(state, volume);
-        } else if (!volume.hasVersion() && !VolumeState.isUnheard(state, volume.getHome())) {
-            VolumeRecords.identified(state, volume, now);
         }
         if (VolumeRecords.hasHome(volume)
                 || volume.hasPolicy()
