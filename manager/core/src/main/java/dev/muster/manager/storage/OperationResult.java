@@ -50,14 +50,19 @@ record OperationResult(
         switch (operation.getType()) {
             case MOVE, RESTORE, PROMOTE -> {
                 records(Volume.Builder::clearHeldBy);
-                // Before that step, only managers with a later state can have had it installed.
-                if (operation.getStep() == Step.SWITCHING && !OperationStep.irreversible(operation)) {
+                if (operation.getStep() != Step.WAITING && !OperationStep.irreversible(operation)) {
+                    // Before that step, only managers with a later state can have had it installed. No such volume may
+                    // go.
+                    boolean installing = operation.getStep() == Step.SWITCHING;
                     var aside = operation.getType() == StorageOperation.Type.RESTORE
                             ? CopyList.unusedDirectory(changes.at(), random)
                             : "";
                     retire(
                             operation.getVolumesList().stream()
-                                    .map(one -> one.toBuilder().setAside(aside).build())
+                                    .map(one -> one.toBuilder()
+                                            .setAside(aside)
+                                            .setGeneration(installing ? one.getGeneration() : 1)
+                                            .build())
                                     .toList(),
                             operation.getTo(),
                             RetireWork.newBuilder().setInstalledBy(operation.getId()));
