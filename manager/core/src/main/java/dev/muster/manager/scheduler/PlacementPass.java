@@ -176,7 +176,8 @@ final class PlacementPass {
         }
     }
 
-    private void spread(TaskGroup group, List<VolumeHomes> tasks, List<NodeFilter> filters) {
+    private void spread(TaskGroup group, List<VolumeHomes> tasks, List<NodeFilter> fit) {
+        var filters = VolumeHomes.withWritableDisk(group, fit);
         var tree = tree(group, Math.clamp(remaining, 1, tasks.size()), filters);
         var shrinking = filters.stream().filter(filter -> !filter.lasting()).toList();
         Predicate<Candidate> fits = candidate -> passes(shrinking, candidate, Optional.empty());

@@ -21,6 +21,7 @@ import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.state.ClusterState;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -89,27 +90,39 @@ final class VolumeHomes {
         return nodes.isEmpty() ? numbered.flatMap(NumberedHome::node).stream().toList() : nodes;
     }
 
-    /** For a task without {@link #nodes}: keeps it away from the data of other slots, from what is left of deleted data, and from read-only disks. */
+    /** For a task without {@link #nodes}: keeps it away from the data of other slots, and from what is left of deleted data. */
     Optional<NodeFilter> restriction() {
         if (numbered.isPresent() || exclusive.isEmpty()) {
             return numbered.map(NumberedHome::awayFromOthers);
         }
         if (exclusive.stream()
-                        .flatMap(name -> state.nodesWithVolume(name).stream())
-                        .noneMatch(this::hasLeftOver)
-                && state.nodes().values().stream()
-                        .noneMatch(node -> node.getVolumeList().getReadOnly())) {
+                .flatMap(name -> state.nodesWithVolume(name).stream())
+                .noneMatch(this::hasLeftOver)) {
             return Optional.empty();
         }
-        var text = "a read-only disk, or outdated data in volume " + exclusive.getFirst() + ",";
+        var text = "outdated data in volume " + exclusive.getFirst();
         return Optional.of(new NodeFilter(
                 Code.VOLUME_ELSEWHERE,
-                (candidate, _) -> !hasLeftOver(candidate.node().getId())
-                        && !candidate.node().getVolumeList().getReadOnly(),
+                (candidate, _) -> !hasLeftOver(candidate.node().getId()),
                 false,
                 text + " on 1 node",
                 text + " on %d nodes",
-                (_, _) -> "repair the disk, or remove or adopt the volume there"));
+                (_, _) -> "to start empty, run there: muster volume rm " + exclusive.getFirst()));
+    }
+
+    /** The filters for tasks that have no home yet. Their volumes could not be made on a read-only disk. */
+    static List<NodeFilter> withWritableDisk(TaskGroup group, List<NodeFilter> filters) {
+        var all = new ArrayList<>(filters);
+        if (HomeVolumes.hasLocal(group.revision().getTask())) {
+            all.add(new NodeFilter(
+                    Code.NODES_UNSUITABLE,
+                    (candidate, _) -> !candidate.node().getVolumeList().getReadOnly(),
+                    true,
+                    "a read-only disk on 1 node",
+                    "read-only disks on %d nodes",
+                    (_, _) -> ""));
+        }
+        return all;
     }
 
     private boolean hasLeftOver(String nodeId) {
@@ -197,7 +210,7 @@ final class VolumeHomes {
 
     /** The task with a note for users, if its volumes on this node may not hold the data that they expect. */
     Task noted(Node node, List<Sharer> sharers) {
-        if (volumes.isEmpty() || !node.getDescription().getTellsVolumes()) {
+        if (volumes.isEmpty() || !(node.hasVolumeList() || node.getDescription().getTellsVolumes())) {
             return task;
         }
         var last = last();
