@@ -1,5 +1,6 @@
 package dev.muster.manager.storage;
 
+import dev.muster.api.DataCheck;
 import dev.muster.api.Node;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.StorageOperation;
@@ -8,6 +9,8 @@ import dev.muster.api.Task;
 import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.LegacyVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.Slot;
@@ -115,6 +118,14 @@ public final class Destinations {
 
     /** An outdated copy that the node sets aside does not count. The node checks again itself. */
     private boolean hasOwn(String name, String nodeId) {
+        var volume = state.volumes().get(name);
+        if (volume != null
+                && !VolumeState.of(state, volume).isReadable()
+                && !VolumeRecords.hasOwn(state, name, nodeId)
+                && DataCheck.of(volume.getVersion(), state.volumeIndex().reported(name, nodeId)) == DataCheck.OLDER) {
+            // Only a restore or a promotion can bring this volume, and both set aside what they replace.
+            return false;
+        }
         return state.nodesWithVolume(name).contains(nodeId)
                 && !LegacyVolumes.mayListOldCopy(state, name, nodeId)
                 && state.operations().values().stream()

@@ -112,6 +112,15 @@ class DiskFaultsTest {
     }
 
     @Test
+    void anOutdatedVolumeBesideTheCopyDoesNotBlockThePromotion() {
+        var home = deploy(database("10s"));
+        standby().disk.copies.putAll(home.disk.copies);
+        pass(30);
+        lose(home);
+        assertRunsAfterAdvice(1);
+    }
+
+    @Test
     void aCloneIsAdvisedIfAllCopiesAreOlder() {
         var home = deploy(database("1h"));
         backUp();
