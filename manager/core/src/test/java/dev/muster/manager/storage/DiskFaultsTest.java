@@ -9,6 +9,7 @@ import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
@@ -180,8 +181,16 @@ class DiskFaultsTest {
         var home = deploy(database("10s"));
         faults.snapshot();
         makeAnew(home);
+        var newer = disks.record().getVersion().getId();
         faults.restoreManagers(() -> pass(1));
+        assertThat(VolumeAdvice.of(cluster.state(), disks.record())
+                        .orElseThrow()
+                        .ways()
+                        .getFirst()
+                        .action())
+                .isEqualTo(VolumeAdvice.Action.ADOPT);
         assertRunsAfterAdvice(1);
+        assertThat(disks.record().getVersion().getId()).isEqualTo(newer);
     }
 
     @Test
