@@ -122,6 +122,17 @@ class DiskFaultsTest {
     }
 
     @Test
+    void aMissingSecondVolumeDoesNotBlockThePromotionOfAnOutdatedOne() {
+        var home =
+                deploy(StorageCluster.mounting(database("10s"), SimulatedDisks.LOGS, Map.of("muster.standby", "10s")));
+        faults.snapshot();
+        pass(30);
+        home.snapshot.copies.remove(Place.of(SimulatedDisks.LOGS));
+        faults.oldDisk(home);
+        assertRunsAfterAdvice(2);
+    }
+
+    @Test
     void aCloneIsAdvisedIfAllCopiesAreOlder() {
         var home = deploy(database("1h"));
         backUp();

@@ -33,6 +33,9 @@ record Promotions(NewOperations begun) {
                         other.getHome().equals(volume.getHome()) && begun.isUnusable(other) == begun.isUnusable(volume))
                 .map(other -> chosen(request, other))
                 .filter(other -> other.standbyNode().equals(to))
+                // Another volume whose data may come back needs its own decision.
+                .filter(other ->
+                        request.getForce() || other.volume().getId().equals(volume.getId()) || !mayHaveNewer(other))
                 .toList();
         if (!request.getForce()) {
             copies.forEach(copy -> requireNewest(request, copy, group));
@@ -90,12 +93,16 @@ record Promotions(NewOperations begun) {
                             + (group.names().size() > 1 && begun.isLost(volume) ? "--missing" : volume.getName())
                             + ". To use the standby copy anyway, add --force");
         }
-        if (begun.isUnusable(volume) && !begun.isLost(volume) && !copy.isNewerThanHome()) {
+        if (mayHaveNewer(copy)) {
             throw refusal(
                     volume,
                     "may have newer data than " + copy.standbyText() + ", so a promotion needs --force"
                             + begun.advice(volume));
         }
+    }
+
+    private boolean mayHaveNewer(NewestCopy copy) {
+        return begun.isUnusable(copy.volume()) && !begun.isLost(copy.volume()) && !copy.isNewerThanHome();
     }
 
     void begin(VolumeGroup group, List<NewestCopy> copies, String to) {
